@@ -68,15 +68,14 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
     setupFiles: [FIX_SEED, 'build/tools/test/boringssl-setup.ts'],
   },
   // What people do, in Chromium, using only the keyboard.
-  e2e: { ...inBrowser, include: filesEnding('.e2e'), provide: { host: 'browser', input: 'keyboard' } },
+  e2e: { ...inBrowser, include: filesEnding('.e2e'), provide: { input: 'keyboard' } },
   // What needs a pointer or is specific to browsers, and the accessibility and translation checks of every screen.
-  browser: { ...inBrowser, include: filesEnding('.browser'), provide: { host: 'browser', input: 'pointer' } },
+  browser: { ...inBrowser, include: filesEnding('.browser'), provide: { input: 'pointer' } },
   // The Electron app.
   desktop: {
     ...needsBuild,
     include: filesEnding('.desktop'),
     maxWorkers: 1,
-    provide: { host: 'desktop', input: 'pointer' },
   },
 };
 

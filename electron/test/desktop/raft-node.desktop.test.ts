@@ -2,8 +2,7 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createDesktopDriver } from '#renderer/test/support/desktop-driver.ts';
-import type { UiDriver } from '#renderer/test/support/ui-driver.ts';
+import { createDesktopDriver, type DesktopDriver } from '#renderer/test/support/desktop-driver.ts';
 import { printerOf } from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
@@ -14,14 +13,14 @@ import { until } from '../support/until.ts';
 const APP = 1;
 
 let shop: ShopProcesses;
-let uis: UiDriver;
+let ui: DesktopDriver;
 
 beforeAll(async () => {
   shop = await startShop({ apps: (number) => number === APP });
-  uis = createDesktopDriver((number) => shop.app(number));
+  ui = createDesktopDriver(() => shop.app(APP));
 });
 afterAll(async () => {
-  await uis.close();
+  await ui.close();
   await shop.stopAll();
 });
 
@@ -82,7 +81,7 @@ describe('Raft node in the desktop app', () => {
   });
 
   it('updates the window, which requests only app files', async () => {
-    const page = await uis.open(APP);
+    const page = await ui.open();
     const requested: string[] = [];
     page.on('request', (request) => requested.push(request.url()));
     await page.reload();
@@ -90,7 +89,7 @@ describe('Raft node in the desktop app', () => {
     await printerOf(page, 'seen-in-the-window').waitFor();
     expect(requested.length).toBeGreaterThan(2);
     expect(requested.filter((url) => !url.startsWith('app://printraft/'))).toEqual([]);
-    expect(uis.takeFaults()).toEqual([]);
+    expect(ui.takeFaults()).toEqual([]);
   });
 
   it('fails over when killed as leader and catches up after a restart', async () => {

@@ -13,10 +13,13 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-  { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    { type: 'printer.edit', id: 'MK4S-1', note: 'By the door' },
+  ],
+  { workstations: 3 },
+);
 
 const spools = (count: number) =>
   `Material,Colour,Total,Remaining,Lot\n${Array.from({ length: count }, (_, n) => `PLA,Red,1000,900,L${n}\n`).join('')}`;

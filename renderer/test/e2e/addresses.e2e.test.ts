@@ -69,7 +69,7 @@ it('offers new addresses, and asks for the key of a printer that cannot prove wh
     await announce(kind, await simulate(kind, { secret, identity: old.identity }));
     await old.close();
   }
-  const page = await fixture().ui.open(2);
+  const page = await fixture().ui.open(1);
   const offer = button(page, 'Use this address');
   await openPanel(page, 'Open');
   await offer.click(WAIT);
@@ -92,7 +92,7 @@ it('warns of clones, and asks about both when one has restarted', async () => {
   const right = await simulate('moonraker', clone);
   await connectPrinter(fixture().shop.url(1), 'Left', 'moonraker', left);
   await connectPrinter(fixture().shop.url(1), 'Right', 'moonraker', right);
-  const page = await fixture().ui.open(2);
+  const page = await fixture().ui.open(1);
   const confirm = button(page, 'Confirm address');
   await expectText(await openPanel(page, 'Left'), 'Cannot be told from Right.');
   expect(await confirm.count()).toBe(0);

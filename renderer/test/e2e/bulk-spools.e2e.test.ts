@@ -25,14 +25,17 @@ const spool = (id: string, colour: string, grams: number, location = '') =>
     location,
   }) as const;
 
-const fixture = setupE2e([
-  spool('S-1', 'Azure', 900, 'Shelf A1'),
-  spool('S-2', 'Azure', 300),
-  spool('S-3', 'Azure', 600),
-  spool('S-4', 'Black', 50),
-  spool('S-10', 'Black', 700),
-  { type: 'job.create', id: 'J-1', spool: 'S-10', file: 'bracket.gcode', weightMg: 10_000 },
-]);
+const fixture = setupE2e(
+  [
+    spool('S-1', 'Azure', 900, 'Shelf A1'),
+    spool('S-2', 'Azure', 300),
+    spool('S-3', 'Azure', 600),
+    spool('S-4', 'Black', 50),
+    spool('S-10', 'Black', 700),
+    { type: 'job.create', id: 'J-1', spool: 'S-10', file: 'bracket.gcode', weightMg: 10_000 },
+  ],
+  { workstations: 2 },
+);
 
 const list = (page: Page) => page.getByRole('table', { name: 'All spools', exact: true });
 const checkboxOf = (page: Page, id: string) =>
@@ -59,18 +62,14 @@ async function openList(number: number): Promise<Page> {
   return page;
 }
 
-/** The desktop window keeps its search and selection between tests. A search brings out the ID column. */
-async function resetList(page: Page): Promise<void> {
-  await page.getByRole('searchbox', { name: 'Search filament' }).fill('S-');
-  const clear = button(page, 'Clear selection');
-  if ((await clear.count()) > 0) await clear.click();
-}
+/** A search brings out the ID column. */
+const showIds = (page: Page) => page.getByRole('searchbox', { name: 'Search filament' }).fill('S-');
 
 describe('spool list', () => {
   let page: Page;
   beforeEach(async () => {
     page = await openList(1);
-    await resetList(page);
+    await showIds(page);
   });
 
   it('sorts by column from the keyboard and sets aria-sort', async () => {
@@ -119,7 +118,7 @@ describe('bulk actions', () => {
   it('moves spools selected by keyboard and replicates the change', async () => {
     const page = await openList(1);
     const otherPage = await openList(2);
-    await resetList(page);
+    await showIds(page);
     await columnHeader(page, 'ID').getByRole('button').click();
     await sortedBy(page, 'ID', 'ascending');
     await checkboxOf(page, 'S-1').focus();
@@ -147,7 +146,7 @@ describe('bulk actions', () => {
 
   it('refuses the whole batch, names the blocking spool and keeps the selection', async () => {
     const page = await openList(1);
-    await resetList(page);
+    await showIds(page);
     await page.getByRole('checkbox', { name: 'Select all shown' }).focus();
     await page.keyboard.press('ControlOrMeta+a');
     await expectText(bar(page), '5 selected');
@@ -169,7 +168,7 @@ describe('bulk actions', () => {
 
   it('edits a range selected with Shift', async () => {
     const page = await openList(1);
-    await resetList(page);
+    await showIds(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('azure');
     await expect.poll(() => idsIn(page)).toHaveLength(3);
     const [first = '', , last = ''] = await idsIn(page);
@@ -190,7 +189,7 @@ describe('bulk actions', () => {
 
   it('shows a saving indicator on the affected rows', async () => {
     const page = await openList(1);
-    await resetList(page);
+    await showIds(page);
     await checkboxOf(page, 'S-1').check();
     await checkboxOf(page, 'S-3').check();
     await button(bar(page), 'Edit…').click();
@@ -212,7 +211,7 @@ describe('bulk actions', () => {
 
   it('weighs spools one by one and keeps invalid input for correction', async () => {
     const page = await openList(1);
-    await resetList(page);
+    await showIds(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('black');
     await expect.poll(() => idsIn(page)).toHaveLength(2);
     const [first = '', second = ''] = await idsIn(page);

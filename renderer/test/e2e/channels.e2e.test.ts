@@ -17,7 +17,7 @@ import {
   openSettings,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([], { workstations: 1 });
+const fixture = setupE2e();
 
 it('adds, tests, edits and removes a webhook', async () => {
   const target = await startReceiver();

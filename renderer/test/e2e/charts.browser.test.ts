@@ -1,14 +1,14 @@
 /** The metrics charts on the Computers page. */
 import { expect, it } from 'vitest';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { goTo } from '../support/pages.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 
-const fixture = setupBrowserE2e([]);
+const fixture = setupE2e();
 
-/** Opens a workstation's details and returns a function that locates a metric by name. */
-async function metricsOf(workstation: number) {
-  const page = await fixture().ui.open(workstation);
+/** Opens the workstation's details and returns a function that locates a metric by name. */
+async function openMetrics() {
+  const page = await fixture().ui.open(1);
   await goTo(page, 'Computers');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This computer in the last five minutes' });
@@ -17,7 +17,7 @@ async function metricsOf(workstation: number) {
 
 it('charts recent throughput, latency and memory', async () => {
   const { shop } = fixture();
-  const metric = await metricsOf(1);
+  const metric = await openMetrics();
   const chartOf = (name: string | RegExp) => metric(name).getByRole('img');
   const peakOf = (name: string | RegExp) => chartOf(name).getAttribute('aria-label');
   const soon = { timeout: 20_000 };
@@ -35,7 +35,7 @@ it('charts recent throughput, latency and memory', async () => {
 });
 
 it('labels the axes and the series', async () => {
-  const metric = await metricsOf(1);
+  const metric = await openMetrics();
   expect(await metric('Pending').locator('.chart span').allTextContents()).toEqual([
     '10',
     '0',
@@ -46,8 +46,8 @@ it('labels the axes and the series', async () => {
 });
 
 it('clears the values within seconds after the workstation stops responding', async () => {
-  const figure = (await metricsOf(3))('Memory').getByRole('definition').first();
+  const figure = (await openMetrics())('Memory').getByRole('definition').first();
   await expect.poll(() => figure.textContent()).toMatch(/\d MB/);
-  await fixture().shop.kill(3);
+  await fixture().shop.kill(1);
   await expect.poll(() => figure.textContent(), { timeout: 10_000 }).toBe('–');
 });

@@ -16,31 +16,28 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const fixture = setupE2e(
-  [
-    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
-    { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
-    {
-      type: 'spool.create',
-      id: 'S-1',
-      filament: { id: 'F-1' },
-      totalMg: 1_000_000,
-      remainingMg: 500_000,
-    },
-    {
-      type: 'job.create',
-      id: 'J-1',
-      printer: 'MK4S-1',
-      spool: 'S-1',
-      file: 'a.gcode',
-      weightMg: 5_000,
-      estimateSeconds: 7_200,
-    },
-    { type: 'job.start', id: 'J-1' },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
+  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+  {
+    type: 'spool.create',
+    id: 'S-1',
+    filament: { id: 'F-1' },
+    totalMg: 1_000_000,
+    remainingMg: 500_000,
+  },
+  {
+    type: 'job.create',
+    id: 'J-1',
+    printer: 'MK4S-1',
+    spool: 'S-1',
+    file: 'a.gcode',
+    weightMg: 5_000,
+    estimateSeconds: 7_200,
+  },
+  { type: 'job.start', id: 'J-1' },
+]);
 
 /** Text that indicates a broken time calculation. */
 const BROKEN_TIME = /NaN|Invalid|Infinity|undefined|-\d+ (s|min|h|days?)\b|-\d+%/;
@@ -107,7 +104,7 @@ it('restores a draft saved before the clock was set back', async () => {
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, { Manufacturer: 'Creality', Model: 'K1', Note: 'from the future' });
   // The new page has the real clock, an hour behind the draft's timestamp.
-  const reopened = await fixture().ui.reopen(1, page);
+  const reopened = await fixture().ui.reopen(page);
   const restored = reopened.getByRole('dialog', { name: 'Add printer', exact: true });
   await restored.waitFor();
   expect(await fieldOf(restored, 'Note').inputValue()).toBe('from the future');

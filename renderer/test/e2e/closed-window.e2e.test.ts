@@ -2,10 +2,13 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
-import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
-import { button, goTo, waitForDetached, printerOf, expectText } from '../support/pages.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { button, waitForDetached, printerOf, expectText } from '../support/pages.ts';
 
-const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
+const fixture = setupE2e(
+  [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
+  { workstations: 3 },
+);
 const NUMBER = 1;
 const others = [2, 3];
 
@@ -22,12 +25,6 @@ const chooseInMenu = async (page: Page, item: string) => {
   await button(printerOf(page, 'MK4S-1'), 'More actions for MK4S-1').click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 };
-/** The app always opens on Today. */
-async function reopenOnPrinters(page: Page): Promise<Page> {
-  const reopened = await closeAndReopen(fixture(), NUMBER, page);
-  await goTo(reopened, 'Printers');
-  return reopened;
-}
 /** Storage keys of the unconfirmed commands that the next window would report. */
 const unconfirmedKeys = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('printraft.command.')));
@@ -42,7 +39,7 @@ it('reports an unconfirmed change on reopening and applies it once', async () =>
   await chooseInMenu(page, 'Start maintenance');
   await expectText(printerOf(page, 'MK4S-1'), 'Saving…');
 
-  const reopened = await reopenOnPrinters(page);
+  const reopened = await ui.reopen(page);
   await expectText(unconfirmedNotice(reopened), 'printer MK4S-1', 'may not have been saved');
   for (const number of others) shop.signal(number, 'SIGCONT');
   await shop.waitForLeader();
@@ -52,7 +49,7 @@ it('reports an unconfirmed change on reopening and applies it once', async () =>
 
   // Once confirmed, it is not reported again.
   await vi.waitFor(async () => expect(await unconfirmedKeys(reopened)).toEqual([]), UI_TIMEOUT_MS);
-  const third = await reopenOnPrinters(reopened);
+  const third = await ui.reopen(reopened);
   await expectText(printerOf(third, 'MK4S-1'), /maintenance/i);
   expect(await unconfirmedKeys(third)).toEqual([]);
 });
@@ -63,7 +60,7 @@ it('does not report a change confirmed before the window closed', async () => {
   await chooseInMenu(page, 'End maintenance');
   await expectText(printerOf(page, 'MK4S-1'), 'Idle');
   await vi.waitFor(async () => expect(await unconfirmedKeys(page)).toEqual([]), UI_TIMEOUT_MS);
-  const reopened = await reopenOnPrinters(page);
+  const reopened = await ui.reopen(page);
   await expectText(printerOf(reopened, 'MK4S-1'), 'Idle');
   expect(await unconfirmedKeys(reopened)).toEqual([]);
 });

@@ -49,14 +49,17 @@ const start = (name: string): CommandInput => ({
   anyway: true,
 });
 
-const fixture = setupE2e([
-  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
-  ...['cancel', 'weigh', 'edit', 'wait'].flatMap((name) => job(name)),
-  ...job('short', { estimateSeconds: 20 }),
-  ...['weigh', 'edit'].map(start),
-  ...['P-old', 'P-slot'].map(printer),
-  ...['S-old', 'S-mine', 'S-theirs'].map(spool),
-]);
+const fixture = setupE2e(
+  [
+    { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+    ...['cancel', 'weigh', 'edit', 'wait'].flatMap((name) => job(name)),
+    ...job('short', { estimateSeconds: 20 }),
+    ...['weigh', 'edit'].map(start),
+    ...['P-old', 'P-slot'].map(printer),
+    ...['S-old', 'S-mine', 'S-theirs'].map(spool),
+  ],
+  { workstations: 3 },
+);
 
 const runElsewhere = (...commands: readonly CommandInput[]) => seedAsOwner(fixture().shop.url(2), commands);
 

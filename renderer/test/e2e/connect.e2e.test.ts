@@ -38,7 +38,7 @@ const expectStatus = (id: string, expected: object) =>
   expect
     .poll(
       async (): Promise<unknown> =>
-        (await fetchAsOwner(`${fixture().shop.url(2)}/api/v2/printers/${id}/status`)).json(),
+        (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/${id}/status`)).json(),
       WAIT,
     )
     .toMatchObject(expected);

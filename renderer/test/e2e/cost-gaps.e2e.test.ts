@@ -15,7 +15,7 @@ import {
   waitForDetached,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([printer('P1'), job('J', { weightMg: 100_000 })], { workstations: 1 });
+const fixture = setupE2e([printer('P1'), job('J', { weightMg: 100_000 })]);
 
 it('leads from an unknown cost to a complete one, also for a print that has ended', async () => {
   const page = await fixture().ui.open(1);

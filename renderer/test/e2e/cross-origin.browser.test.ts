@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runCli } from '#electron/cli/testing/run-cli.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { signInAsOwner } from '#electron/test/support/owner.ts';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { fetchRecords } from '../support/rest-records.ts';
 import { serveThirdPartySite } from '../support/third-party-site.ts';
 import type { ThirdPartySite } from '../support/third-party-site.ts';
 
-const fixture = setupBrowserE2e([
+const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'secret' },
 ]);
 
@@ -104,15 +104,13 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
   const open = async () => {
     const { shop, ui } = fixture();
     const page = await ui.openExternal(`http://${host}:${site.port}/`);
-    for (const number of shop.numbers) await signInAsOwner(page.context(), shop.url(number));
+    await signInAsOwner(page.context(), shop.url(1));
     return page;
   };
 
   it('cannot open the UI WebSocket', async () => {
     const page = await open();
-    for (const number of fixture().shop.numbers) {
-      expect(await opensSocket(page, fixture().shop.url(number))).toBe(false);
-    }
+    expect(await opensSocket(page, fixture().shop.url(1))).toBe(false);
   });
 
   it('cannot read responses', async () => {
@@ -123,7 +121,7 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
 
   it('cannot write by script or form', async () => {
     const { shop } = fixture();
-    const before = await fetchRecords(shop, 2);
+    const before = await fetchRecords(shop, 1);
     const page = await open();
     for (const call of WRITES) expect((await fetchText(page, shop.url(1), call)) ?? '').toBe('');
     const pendingResponse = page.waitForResponse((response) => response.request().method() === 'POST');
@@ -137,7 +135,7 @@ describe.each(['127.0.0.1', 'localhost'])('a cross-origin page on %s', (host) =>
       `${shop.url(1)}/api/v1/printers`,
     );
     expect((await pendingResponse).status()).toBe(403);
-    expect(await fetchRecords(shop, 2)).toBe(before);
+    expect(await fetchRecords(shop, 1)).toBe(before);
   });
 
   it('cannot frame the UI', async () => {

@@ -1,15 +1,13 @@
 /** Form input must survive any failure before it is submitted. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { OpenDialog } from '../../store/ui-store.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
-import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
-import { isInLocalStorageOnDisk } from '../support/local-storage-on-disk.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   dialogOf,
-  fieldOf,
   filamentOf,
   waitForDetached,
   goTo,
@@ -32,46 +30,57 @@ import { dropFiles } from '../support/drop-files.ts';
 const spool = (id: string, remainingMg: number) =>
   ({ type: 'spool.create', id, filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg, note: '' }) as const;
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '', slots: 2 },
-  { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
-  { type: 'task.create', printer: 'XL-1', name: 'Oil' },
-  spool('S-1', 500_000),
-  spool('S-2', 400_000),
-  spool('S-EMPTY', 0),
-  {
-    type: 'job.create',
-    id: 'J-1',
-    printer: 'XL-1',
-    spool: 'S-1',
-    file: 'a.gcode',
-    weightMg: 50_000,
-    note: '',
-    copies: 2,
-  },
-  { type: 'job.create', id: 'J-2', printer: null, spool: 'S-2', file: 'b.gcode', weightMg: 5_000, note: '' },
-  {
-    type: 'job.create',
-    id: 'J-3',
-    printer: 'XL-1',
-    spool: 'S-1',
-    file: 'c.gcode',
-    weightMg: 1_000,
-    copies: 2,
-  },
-  { type: 'job.create', id: 'J-4', file: 'd.gcode', material: 'PLA', weightMg: 1_000, approval: 'pending' },
-  { type: 'job.start', id: 'J-3' },
-  { type: 'job.finish', id: 'J-3' },
-  { type: 'job.start', id: 'J-1', cleared: true },
-  {
-    type: 'order.create',
-    id: 'O-1',
-    customer: 'Grace',
-    externalId: '#1',
-    lines: [{ sku: 'MUG', quantity: 1 }],
-  },
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '', slots: 2 },
+    { type: 'filament.create', id: 'F-1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: null },
+    { type: 'task.create', printer: 'XL-1', name: 'Oil' },
+    spool('S-1', 500_000),
+    spool('S-2', 400_000),
+    spool('S-EMPTY', 0),
+    {
+      type: 'job.create',
+      id: 'J-1',
+      printer: 'XL-1',
+      spool: 'S-1',
+      file: 'a.gcode',
+      weightMg: 50_000,
+      note: '',
+      copies: 2,
+    },
+    {
+      type: 'job.create',
+      id: 'J-2',
+      printer: null,
+      spool: 'S-2',
+      file: 'b.gcode',
+      weightMg: 5_000,
+      note: '',
+    },
+    {
+      type: 'job.create',
+      id: 'J-3',
+      printer: 'XL-1',
+      spool: 'S-1',
+      file: 'c.gcode',
+      weightMg: 1_000,
+      copies: 2,
+    },
+    { type: 'job.create', id: 'J-4', file: 'd.gcode', material: 'PLA', weightMg: 1_000, approval: 'pending' },
+    { type: 'job.start', id: 'J-3' },
+    { type: 'job.finish', id: 'J-3' },
+    { type: 'job.start', id: 'J-1', cleared: true },
+    {
+      type: 'order.create',
+      id: 'O-1',
+      customer: 'Grace',
+      externalId: '#1',
+      lines: [{ sku: 'MUG', quantity: 1 }],
+    },
+  ],
+  { workstations: 3 },
+);
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -625,14 +634,8 @@ async function expectRestored(
   return dialog;
 }
 
-const isApp = inject('host') === 'desktop';
 /** One form of each screen, for slow failures that treat all forms alike. */
 const SAMPLE = ['printer.create', 'filament.edit', 'job.create'] as const;
-
-async function reload(page: Page): Promise<Page> {
-  await page.reload();
-  return page;
-}
 
 beforeEach(async () => {
   await fixture().shop.startAll();
@@ -656,13 +659,9 @@ describe('every form', () => {
         expect(await readFields(filled)).toEqual(values);
       }
 
-      const crashAndClose = async () => {
-        const crashed = await fixture().ui.crash(number, first);
-        await expectRestored(crashed, title, values);
-        return closeAndReopen(fixture(), number, crashed);
-      };
-      // The browser takes every form through both. The app has to restart, which takes seconds.
-      const opened = await (isApp && !SAMPLE.some((one) => one === kind) ? reload(first) : crashAndClose());
+      const crashed = await fixture().ui.crash(first);
+      await expectRestored(crashed, title, values);
+      const opened = await fixture().ui.reopen(crashed);
       const dialog = await expectRestored(opened, title, values);
 
       // Closing the dialog discards the draft, like Cancel.
@@ -689,25 +688,7 @@ describe('leader failure', () => {
   });
 });
 
-describe.runIf(isApp)('killing the app', () => {
-  it('keeps input typed just before', async () => {
-    const { shop, ui } = fixture();
-    const page = await ui.open(1);
-    const dialog = await FORMS['job.create'].open(page);
-    const file = fieldOf(dialog, 'File');
-    const isPersisted = (text: string) => isInLocalStorageOnDisk(shop.directory(1), text);
-    await file.pressSequentially('half-');
-    await expect.poll(() => isPersisted('half-')).toBe(true);
-    await file.pressSequentially('typed.gcode');
-    const values = await readFields(dialog);
-    // Chromium would take five seconds to flush on its own.
-    await expect.poll(() => isPersisted('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
-    await shop.restart(1, 'SIGKILL');
-    await expectRestored(await ui.reopen(1, page), 'New job', values);
-  });
-});
-
-describe.skipIf(isApp)('two tabs', () => {
+describe('two tabs', () => {
   it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
     const { ui } = fixture();
     const one = await ui.open(1);

@@ -1,14 +1,12 @@
 /** Render errors. Browser only, because the tests must intercept the WebSocket. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { expectText } from '../support/pages.ts';
 
 const BROKEN = 'Something went wrong';
 
-const fixture = setupBrowserE2e([
-  { type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'MK4S', note: '' },
-]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'P-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { level: 1, name });
 const goTo = (page: Page, name: string) =>

@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { sha256 } from '#electron/files/library/testing/gcode.ts';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
@@ -26,20 +26,17 @@ import {
 } from '../support/pages.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
-const fixture = setupE2e(
-  [
-    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-    {
-      type: 'spool.create',
-      id: 'S-1',
-      totalMg: 1_000_000,
-      remainingMg: 1_000_000,
-      filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Orange' } },
-    },
-    { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+  {
+    type: 'spool.create',
+    id: 'S-1',
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+    filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Orange' } },
+  },
+  { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+]);
 
 const partOf = (page: Page, name: string) => page.getByRole('row', { name, exact: true });
 const jobsOf = (page: Page, file: string) => page.getByRole('row').filter({ hasText: file });
@@ -52,9 +49,7 @@ const expectThumbnail = (within: Locator) =>
   );
 
 async function expectPictureOnPhone(page: Page, within: Locator): Promise<void> {
-  const size = page.viewportSize();
-  // The desktop app's window has no viewport to go back to.
-  if (size === null) return;
+  const size = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 844 });
   await poll(() => page.evaluate(findOverflow)).toEqual([]);
   expect(await within.locator('.thumbnail').isVisible()).toBe(true);
@@ -154,15 +149,12 @@ it('only stores a file dropped on the library, where it can be renamed, found, d
   await page.getByRole('searchbox').fill('gifts pen-cup.ufp');
   await waitForDetached(partOf(page, 'first-aid-sign'));
   const card = partOf(page, 'Cup');
-  // The app's native dialog is covered by files.desktop.test.ts.
-  if (inject('host') === 'browser') {
-    await button(card, 'More actions for Cup').click();
-    const item = page.getByRole('menuitem', { name: 'Download' });
-    const [download] = await Promise.all([page.waitForEvent('download'), item.click()]);
-    expect((await readFile(await download.path())).equals(await readFile(samplePath('pen-cup.ufp')))).toBe(
-      true,
-    );
-  }
+  await button(card, 'More actions for Cup').click();
+  const item = page.getByRole('menuitem', { name: 'Download' });
+  const [download] = await Promise.all([page.waitForEvent('download'), item.click()]);
+  expect((await readFile(await download.path())).equals(await readFile(samplePath('pen-cup.ufp')))).toBe(
+    true,
+  );
   // A job would make this fail.
   await submit(await openByMenu(card, 'Cup', 'Delete', 'Delete pen-cup.ufp?'), 'Delete file');
   await waitForDetached(card);

@@ -13,7 +13,7 @@ import {
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
 import { button, dialogOf, goTo, openSettings, printerOf, expectText } from '../support/pages.ts';
 
-const { ui, joiner: openJoiner, member, closeAndReopen } = setupOnboarding();
+const { ui, joiner: openJoiner, member } = setupOnboarding();
 
 it('creates a shop with one field and one click, and adds a printer without an operator prompt', async () => {
   const page = await openJoiner();
@@ -37,9 +37,9 @@ it('keeps onboarding input, except the invitation, across a crash and a new wind
     for (const [label, text] of Object.entries({ ...typed, Invitation: '' }))
       await expect.poll(() => window.getByLabel(label, { exact: true }).inputValue()).toBe(text);
   };
-  const crashed = await ui().crash(page.number, page);
+  const crashed = await ui().crash(page);
   await expectRestored(crashed);
-  const opened = await closeAndReopen(page.number, crashed);
+  const opened = await ui().reopen(crashed);
   await expectRestored(opened);
   await button(opened, 'Back').click();
   expect(await opened.getByLabel('Shop name').inputValue()).toBe('Southside 🧵');

@@ -26,12 +26,15 @@ const spool = (id: string) =>
 const job = (id: string) =>
   ({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 }) as const;
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-  ...['S-1', 'S-2', 'S-3'].map(spool),
-  { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
-  ...['J-1', 'J-2'].map(job),
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+    ...['S-1', 'S-2', 'S-3'].map(spool),
+    { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+    ...['J-1', 'J-2'].map(job),
+  ],
+  { workstations: 2 },
+);
 
 async function pressEnter(target: Locator): Promise<void> {
   await target.focus();
@@ -56,7 +59,7 @@ describe('focus', () => {
   });
 
   it('stays on the printer card when its button disappears', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     const card = printerOf(page, 'MK4S-1');
     await pressEnter(button(card, 'Finish'));
     await expectText(card, 'Plate to clear');

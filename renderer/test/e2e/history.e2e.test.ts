@@ -25,24 +25,21 @@ const print = (name: string, printer: string, spool: string): CommandInput[] => 
   { type: 'printer.clear', id: printer },
 ];
 
-const fixture = setupE2e(
-  [
-    printer('A'),
-    printer('B'),
-    printer('C'),
-    // Screens show a spool's colour, not its id.
-    ...['S1', 'OLD', 'NEW', 'LOW'].map((id) => spool(id, {}, { colour: id })),
-    { type: 'spool.move', id: 'S1', printer: 'A', slot: 1 },
-    { type: 'spool.weigh', id: 'S1', remainingMg: 95_000 },
-    ...print('hook', 'A', 'S1'),
-    { type: 'spool.move', id: 'OLD', printer: 'B', slot: 1 },
-    ...['base', 'lid', 'knob', 'clip'].flatMap((name) => print(name, 'B', 'OLD')),
-    { type: 'printer.changeSpool', id: 'B', from: 'OLD', spool: 'NEW' },
-    { type: 'spool.move', id: 'LOW', printer: 'C', slot: 1 },
-    ...print('cap', 'C', 'LOW'),
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  printer('A'),
+  printer('B'),
+  printer('C'),
+  // Screens show a spool's colour, not its id.
+  ...['S1', 'OLD', 'NEW', 'LOW'].map((id) => spool(id, {}, { colour: id })),
+  { type: 'spool.move', id: 'S1', printer: 'A', slot: 1 },
+  { type: 'spool.weigh', id: 'S1', remainingMg: 95_000 },
+  ...print('hook', 'A', 'S1'),
+  { type: 'spool.move', id: 'OLD', printer: 'B', slot: 1 },
+  ...['base', 'lid', 'knob', 'clip'].flatMap((name) => print(name, 'B', 'OLD')),
+  { type: 'printer.changeSpool', id: 'B', from: 'OLD', spool: 'NEW' },
+  { type: 'spool.move', id: 'LOW', printer: 'C', slot: 1 },
+  ...print('cap', 'C', 'LOW'),
+]);
 
 const rowOf = (history: Locator, text: string | RegExp) =>
   history.getByRole('listitem').filter({ hasText: text });

@@ -1,12 +1,12 @@
 /** Import and export through the UI. Imports are previewed, then applied atomically. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
-import { describe, expect, inject, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MAX_FILE_BYTES } from '#shared/contract/limits.ts';
 import { exportShop } from '#shared/transfer/export.ts';
 import { shopifyCsv } from '#shared/transfer/testing/order-files.ts';
 import { shopOf } from '#shared/transfer/testing/shops.ts';
-import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   dialogOf,
@@ -20,18 +20,22 @@ import {
   type ScreenName,
   openSettings,
 } from '../support/pages.ts';
+import { storedFileNames } from '../support/stored-files.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },
-  {
-    type: 'spool.create',
-    id: 'S-1',
-    totalMg: 1_000_000,
-    remainingMg: 900_000,
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'White' } },
-  },
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },
+    {
+      type: 'spool.create',
+      id: 'S-1',
+      totalMg: 1_000_000,
+      remainingMg: 900_000,
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'White' } },
+    },
+  ],
+  { workstations: 3 },
+);
 
 async function fromMenu(page: Page, item: string): Promise<void> {
   await button(page.getByRole('main'), 'Import and export').click();
@@ -207,29 +211,16 @@ describe('third-party formats', () => {
   });
 });
 
-/** Names of the files in IndexedDB, which the page writes in the background. */
-const storedFileNames = (page: Page) =>
-  page.evaluate(async () => {
-    // Opening a missing database would create it without its object store.
-    if (!(await indexedDB.databases()).some(({ name }) => name === 'printraft')) return [];
-    const opening = indexedDB.open('printraft');
-    await new Promise((resolve) => (opening.onsuccess = resolve));
-    const reading = opening.result.transaction('files').objectStore('files').getAll() as IDBRequest<File[]>;
-    await new Promise((resolve) => (reading.onsuccess = resolve));
-    opening.result.close();
-    return reading.result.map(({ name }) => name);
-  });
-
 it('keeps the selected file across a crash and a new window until the dialog is closed', async () => {
   const { ui } = fixture();
-  const page = await ui.open(3);
+  const page = await ui.open(1);
   const dialog = await openImport(page);
   await selectFile(dialog, 'left.csv', 'Maker,Model\nVoron,Trident\n');
   await expectText(dialog, /1 printer will be added\./);
   await expect.poll(() => storedFileNames(page)).toContain('left.csv');
-  const crashed = await ui.crash(3, page);
+  const crashed = await ui.crash(page);
   await expectText(dialogOf(crashed, 'Import'), /left\.csv/, /1 printer will be added\./);
-  const next = await closeAndReopen(fixture(), 3, crashed);
+  const next = await ui.reopen(crashed);
   const again = dialogOf(next, 'Import');
   await expectText(again, /left\.csv/, /1 printer will be added\./);
   await button(again.locator('footer'), 'Close').click();
@@ -273,9 +264,8 @@ it('applies an interrupted import exactly once when retried', async () => {
   await expectText(page.getByRole('main'), /added 300 printers at once/);
 });
 
-// The desktop app shows a save dialog, which has its own test.
-it.runIf(inject('host') === 'browser')('exports records that re-import without changes', async () => {
-  const page = await fixture().ui.open(3);
+it('exports records that re-import without changes', async () => {
+  const page = await fixture().ui.open(1);
   const download = async (press: () => Promise<void>) => {
     const [file] = await Promise.all([page.waitForEvent('download'), press()]);
     return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };

@@ -8,40 +8,37 @@ import { button, goTo, jobOf, expectText, dialogOf, submit } from '../support/pa
 /** Number of archived jobs. */
 const OLDER = 30;
 
-const fixture = setupE2e(
-  [
+const fixture = setupE2e([
+  {
+    type: 'spool.create',
+    id: 'S-1',
+    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  },
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' },
+  // J-1 has no assigned printer but was printed on XL-1.
+  {
+    type: 'job.create',
+    id: 'J-1',
+    file: 'gear-1.gcode',
+    material: 'PLA',
+    weightMg: 1,
+    customer: 'Ada & Co',
+  },
+  { type: 'job.start', id: 'J-1', printer: 'XL-1', spool: 'S-1', anyway: true },
+  { type: 'job.finish', id: 'J-1' },
+  ...Array.from({ length: RECENT_JOBS + OLDER - 1 }, (_, n) => `J-${n + 2}`).flatMap((id) => [
     {
-      type: 'spool.create',
-      id: 'S-1',
-      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-      totalMg: 1_000_000,
-      remainingMg: 1_000_000,
+      ...({ type: 'job.create', id, file: `part-${id.slice(2)}.gcode`, weightMg: 1 } as const),
+      printer: 'MK4S-1',
+      spool: 'S-1',
+      note: id === 'J-5' ? 'urgent for Grace' : '',
     },
-    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' },
-    // J-1 has no assigned printer but was printed on XL-1.
-    {
-      type: 'job.create',
-      id: 'J-1',
-      file: 'gear-1.gcode',
-      material: 'PLA',
-      weightMg: 1,
-      customer: 'Ada & Co',
-    },
-    { type: 'job.start', id: 'J-1', printer: 'XL-1', spool: 'S-1', anyway: true },
-    { type: 'job.finish', id: 'J-1' },
-    ...Array.from({ length: RECENT_JOBS + OLDER - 1 }, (_, n) => `J-${n + 2}`).flatMap((id) => [
-      {
-        ...({ type: 'job.create', id, file: `part-${id.slice(2)}.gcode`, weightMg: 1 } as const),
-        printer: 'MK4S-1',
-        spool: 'S-1',
-        note: id === 'J-5' ? 'urgent for Grace' : '',
-      },
-      { type: 'job.cancel', id } as const,
-    ]),
-  ],
-  { workstations: 1 },
-);
+    { type: 'job.cancel', id } as const,
+  ]),
+]);
 
 const older = (page: Page) => page.getByRole('region', { name: 'Older jobs' });
 const search = (page: Page) => page.getByRole('searchbox', { name: 'Search jobs' });

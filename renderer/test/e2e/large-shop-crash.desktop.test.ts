@@ -10,7 +10,7 @@ import { buildMachine, toBootstrapRecord } from '#electron/test/support/large-sh
 import { readClusterFile } from '#electron/node/config/cluster-file.ts';
 import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
 import { starve } from '#electron/test/support/starve.ts';
-import { setupE2e } from '../support/e2e-fixture.ts';
+import { setupApp } from '../support/app-fixture.ts';
 import { isInLocalStorageOnDisk } from '../support/local-storage-on-disk.ts';
 import {
   button,
@@ -25,7 +25,7 @@ import {
 } from '../support/pages.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
-/** The throttled workstation. */
+/** The throttled workstation, which is the app. */
 const SLOW = 1;
 const OTHERS = [2, 3] as const;
 /** CPU throttling rate of its pages, then the run and pause intervals of its process. */
@@ -46,7 +46,7 @@ async function seedHistory(shop: ShopProcesses): Promise<void> {
   await writeDataDirectories(await buildMachine(toBootstrapRecord(cluster), FINISHED_JOBS), cluster, targets);
 }
 
-const fixture = setupE2e([], { prepare: seedHistory });
+const fixture = setupApp([], { prepare: seedHistory, workstations: 3 });
 
 /** Returns a workstation's CSV export as rows by id. */
 async function exportRows(number: number, sheet: string): Promise<ReadonlyMap<string, string>> {
@@ -69,7 +69,7 @@ it('saves an in-flight job exactly once after a kill and keeps all existing jobs
   const { shop, ui } = fixture();
   const before = await exportRows(OTHERS[0], 'jobs');
   expect(before.size).toBeGreaterThan(FINISHED_JOBS);
-  const page = await throttle(await ui.open(SLOW));
+  const page = await throttle(await ui.open());
   const stopStarving = starve(shop, SLOW, AWAKE_MS, ASLEEP_MS);
   await goTo(page, 'Jobs');
   const order = { File: 'urgent.gcode', Material: 'PLA', 'Filament needed (g)': '12.5', ID: 'URGENT' };
@@ -84,7 +84,7 @@ it('saves an in-flight job exactly once after a kill and keeps all existing jobs
   await shop.kill(SLOW);
   for (const number of OTHERS) shop.signal(number, 'SIGCONT');
   await shop.start(SLOW);
-  const restored = dialogOf(await throttle(await ui.reopen(SLOW, page)), 'New job');
+  const restored = dialogOf(await throttle(await ui.page()), 'New job');
   await expectText(restored, 'change could not be confirmed');
   expect(await valuesOf(restored, Object.keys(order))).toEqual(order);
   await button(restored, 'Check again').click();

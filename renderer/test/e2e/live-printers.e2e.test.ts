@@ -1,5 +1,5 @@
 /** Printing on simulated printers. Their clocks move only when a test advances them. */
-import { expect, inject, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
@@ -19,7 +19,7 @@ import {
 } from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
 
-const fixture = setupE2e();
+const fixture = setupE2e([], { workstations: 3 });
 
 /** Connects a new printer with a spool and the queued job `J-<id>`. */
 async function addPrinter(id: string) {
@@ -113,7 +113,7 @@ it('explains a failed start, and asks about a print that a reboot interrupted', 
   await expectText(card, 'Plate to clear');
 });
 
-it.skipIf(inject('host') === 'desktop')('re-renders only the tile of the printer that reports', async () => {
+it('re-renders only the tile of the printer that reports', async () => {
   const printer = await addPrinter('C');
   await addPrinter('D');
   await start('C');

@@ -11,12 +11,10 @@ import {
   signInHeading,
   storedText,
 } from '../support/access.ts';
-import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
+import { setupApp } from '../support/app-fixture.ts';
 import { button, dialogOf, expectText, fill, goTo, openByButton, submit } from '../support/pages.ts';
 
-const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }], {
-  workstations: 1,
-});
+const fixture = setupApp([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
 
 /** Uses the bridge as a compromised page would. Returns why each attempt failed. */
 async function bypassUi(page: Page): Promise<unknown> {
@@ -51,7 +49,7 @@ async function bypassUi(page: Page): Promise<unknown> {
 }
 
 it('opens without signing in, then locks and switches users once there are people', async () => {
-  let page = await fixture().ui.open(1);
+  let page = await fixture().ui.open();
   await setUpPeople(page);
   await page.locator('nav a[href="#/settings/integrations"]').click();
   const token = await openByButton(page, 'New token', 'New token');
@@ -93,7 +91,8 @@ it('opens without signing in, then locks and switches users once there are peopl
   await submit(change, 'Save');
 
   // The app starts locked, and a password stands in for a forgotten PIN.
-  page = await closeAndReopen(fixture(), 1, page);
+  await fixture().shop.restart(1, 'SIGTERM');
+  page = await fixture().ui.page();
   await button(page, 'Ada').click();
   await button(page, 'Use a password').click();
   await signIn(page, { Password: PASSWORD });

@@ -7,22 +7,19 @@ import { button, goTo, expectText } from '../support/pages.ts';
 const JOBS = 160;
 const SPOOLS = 120;
 
-const fixture = setupE2e(
-  [
-    {
-      type: 'spool.create',
-      count: SPOOLS,
-      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-      totalMg: 1_000_000,
-      remainingMg: 900_000,
-    },
-    ...Array.from({ length: JOBS }, (_, n) => ({
-      ...({ type: 'job.create', id: `J-${n + 1}`, material: 'PLA', weightMg: 1_000 } as const),
-      file: `bracket-${n + 1}.gcode`,
-    })),
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  {
+    type: 'spool.create',
+    count: SPOOLS,
+    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+    totalMg: 1_000_000,
+    remainingMg: 900_000,
+  },
+  ...Array.from({ length: JOBS }, (_, n) => ({
+    ...({ type: 'job.create', id: `J-${n + 1}`, material: 'PLA', weightMg: 1_000 } as const),
+    file: `bracket-${n + 1}.gcode`,
+  })),
+]);
 
 /** More rows than fit in the viewport plus overscan. */
 const MAX_ROWS = 70;

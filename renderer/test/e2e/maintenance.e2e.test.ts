@@ -1,5 +1,5 @@
 /** Maintenance tasks, spool labels and the scanner. */
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
@@ -19,19 +19,16 @@ import {
 } from '../support/pages.ts';
 import { scan } from '../support/scanner.ts';
 
-const fixture = setupE2e(
-  [
-    printer('P1'),
-    printer('P2'),
-    printer('P3', { model: 'XL' }),
-    spool('S-0001'),
-    spool('S-0002'),
-    spool('nylon-u'),
-    { type: 'spool.move', id: 'S-0001', printer: 'P1' },
-    { type: 'task.create', printer: 'P1', name: 'Oil', everyHours: 1, usedSeconds: 7_200 },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  printer('P1'),
+  printer('P2'),
+  printer('P3', { model: 'XL' }),
+  spool('S-0001'),
+  spool('S-0002'),
+  spool('nylon-u'),
+  { type: 'spool.move', id: 'S-0001', printer: 'P1' },
+  { type: 'task.create', printer: 'P1', name: 'Oil', everyHours: 1, usedSeconds: 7_200 },
+]);
 const get = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 
@@ -114,8 +111,7 @@ it('leaves an open form as it is when a spool is scanned', async () => {
   await submit(form.locator('footer'), 'Close');
 });
 
-// Electron has no PDF command in its debugging protocol.
-it.skipIf(inject('host') === 'desktop')('prints only the labels, on pages of the right size', async () => {
+it('prints only the labels, on pages of the right size', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Filament');
   await button(page, 'All spools').click();

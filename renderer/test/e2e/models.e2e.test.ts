@@ -22,9 +22,7 @@ import {
   waitForDetached,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }], {
-  workstations: 1,
-});
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
 
 let folder: string;
 beforeAll(async () => {

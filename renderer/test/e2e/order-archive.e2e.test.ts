@@ -9,16 +9,11 @@ const closed = (id: string, customer: string): CommandInput[] => [
   { type: 'order.cancel', id },
 ];
 
-const fixture = setupE2e(
-  [
-    ...closed('first', "Ada O'Brien"),
-    ...closed('second', 'Grace'),
-    ...Array.from({ length: RECENT_ORDERS + 60 }, (_, n) =>
-      closed(`O-${n}`, n < 60 ? 'Early' : 'Late'),
-    ).flat(),
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  ...closed('first', "Ada O'Brien"),
+  ...closed('second', 'Grace'),
+  ...Array.from({ length: RECENT_ORDERS + 60 }, (_, n) => closed(`O-${n}`, n < 60 ? 'Early' : 'Late')).flat(),
+]);
 
 async function openOrders() {
   const page = await fixture().ui.open(1);

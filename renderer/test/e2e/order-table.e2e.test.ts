@@ -9,7 +9,6 @@ const fixture = setupE2e(
     customer,
     lines: [{ sku: 'kit', quantity: 1, priceCents }],
   })),
-  { workstations: 1 },
 );
 
 async function openOrders() {

@@ -23,23 +23,20 @@ import {
   waitForDetached,
 } from '../support/pages.ts';
 
-const fixture = setupE2e(
-  [
-    // A printer and a spool for each material, both named after it.
-    ...['PETG', 'PLA'].flatMap((id): CommandInput[] => [
-      { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' },
-      {
-        type: 'spool.create',
-        id,
-        totalMg: 1_000_000,
-        remainingMg: 1_000_000,
-        filament: { product: { material: id, colour: 'Orange' } },
-      },
-    ]),
-    { type: 'job.create', id: 'Old', file: 'a.gcode', material: 'PLA', weightMg: 1_000, customer: 'Zed Ltd' },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  // A printer and a spool for each material, both named after it.
+  ...['PETG', 'PLA'].flatMap((id): CommandInput[] => [
+    { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' },
+    {
+      type: 'spool.create',
+      id,
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+      filament: { product: { material: id, colour: 'Orange' } },
+    },
+  ]),
+  { type: 'job.create', id: 'Old', file: 'a.gcode', material: 'PLA', weightMg: 1_000, customer: 'Zed Ltd' },
+]);
 
 async function runFromPalette(page: Page, text: string, option: string | RegExp): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k');

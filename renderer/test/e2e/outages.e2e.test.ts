@@ -24,7 +24,10 @@ import {
   submitUntilAccepted,
 } from '../support/printer-form.ts';
 
-const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
+const fixture = setupE2e(
+  [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
+  { workstations: 3 },
+);
 
 /** Too short to fit a form with an error message. */
 const SMALL = { width: 390, height: 480 };
@@ -77,7 +80,7 @@ describe('quorum loss', () => {
 
     // A leader takes a moment to notice that it has lost quorum.
     await until('there is no leader', async () => (await shop.leader()) === null);
-    await ui.resize(page, SMALL);
+    await page.setViewportSize(SMALL);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, printerFields('majority'));
     await button(dialog, 'Add printer').click();

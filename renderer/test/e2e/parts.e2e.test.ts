@@ -20,20 +20,17 @@ import {
 } from '../support/pages.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 
-const fixture = setupE2e(
-  [
-    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'Original Prusa MK4S' },
-    {
-      type: 'spool.create',
-      id: 'S-1',
-      filament: { product: { material: 'PLA', colour: 'White' } },
-      totalMg: 1_000_000,
-      remainingMg: 1_000_000,
-    },
-    { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'Original Prusa MK4S' },
+  {
+    type: 'spool.create',
+    id: 'S-1',
+    filament: { product: { material: 'PLA', colour: 'White' } },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  },
+  { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
+]);
 
 async function upload(name: string): Promise<string> {
   const body = await readFile(samplePath(name));

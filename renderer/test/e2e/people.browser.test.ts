@@ -11,7 +11,7 @@ import {
   storedText,
 } from '../support/access.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   dialogOf,
@@ -29,7 +29,9 @@ import {
 } from '../support/pages.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
-const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }], {
+  workstations: 2,
+});
 
 async function openAsSam(workstation: number) {
   const { shop, ui } = fixture();

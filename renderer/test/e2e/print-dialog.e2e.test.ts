@@ -21,9 +21,7 @@ import {
 
 const TITLE = 'Wall bracket for the dehumidifier in the cellar';
 const NAME = `${TITLE}_0.2mm_PLA_2h14m.gcode`;
-const fixture = setupE2e([printer('A'), spool('S1'), spool('S2'), job('J', { file: NAME })], {
-  workstations: 1,
-});
+const fixture = setupE2e([printer('A'), spool('S1'), spool('S2'), job('J', { file: NAME })]);
 const WAIT = { timeout: 20_000 };
 
 it('asks about a print, proposes its spool, and corrects, assigns and undoes it', async () => {

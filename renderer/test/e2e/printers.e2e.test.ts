@@ -20,28 +20,25 @@ const job = (id: string, more: object) =>
     ...more,
   }) as const;
 
-const fixture = setupE2e(
-  [
-    printer('MK4S-1', 'Hall 1'),
-    printer('MK4S-2', 'Hall 1'),
-    printer('XL-1', 'Hall 2'),
-    {
-      type: 'spool.create',
-      count: 2,
-      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-      totalMg: 1_000_000,
-      remainingMg: 1_000_000,
-    },
-    job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001', customer: 'Zed Ltd' }),
-    { type: 'job.start', id: 'J-OLD' },
-    { type: 'job.finish', id: 'J-OLD' },
-    job('J-NOW', { printer: 'XL-1', spool: 'S-0002', estimateSeconds: 7_200 }),
-    { type: 'job.start', id: 'J-NOW' },
-    job('J-ANY', {}),
-    job('J-NAMED', { printer: 'MK4S-1' }),
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  printer('MK4S-1', 'Hall 1'),
+  printer('MK4S-2', 'Hall 1'),
+  printer('XL-1', 'Hall 2'),
+  {
+    type: 'spool.create',
+    count: 2,
+    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  },
+  job('J-OLD', { printer: 'MK4S-1', spool: 'S-0001', customer: 'Zed Ltd' }),
+  { type: 'job.start', id: 'J-OLD' },
+  { type: 'job.finish', id: 'J-OLD' },
+  job('J-NOW', { printer: 'XL-1', spool: 'S-0002', estimateSeconds: 7_200 }),
+  { type: 'job.start', id: 'J-NOW' },
+  job('J-ANY', {}),
+  job('J-NAMED', { printer: 'MK4S-1' }),
+]);
 
 const headingOf = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true });
 const goToAddress = (page: Page, hash: string) =>

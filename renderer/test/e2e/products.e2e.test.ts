@@ -17,22 +17,17 @@ import {
   submit,
 } from '../support/pages.ts';
 
-const fixture = setupE2e(
-  [
-    { type: 'filament.create', maker: 'eSun', material: 'PETG', colour: 'Lilac', hex: null },
-    // Only a shop that keeps spools has shortages.
-    {
-      type: 'spool.create',
-      filament: { product: { material: 'ABS', colour: 'Grey' } },
-      totalMg: 1_000,
-      remainingMg: 1_000,
-    },
-    { type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] },
-  ],
+const fixture = setupE2e([
+  { type: 'filament.create', maker: 'eSun', material: 'PETG', colour: 'Lilac', hex: null },
+  // Only a shop that keeps spools has shortages.
   {
-    workstations: 1,
+    type: 'spool.create',
+    filament: { product: { material: 'ABS', colour: 'Grey' } },
+    totalMg: 1_000,
+    remainingMg: 1_000,
   },
-);
+  { type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] },
+]);
 const get = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 

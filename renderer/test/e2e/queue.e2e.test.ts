@@ -1,50 +1,12 @@
 /** Ordering, filtering and reordering the queue. */
-import type { Locator, Page } from 'playwright-core';
-import { describe, expect, inject, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, goTo, jobOf, expectText, openByButton, submit, jobsIn } from '../support/pages.ts';
+import { expectOrder, handleOf, handlesIn, openQueue, QUEUE } from '../support/queue.ts';
 
-const job = (id: string, more: object = {}) => ({
-  ...({ type: 'job.create', id, file: `${id}.gcode`, material: 'PLA', weightMg: 1_000 } as const),
-  ...more,
-});
-
-const fixture = setupE2e([
-  {
-    type: 'spool.create',
-    id: 'S-1',
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-  },
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
-  { type: 'spool.move', id: 'S-1', printer: 'MK4S-1', slot: 1 },
-  job('J-HIGH', { priority: 1 }),
-  ...['J-A', 'J-B', 'J-C', 'J-D'].map((id) => job(id)),
-  job('J-HELD', { priority: -1 }),
-  { type: 'job.hold', id: 'J-HELD', held: true },
-]);
-
-async function jobs(number: 1 | 2 | 3): Promise<Page> {
-  const page = await fixture().ui.open(number);
-  await goTo(page, 'Jobs');
-  await button(page.getByRole('table', { name: 'Queued jobs' }), 'No.').click();
-  return page;
-}
-
-const handleOf = (page: Page, id: string) => button(page.getByRole('main'), `Move ${id}.gcode`);
-
-/** Waits until the jobs are in that order. */
-async function expectOrder(page: Page, expected: string): Promise<void> {
-  const order = async () => {
-    const names = await handlesIn(page).evaluateAll((all) =>
-      all.map((element) => element.getAttribute('aria-label')),
-    );
-    return names.map((name) => (name ?? '').replace(/^Move J-|\.gcode$/g, '')).join(' ');
-  };
-  await expect.poll(order).toBe(expected);
-}
-const handlesIn = (page: Page) => page.getByRole('main').getByRole('button', { name: /^Move J-/ });
+const fixture = setupE2e(QUEUE, { workstations: 3 });
+const jobs = (number: number) => openQueue(fixture(), number);
 
 /** Waits for a screen reader announcement about the move. */
 const expectAnnouncement = (page: Page, detail: string | RegExp) =>
@@ -63,23 +25,10 @@ const pressKeys = (page: Page, id: string, codes: readonly string[]) =>
       handle.dispatchEvent(new KeyboardEvent('keydown', { code, bubbles: true, cancelable: true }));
   }, codes);
 
-async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
-  const start = await from.boundingBox();
-  const end = await to.boundingBox();
-  if (start === null || end === null) throw new Error('The drag source or target is not visible.');
-  const middle = (box: typeof start) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
-  await page.mouse.move(middle(start).x, middle(start).y);
-  await page.mouse.down();
-  await page.mouse.move(middle(end).x, middle(end).y, { steps: 8 });
-}
-
 async function choose(page: Page, id: string, item: string): Promise<void> {
   await button(jobOf(page, id), `More actions for ${id}.gcode`).click();
   await page.getByRole('menuitem', { name: item, exact: true }).click();
 }
-
-/** Keyboard-only runs use menus instead of dragging. */
-const isKeyboardOnly = inject('input') === 'keyboard';
 
 describe('queue', () => {
   it('reorders by keyboard and announces each step', async () => {
@@ -119,22 +68,7 @@ describe('queue', () => {
     await expectOrder(page, 'HIGH A C D B HELD');
   });
 
-  it.skipIf(isKeyboardOnly)('reorders by mouse and replicates the order', async () => {
-    const page = await jobs(1);
-    const otherPage = await jobs(2);
-    await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
-    await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.gcode.');
-    await page.mouse.up();
-    await expectOrder(page, 'HIGH D A C B HELD');
-    await expectOrder(otherPage, 'HIGH D A C B HELD');
-    await drag(page, handleOf(page, 'J-A'), handleOf(page, 'J-HIGH'));
-    await expectText(page.locator('.sort-hint'), 'Position 1 of 6, before J-HIGH.gcode.');
-    await page.mouse.up();
-    await expectOrder(page, 'A HIGH D C B HELD');
-    await expectText(jobOf(page, 'J-A'), 'High');
-  });
-
-  it.runIf(isKeyboardOnly)('reorders by menu and replicates the order', async () => {
+  it('reorders by menu and replicates the order', async () => {
     const page = await jobs(1);
     const otherPage = await jobs(2);
     await choose(page, 'J-D', 'Move up');
@@ -147,7 +81,7 @@ describe('queue', () => {
   });
 
   it('moves a job to the bottom from its menu', async () => {
-    const page = await jobs(3);
+    const page = await jobs(1);
     await choose(page, 'J-D', 'Move to bottom');
     await expectOrder(page, 'A HIGH C B D HELD');
   });

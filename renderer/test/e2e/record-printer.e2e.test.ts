@@ -1,12 +1,14 @@
 import { readFile } from 'node:fs/promises';
-import { expect, inject, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, waitForPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, openByMenu, printerOf, submit } from '../support/pages.ts';
 
-const fixture = setupE2e([{ type: 'printer.create', id: 'A', maker: 'Voron', model: '2.4' }]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'A', maker: 'Voron', model: '2.4' }], {
+  workstations: 3,
+});
 
 it('records a printer across closing the dialog, and saves the same file that every workstation serves', async () => {
   const { shop, ui } = fixture();
@@ -33,12 +35,9 @@ it('records a printer across closing the dialog, and saves the same file that ev
   expect(text).toContain('"state":"printing"');
   expect(text).not.toMatch(new RegExp(`Lovelace|${server.secret}|${server.identity}`));
   expect([await served(2), await served(3)]).toEqual([text, text]);
-  // The app's native dialog is covered by save-as.desktop.test.ts.
-  if (inject('host') === 'browser') {
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      button(dialog, 'Save recording').click(),
-    ]);
-    expect(await readFile(await download.path(), 'utf8')).toBe(text);
-  }
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(dialog, 'Save recording').click(),
+  ]);
+  expect(await readFile(await download.path(), 'utf8')).toBe(text);
 });

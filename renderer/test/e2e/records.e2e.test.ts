@@ -18,27 +18,30 @@ import {
   openPanel,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-  { type: 'printer.create', id: 'OLD-1', maker: 'Anet', model: 'A8', note: '' },
-  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
-  {
-    type: 'spool.create',
-    id: 'S-BLACK',
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-    note: '',
-  },
-  {
-    type: 'spool.create',
-    id: 'S-WHITE',
-    filament: { product: { maker: 'Polymaker', material: 'PLA', colour: 'Cotton White', hex: '#f5f1e6' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-    note: '',
-  },
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+    { type: 'printer.create', id: 'OLD-1', maker: 'Anet', model: 'A8', note: '' },
+    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: '' },
+    {
+      type: 'spool.create',
+      id: 'S-BLACK',
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+      note: '',
+    },
+    {
+      type: 'spool.create',
+      id: 'S-WHITE',
+      filament: { product: { maker: 'Polymaker', material: 'PLA', colour: 'Cotton White', hex: '#f5f1e6' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+      note: '',
+    },
+  ],
+  { workstations: 2 },
+);
 
 describe('creating records', () => {
   it('shows a new printer on another workstation without a reload', async () => {
@@ -53,7 +56,7 @@ describe('creating records', () => {
   });
 
   it('names a printer after its model', async () => {
-    const page = await fixture().ui.open(3);
+    const page = await fixture().ui.open(1);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
     await submit(dialog, 'Add printer');
@@ -76,7 +79,7 @@ describe('creating records', () => {
   });
 
   it('adds a spool of a new filament, and another of the same', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     const first = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
     await fill(first, {
@@ -122,7 +125,7 @@ describe('creating records', () => {
 describe('jobs', () => {
   it('creates, edits, starts and finishes a job and deducts its filament', async () => {
     const { ui } = fixture();
-    const [page, wall] = await Promise.all([ui.open(1), ui.open(3)]);
+    const [page, wall] = await Promise.all([ui.open(1), ui.open(2)]);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
     await fill(dialog, {
@@ -159,7 +162,7 @@ describe('jobs', () => {
   });
 
   it('confirms cancellation and releases the reservation', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     const panel = await openPanel(page, 'XL-1');
     const dialog = await openByButton(panel, 'New job', 'New job');
     expect(await fieldOf(dialog, 'Printer').inputValue()).toBe('XL-1');
@@ -222,7 +225,7 @@ describe('retiring', () => {
   });
 
   it('refuses to retire a printer with open jobs', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     const confirmation = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
     await button(confirmation, 'Retire printer').click();
     await expectText(confirmation.getByRole('alert'), /Printer XL-1 still has jobs\./);
@@ -232,7 +235,7 @@ describe('retiring', () => {
   });
 
   it('can be undone, and removes the printer from the job form', async () => {
-    const page = await fixture().ui.open(3);
+    const page = await fixture().ui.open(1);
     const retire = async () => {
       const confirmation = await openByMenu(
         printerOf(page, 'OLD-1'),
@@ -271,7 +274,7 @@ describe('refusals', () => {
   });
 
   it('shows insufficient filament on the weight field', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
     await fill(dialog, {

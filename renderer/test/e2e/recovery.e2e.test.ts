@@ -2,8 +2,7 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { describe, expect, inject, it } from 'vitest';
-import { evalInMain } from '#electron/desktop/testing/main-process.ts';
+import { describe, expect, it } from 'vitest';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { storedText } from '../support/access.ts';
@@ -28,7 +27,6 @@ import {
 } from '../support/pages.ts';
 
 const { member, joiner, processOf, restart, ui } = setupOnboarding();
-const inApp = inject('host') === 'desktop';
 
 const PASSPHRASE = 'under the doormat';
 /** New workstations must be stable for a while before they provide failover. */
@@ -91,23 +89,11 @@ async function rejoin(page: Page, approver: Page): Promise<string> {
   return page.getByRole('region', { name: 'Previous records' }).locator('code').innerText();
 }
 
-/** Makes the app's native dialogs choose `path`. */
-async function answerDialogs(page: WorkstationPage, path: string): Promise<void> {
-  const answer = `async () => (${JSON.stringify({ canceled: false, filePath: path, filePaths: [path] })})`;
-  await evalInMain(
-    processOf(page),
-    `void Object.assign(require('electron').dialog, { showSaveDialog: ${answer}, showOpenDialog: ${answer} })`,
-  );
-}
-
-async function changeFolder(page: WorkstationPage, folder: string): Promise<void> {
+async function changeFolder(page: Page, folder: string): Promise<void> {
   await openSettings(page, 'backups');
-  if (inApp) await answerDialogs(page, folder);
   await button(page, 'Change folder…').click();
-  if (!inApp) {
-    await fill(dialogOf(page, 'Backup folder'), { 'Full path': folder });
-    await submit(dialogOf(page, 'Backup folder'), 'Save');
-  }
+  await fill(dialogOf(page, 'Backup folder'), { 'Full path': folder });
+  await submit(dialogOf(page, 'Backup folder'), 'Save');
   await expectText(backupsOf(page), folder);
 }
 
@@ -117,15 +103,8 @@ async function backUpNow(page: Page): Promise<void> {
   await expectText(backupsOf(page), 'Saved and verified');
 }
 
-async function chooseBackup(
-  page: WorkstationPage,
-  path: string,
-  inBrowser: 'type' | 'upload',
-): Promise<void> {
-  if (inApp) {
-    await answerDialogs(page, path);
-    await button(page, 'Choose a backup…').click();
-  } else if (inBrowser === 'upload') {
+async function chooseBackup(page: Page, path: string, how: 'type' | 'upload'): Promise<void> {
+  if (how === 'upload') {
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
       button(page, 'Choose a backup…').click(),
@@ -178,10 +157,9 @@ describe('a shop of one', () => {
     await button(save, 'Save backup').click();
     await expectText(save, 'Use at least 8 characters.');
     await fill(save, { Passphrase: PASSPHRASE, 'Repeat passphrase': PASSPHRASE });
-    if (inApp) await answerDialogs(office, file);
-    const download = inApp ? null : office.waitForEvent('download');
+    const download = office.waitForEvent('download');
     await button(save, 'Save backup').click();
-    await (await download)?.saveAs(file);
+    await (await download).saveAs(file);
     await expectText(dialogOf(office, 'Backup created'), 'Printer keys are included');
     expect(await storedText(office)).not.toContain(PASSPHRASE);
     await kill(office);

@@ -4,15 +4,12 @@ import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, fieldOf, fill, goTo, openByButton, submit } from '../support/pages.ts';
 
-const fixture = setupE2e(
-  [
-    printer('P'),
-    spool('S', { priceCents: 2_500 }),
-    job('J', { printer: 'P', spool: 'S', customer: 'Acme' }),
-    { type: 'job.start', id: 'J' },
-  ],
-  { workstations: 1 },
-);
+const fixture = setupE2e([
+  printer('P'),
+  spool('S', { priceCents: 2_500 }),
+  job('J', { printer: 'P', spool: 'S', customer: 'Acme' }),
+  { type: 'job.start', id: 'J' },
+]);
 
 it('reports a failure, prices it and exports it', async () => {
   const page = await fixture().ui.open(1);
@@ -45,7 +42,7 @@ it('reports a failure, prices it and exports it', async () => {
 
 it('is under More on a phone', async () => {
   const page = await fixture().ui.open(1);
-  await fixture().ui.resize(page, { width: 360, height: 700 });
+  await page.setViewportSize({ width: 360, height: 700 });
   const navigation = page.getByRole('navigation', { name: 'Screens' });
   await button(navigation, 'More').press('Enter');
   expect(await navigation.getByRole('link').count()).toBe(4);

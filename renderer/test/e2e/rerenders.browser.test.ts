@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { expectText } from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
@@ -11,7 +11,7 @@ const PRINTERS = 30;
 const numbers = Array.from({ length: PRINTERS }, (_, n) => n + 1);
 const CHANGED = 'Printer P-7';
 
-const fixture = setupBrowserE2e(
+const fixture = setupE2e(
   numbers.map((n) => ({
     ...({ type: 'printer.create', id: `P-${n}`, maker: 'Prusa', model: 'MK4S', note: '' } as const),
     group: n % 2 === 0 ? 'Hall 1' : 'Hall 2',
@@ -29,7 +29,7 @@ async function openCounted(): Promise<Page> {
   return page;
 }
 
-const execute = (command: CommandInput) => seedAsOwner(fixture().shop.url(2), [command]);
+const execute = (command: CommandInput) => seedAsOwner(fixture().shop.url(1), [command]);
 
 describe('changing one of many printers', () => {
   it('re-renders only that printer for a note edit', async () => {

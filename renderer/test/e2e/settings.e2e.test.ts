@@ -1,4 +1,4 @@
-import { describe, expect, inject, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { addOwnName } from '../support/access.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -12,8 +12,7 @@ import {
   openSettings,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([], { workstations: 1 });
-const isApp = inject('host') === 'desktop';
+const fixture = setupE2e();
 
 describe('settings', () => {
   it('apply theme and language immediately and persist them', async () => {
@@ -65,7 +64,7 @@ describe('settings', () => {
     await expectText(page.getByRole('list', { name: 'People' }), 'Alan', 'Grace');
   });
 
-  it.skipIf(isApp)('are a list and then a page on a phone', async () => {
+  it('are a list and then a page on a phone', async () => {
     const page = await fixture().ui.open(1);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.evaluate(() => (location.hash = '#/settings'));
@@ -87,22 +86,14 @@ describe('settings', () => {
     await expectText(dialog, /react-dom [\d.]+ \(MIT\)/, /fastify [\d.]+ \(MIT\)/);
   });
 
-  it(isApp ? 'show the desktop sections' : 'hide the desktop sections', async () => {
+  it('hide the desktop sections', async () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
-    expect(await page.getByRole('region', { name: 'Startup' }).count()).toBe(Number(isApp));
+    expect(await page.getByRole('region', { name: 'Startup' }).count()).toBe(0);
     await openSettings(page, 'about');
     await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
-    expect(await page.getByRole('region', { name: 'Updates' }).count()).toBe(Number(isApp));
-    expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(isApp ? 2 : 0);
-    if (!isApp) return;
-    await openSettings(page, 'notifications');
-    const finished = page.getByRole('switch', { name: 'Finished prints' });
-    expect(await finished.isChecked()).toBe(true);
-    await finished.press('Space');
-    await expect.poll(() => finished.isChecked()).toBe(false);
-    await finished.press('Space');
-    await expect.poll(() => finished.isChecked()).toBe(true);
+    expect(await page.getByRole('region', { name: 'Updates' }).count()).toBe(0);
+    expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(0);
   });
 });

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { addOwnName } from '../support/access.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -22,15 +22,18 @@ import {
   jobsIn,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([
-  {
-    type: 'spool.create',
-    id: 'S-TEAL',
-    filament: { product: { maker: 'Polymaker', material: 'PETG', colour: 'Teal', hex: '#118c8c' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-  },
-]);
+const fixture = setupE2e(
+  [
+    {
+      type: 'spool.create',
+      id: 'S-TEAL',
+      filament: { product: { maker: 'Polymaker', material: 'PETG', colour: 'Teal', hex: '#118c8c' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+  ],
+  { workstations: 2 },
+);
 
 async function choose(page: Page, of: string, item: string): Promise<void> {
   await button(page.getByRole('main'), `More actions for ${of}`).click();
@@ -148,17 +151,14 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await goTo(page, 'Printers');
   await expect.poll(() => card.innerText()).not.toContain('By the door');
 
-  // The desktop app shows a save dialog, which has its own test.
-  if (inject('host') === 'browser') {
-    await goTo(page, 'Activity');
-    await button(main, 'Import and export').click();
-    const item = page.getByRole('menuitem', { name: 'Export as CSV' });
-    const [file] = await Promise.all([page.waitForEvent('download'), item.click()]);
-    expect(file.suggestedFilename()).toBe('activity.csv');
-    const csv = await readFile(await file.path(), 'utf8');
-    expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,detail');
-    expect(csv).toContain(',cleared the plate on XL-1\r\n');
-  }
+  await goTo(page, 'Activity');
+  await button(main, 'Import and export').click();
+  const item = page.getByRole('menuitem', { name: 'Export as CSV' });
+  const [file] = await Promise.all([page.waitForEvent('download'), item.click()]);
+  expect(file.suggestedFilename()).toBe('activity.csv');
+  const csv = await readFile(await file.path(), 'utf8');
+  expect(csv.split('\r\n')[0]).toBe('\ufeffnumber,time,operator,workstation,action,detail');
+  expect(csv).toContain(',cleared the plate on XL-1\r\n');
 
   // Search the same activity on another workstation.
   const otherPage = await ui.open(2);
@@ -169,7 +169,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
 });
 
 it('starts and ends printer maintenance', async () => {
-  const page = await fixture().ui.open(2);
+  const page = await fixture().ui.open(1);
   const card = printerOf(page, 'XL-1');
   await choose(page, 'XL-1', 'Start maintenance');
   await expectText(card, /Maintenance/);
@@ -181,7 +181,7 @@ it('starts and ends printer maintenance', async () => {
 });
 
 it('starts a job on an incompatible printer by overriding the warnings', async () => {
-  const page = await fixture().ui.open(2);
+  const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
   const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(dialog, { File: 'w.gcode', Material: 'PETG', 'Filament needed (g)': '1', ID: 'J-WIDE' });
@@ -201,7 +201,7 @@ it('starts a job on an incompatible printer by overriding the warnings', async (
 });
 
 it('reorders, holds and resumes queued jobs', async () => {
-  const page = await fixture().ui.open(3);
+  const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
   for (const id of ['J-A', 'J-B', 'J-C']) {
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');

@@ -15,17 +15,20 @@ import {
   toastsOf,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-  { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: 'By the window' },
-  {
-    type: 'spool.create',
-    id: 'S-TEAL',
-    filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Teal' } },
-    totalMg: 1_000_000,
-    remainingMg: 800_000,
-  },
-]);
+const fixture = setupE2e(
+  [
+    { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
+    { type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL', note: 'By the window' },
+    {
+      type: 'spool.create',
+      id: 'S-TEAL',
+      filament: { product: { maker: 'Prusament', material: 'PETG', colour: 'Teal' } },
+      totalMg: 1_000_000,
+      remainingMg: 800_000,
+    },
+  ],
+  { workstations: 3 },
+);
 
 const addressOf = (page: Page) => page.evaluate(() => location.hash);
 const untilTagFocused = (page: Page, tag: string) =>
@@ -70,7 +73,7 @@ describe('command palette', () => {
   });
 
   it('opens the new job form, and closes on Esc', async () => {
-    const page = await fixture().ui.open(2);
+    const page = await fixture().ui.open(1);
     await printerOf(page, 'XL-1').waitFor();
     const palette = await openPalette(page);
     await page.keyboard.type('new j');

@@ -18,7 +18,7 @@ import {
 } from '../support/pages.ts';
 
 const env = {};
-const fixture = setupE2e([], { workstations: 1, env: () => env });
+const fixture = setupE2e([], { env: () => env });
 
 it('connects a store, takes over the earlier orders that were chosen, and disconnects it', async () => {
   const store = await WooStore.start();

@@ -1,6 +1,6 @@
 /** The everyday tasks from Today, with the clicks that each takes. */
 import type { Page } from 'playwright-core';
-import { expect, inject, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { newSpool } from '#electron/printers/simulator/printer.ts';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
@@ -19,7 +19,7 @@ import {
   waitForDetached,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([], { workstations: 1 });
+const fixture = setupE2e();
 const WAIT = { timeout: 15_000 };
 
 const read = async (path: string): Promise<unknown> =>
@@ -212,10 +212,7 @@ it('starts the job that a spool was fetched for', async () => {
   await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
 });
 
-// The app has only one window.
-const inTwoTabs = it.runIf(inject('host') === 'browser');
-
-inTwoTabs('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {
+it('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {
   const { printer, page, rows } = await printing('C');
   printer.fail();
   const other = await fixture().ui.open(1);

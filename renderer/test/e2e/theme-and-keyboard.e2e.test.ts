@@ -4,10 +4,7 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import { pressInMenu, tabTo, untilFocused } from '../support/keyboard.ts';
 import { dialogOf, fieldOf, waitForDetached, goTo, printerOf, expectText } from '../support/pages.ts';
 
-const fixture = setupE2e(
-  [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
-  { workstations: 1 },
-);
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }]);
 
 /** Luminance of the background and the text, from 0 to 255. */
 async function lightness(page: Page): Promise<{ page: number; text: number }> {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, todayRow, waitForDetached } from '../support/pages.ts';
 
 const printing = (id: string): CommandInput[] => [
@@ -12,11 +12,14 @@ const printing = (id: string): CommandInput[] => [
   { type: 'job.start', id: `J-${id}`, printer: id },
 ];
 
-const fixture = setupBrowserE2e([
-  ...['A', 'B', 'C'].flatMap(printing),
-  { type: 'job.finish', id: 'J-A' },
-  { type: 'job.finish', id: 'J-C' },
-]);
+const fixture = setupE2e(
+  [
+    ...['A', 'B', 'C'].flatMap(printing),
+    { type: 'job.finish', id: 'J-A' },
+    { type: 'job.finish', id: 'J-C' },
+  ],
+  { workstations: 3 },
+);
 
 it('keeps rows under the pointer in place, and sorts them once it has left', async () => {
   const url = fixture().shop.url(1);

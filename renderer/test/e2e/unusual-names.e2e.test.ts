@@ -173,11 +173,12 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
 
   const fixture = setupE2e(records(name), {
     names: { shop: name('shop', 60), workstation: (n) => name(`workstation${n}`, 60) },
+    workstations: 3,
   });
   let page: Page;
   const open = async (width: number, language: UiLanguage = 'en') => {
     page = await fixture().ui.open(1);
-    await fixture().ui.resize(page, { width, height: 900 });
+    await page.setViewportSize({ width, height: 900 });
     if (language !== 'en') await switchLanguage(page, language);
   };
   afterEach(() => switchLanguage(page, 'en'));

@@ -266,7 +266,7 @@ describe.each(Object.entries(FORMS))('%s', (_title, form) => {
 
 it('renders markup in names as plain text', async () => {
   const { ui } = fixture();
-  const page = await ui.open(2);
+  const page = await ui.open(1);
   const dialog = await openByButton(page, 'Add printer', 'Add printer');
   const markup = '<img src=x onerror=alert(1)>';
   await fill(dialog, {

@@ -1,6 +1,6 @@
 /** Wall display layout on a television and in smaller windows. */
 import type { Page } from 'playwright-core';
-import { afterEach, describe, expect, inject, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { findClippedText } from '#build/tools/screenshots/clipped-text.ts';
 import { findLowContrast } from '#build/tools/screenshots/contrast.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
@@ -36,20 +36,29 @@ function activity(n: number): readonly CommandInput[] {
   ];
 }
 
-const fixture = setupE2e([
-  ...numbers.map(
-    (n) =>
-      ({ type: 'printer.create', id: `Printer-${n + 1}`, maker: 'Prusa', model: 'MK4S', note: '' }) as const,
-  ),
-  {
-    type: 'spool.create',
-    count: PRINTERS,
-    filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
-    totalMg: 1_000_000,
-    remainingMg: 1_000_000,
-  },
-  ...numbers.flatMap(activity),
-]);
+const fixture = setupE2e(
+  [
+    ...numbers.map(
+      (n) =>
+        ({
+          type: 'printer.create',
+          id: `Printer-${n + 1}`,
+          maker: 'Prusa',
+          model: 'MK4S',
+          note: '',
+        }) as const,
+    ),
+    {
+      type: 'spool.create',
+      count: PRINTERS,
+      filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    ...numbers.flatMap(activity),
+  ],
+  { workstations: 3 },
+);
 
 const LATER_MS = 30 * 60_000;
 let page: Page;
@@ -61,7 +70,7 @@ async function openWall(
   language: UiLanguage = 'en',
 ): Promise<void> {
   page = await fixture().ui.open(1, { colorScheme });
-  await fixture().ui.resize(page, size);
+  await page.setViewportSize(size);
   if (language !== 'en') await switchLanguage(page, language);
   await page.clock.install({ time: Date.now() + LATER_MS });
   await page.evaluate(() => (location.hash = '#/wall'));
@@ -150,12 +159,8 @@ describe('paginated wall', () => {
     await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
   });
 
-  it('toggles full screen, or shows the F11 hint on desktop', async () => {
+  it('toggles full screen', async () => {
     await openWall(TELEVISION, 'light');
-    if (inject('host') === 'desktop') {
-      await expectText(page.getByRole('main'), 'F11');
-      return;
-    }
     await button(page, 'Full screen').click();
     await button(page, 'Exit full screen').click();
     await button(page, 'Full screen').waitFor();

@@ -1,20 +1,28 @@
 /** Drives the web UI in a real Chromium, over WebSockets. */
 import { chromium } from 'playwright-core';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { inject } from 'vitest';
 import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
 import { openPopup, createOpener } from '#build/tools/test/page-opener.ts';
 import { enforceKeyboardOnly } from './keyboard-only/input-mode.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
-import type { UiDriver, OpenOptions } from './ui-driver.ts';
+import type { UiDriver } from './ui-driver.ts';
 import { watchPages } from './page-faults.ts';
 import { clearDraftsOnce } from './clear-drafts.ts';
 import { signInAsOwner } from '#electron/test/support/owner.ts';
 
+type OpenOptions = Pick<BrowserContextOptions, 'colorScheme' | 'locale'>;
+
 export type BrowserDriver = UiDriver &
   Readonly<{
+    /** Opens the workstation's UI with no drafts and waits for `heading` (default: Printers). */
+    open: (number: number, options?: OpenOptions, heading?: string) => Promise<Page>;
     /** Opens a page that is not the web UI. */
     openExternal: (url: string) => Promise<Page>;
+    /** Crashes the page and resolves with a new tab at its address. */
+    crash: (page: Page) => Promise<Page>;
+    /** Closes the page and resolves with a new tab at its address. */
+    reopen: (page: Page) => Promise<Page>;
   }>;
 
 /** Errors that Chromium logs while the UI tries to reconnect to a killed workstation. */
@@ -90,8 +98,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
       await page.getByRole('heading', { level: 1, name: heading }).waitFor();
       return page;
     },
-    resize: (page, size) => page.setViewportSize(size),
-    async crash(_number, page) {
+    async crash(page) {
       crashed.add(page);
       const address = page.url();
       // The opener shares the process and would crash too.
@@ -102,7 +109,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
       // Playwright cannot reload a crashed page as a user would, so open a new tab.
       return replace(page, address);
     },
-    reopen: (_number, page) => replace(page, page.url()),
+    reopen: (page) => replace(page, page.url()),
     async openExternal(externalUrl) {
       const page = await newPage(await contextFor('elsewhere', {}, () => undefined));
       await page.goto(externalUrl);

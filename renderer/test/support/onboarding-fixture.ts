@@ -1,24 +1,17 @@
-/**
- * The onboarding fixture: workstations on loopback without discovery, and their UIs. As with `setupE2e`, the
- * Vitest project selects a browser or desktop apps.
- */
-import { afterAll, beforeAll, expect, inject, onTestFinished } from 'vitest';
+/** The onboarding fixture: workstations on loopback without discovery, and their UIs in a browser. */
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import type { Page } from 'playwright-core';
-import { RunningApp, runApp } from '#electron/test/support/app-process.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { runEntry } from '#electron/test/support/run-entry.ts';
 import type { RunningProcess } from '#electron/test/support/running-process.ts';
-import { createDesktopDriver } from './desktop-driver.ts';
-import { createBrowserDriver } from './browser-driver.ts';
-import type { UiDriver } from './ui-driver.ts';
-import { INSPECT_FLAG } from '#electron/desktop/testing/main-process.ts';
+import { createBrowserDriver, type BrowserDriver } from './browser-driver.ts';
 
 /** A page, with its workstation's number and peer address. */
 export type WorkstationPage = Page & Readonly<{ number: number; peerAddress: string }>;
 
 export type OnboardingFixture = Readonly<{
-  ui: () => UiDriver;
+  ui: () => BrowserDriver;
   /** Starts an unjoined workstation for the current test and opens its UI. */
   joiner: (name?: string) => Promise<WorkstationPage>;
   /** Starts a workstation that creates the shop Northside, and opens its UI. */
@@ -26,40 +19,26 @@ export type OnboardingFixture = Readonly<{
   processOf: (page: WorkstationPage) => RunningProcess;
   /** Starts a killed workstation again. */
   restart: (page: WorkstationPage) => Promise<void>;
-  /**
-   * Closes the window and reopens it. The desktop app is restarted, because closing its window only hides it.
-   */
-  closeAndReopen: (number: number, page: Page) => Promise<Page>;
 }>;
 
 type Workstation = Readonly<{ url: string; args: readonly string[] }> & { process: RunningProcess };
 
 /** Call once per test file. */
 export function setupOnboarding(): OnboardingFixture {
-  const isDesktop = inject('host') === 'desktop';
   const workstations: Workstation[] = [];
   const getWorkstation = (number: number): Workstation => {
     const workstation = workstations[number];
     if (!workstation) throw new Error(`there is no computer ${number}`);
     return workstation;
   };
-  const appOf = (number: number): RunningApp => {
-    const { process } = getWorkstation(number);
-    if (!(process instanceof RunningApp)) throw new Error(`workstation ${number} has no window`);
-    return process;
-  };
-  let ui: UiDriver;
+  let ui: BrowserDriver;
   beforeAll(async () => {
-    ui = isDesktop
-      ? createDesktopDriver(appOf)
-      : await createBrowserDriver((number) => getWorkstation(number).url);
+    ui = await createBrowserDriver((number) => getWorkstation(number).url);
   });
   afterAll(() => ui.close());
 
-  const run = (args: readonly string[]) =>
-    isDesktop ? runApp({ args: [INSPECT_FLAG, ...args] }) : runEntry('headless', { args });
-  const waitUntilReady = (process: RunningProcess) =>
-    process instanceof RunningApp ? process.ready() : process.waitForOutput(/ · http:\/\//);
+  const run = (args: readonly string[]) => runEntry('headless', { args });
+  const waitUntilReady = (process: RunningProcess) => process.waitForOutput(/ · http:\/\//);
 
   /** @param heading the heading of the first screen */
   const launch = async (heading: string, ...flags: readonly string[]): Promise<WorkstationPage> => {
@@ -96,12 +75,5 @@ export function setupOnboarding(): OnboardingFixture {
     restart,
     joiner: (name = 'CNC-PC') => launch('Welcome to PrintRaft', '--name', name),
     member: () => launch('Printers', '--create', 'Northside', '--name', 'Office'),
-    async closeAndReopen(number, page) {
-      if (isDesktop) {
-        await getWorkstation(number).process.kill('SIGTERM');
-        await restart({ number });
-      }
-      return ui.reopen(number, page);
-    },
   };
 }

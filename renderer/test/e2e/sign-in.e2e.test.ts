@@ -12,7 +12,7 @@ import {
   storedText,
 } from '../support/access.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   expectText,
@@ -27,7 +27,9 @@ import {
   openSettings,
 } from '../support/pages.ts';
 
-const fixture = setupBrowserE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
+const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }], {
+  workstations: 3,
+});
 
 it('signs in once with a link, and removes it from the address', async () => {
   const { shop, ui } = fixture();

@@ -1,6 +1,6 @@
-/** Browser only: a desktop window closes with its workstation. */
+/** A browser tab outlives its workstation. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { setupBrowserE2e } from '../support/e2e-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, waitForDetached, noticeOf, printerOf, expectText, valuesOf } from '../support/pages.ts';
 import {
   countPrinters,
@@ -10,9 +10,10 @@ import {
   retryUntilAccepted,
 } from '../support/printer-form.ts';
 
-const fixture = setupBrowserE2e([
-  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' },
-]);
+const fixture = setupE2e(
+  [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],
+  { workstations: 3 },
+);
 
 beforeEach(async () => {
   await fixture().shop.waitForLeader();

@@ -1,7 +1,4 @@
-/**
- * Onboarding cases that need a browser: discovered shops are injected into the WebSocket, deep links arrive
- * in the URL, and the language is stored by the page rather than the desktop app.
- */
+/** Onboarding with a discovered shop, an invitation link or another language. */
 import { describe, expect, it } from 'vitest';
 import type { Page } from 'playwright-core';
 import { countInteractions } from '../support/count-interactions.ts';
