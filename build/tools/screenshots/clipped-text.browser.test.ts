@@ -1,5 +1,5 @@
 /** Checks that all text is whole on the main screens of the demo's farm, at three sizes and in both languages. */
-import { chromium, type Browser, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { connectPrinters, startDemoPrinters } from '#electron/cli/demo/demo-printers.ts';
 import { FARM_MACHINES, openFarm, prepareFarmData } from '#electron/cli/demo/farm/farm.ts';
@@ -7,7 +7,7 @@ import { ownerHeaders, seedAsOwner, signInAsOwner } from '#electron/test/support
 import { findOverflow } from '#renderer/test/support/layout.ts';
 import { SETTINGS_SECTIONS } from '#renderer/shell/route.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
-import { findBrowser, launchOptions } from '../test/browser.ts';
+import { launchTestBrowser } from '../test/browser.ts';
 import { findClippedText } from './clipped-text.ts';
 import { addModel } from './scenes/models.ts';
 import { startShop } from './shop.ts';
@@ -49,7 +49,7 @@ const STOPS: readonly Stop[] = [
 
 let browser: Browser;
 beforeAll(async () => {
-  browser = await chromium.launch(launchOptions(await findBrowser()));
+  browser = await launchTestBrowser();
   return () => browser.close();
 });
 

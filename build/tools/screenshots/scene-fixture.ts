@@ -1,8 +1,8 @@
 /** Test fixture for scenes: a stage's workstations and a browser. */
-import { chromium } from 'playwright-core';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { beforeAll, onTestFinished } from 'vitest';
-import { findBrowser, launchOptions } from '../test/browser.ts';
+import type { Language } from '#shared/i18n/language.ts';
+import { launchTestBrowser } from '../test/browser.ts';
 import { openPopup, createOpener } from '../test/page-opener.ts';
 import { play, startStage } from './play.ts';
 import { createTranslate } from './translate.ts';
@@ -15,24 +15,28 @@ const LOCALES = { en: 'en-GB', de: 'de-DE' } as const;
  * Registers setup and teardown of `stage` for the enclosing suite.
  * @returns a function that plays a scene in a clean 1280 × 900 page, which closes when the test ends
  */
-export function sceneFixture(stage: Stage, language: keyof typeof LOCALES): (scene: Scene) => Promise<Page> {
+export function sceneFixture(stage: Stage): (scene: Scene, language: Language) => Promise<Page> {
   let shop: RunningShop;
-  let opener: Page;
+  let browser: Browser;
+  const openers: Partial<Record<Language, Page>> = {};
   beforeAll(async () => {
     shop = await startStage(stage);
     return () => shop.stop();
   });
   beforeAll(async () => {
-    const browser = await chromium.launch(launchOptions(await findBrowser()));
+    browser = await launchTestBrowser();
+    return () => browser.close();
+  });
+  const openProfile = async (language: Language) => {
     const context = await browser.newContext({
       viewport: { width: 1280, height: 900 },
       reducedMotion: 'reduce',
       locale: LOCALES[language],
     });
-    opener = await createOpener(context, shop.urls[0] ?? '');
-    return () => browser.close();
-  });
-  return async (scene) => {
+    return createOpener(context, shop.urls[0] ?? '');
+  };
+  return async (scene, language) => {
+    const opener = (openers[language] ??= await openProfile(language));
     await clearStorage(opener);
     const page = await openPopup(opener);
     onTestFinished(() => page.close());

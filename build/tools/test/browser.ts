@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { chromium } from 'playwright-core';
-import type { LaunchOptions } from 'playwright-core';
+import type { Browser, LaunchOptions } from 'playwright-core';
 import { chooseBrowser } from './choose-browser.ts';
 import type { BrowserEffects } from './choose-browser.ts';
 import { runQuietly } from './run-quietly.ts';
@@ -40,6 +40,19 @@ export function launchOptions(executablePath: string): LaunchOptions {
       ...(isRoot ? ['--no-sandbox'] : []),
     ],
   };
+}
+
+/**
+ * Tests load the UI a thousand times and use each page for seconds, so optimizing its code never pays. Streaming
+ * would parse the bundle at every load, also when it is already compiled. These save a third of a load's CPU time.
+ */
+const SHORT_LIVED_PAGES =
+  '--js-flags=--no-script-streaming --no-maglev --no-opt --no-flush-bytecode --min-semi-space-size=64';
+
+/** Launches a browser for tests. It is tuned for short visits, so do not measure the UI's speed in it. */
+export async function launchTestBrowser(): Promise<Browser> {
+  const { args = [], ...options } = launchOptions(await findBrowser());
+  return chromium.launch({ ...options, args: [...args, SHORT_LIVED_PAGES] });
 }
 
 const hostEffects: BrowserEffects = {

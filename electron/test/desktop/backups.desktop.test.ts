@@ -3,6 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { storedText } from '#renderer/test/support/access.ts';
+import { addPrinter } from '#renderer/test/support/add-printer.ts';
 import {
   button,
   dialogOf,
@@ -16,7 +17,6 @@ import {
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { showPrinters, startSolo, startUnjoinedApp, waitForShopUi } from '../../desktop/testing/solo-app.ts';
-import { addPrinterWithRetry } from '../support/add-printer.ts';
 import type { RunningApp } from '../support/app-process.ts';
 import { createTempDir } from '../support/fixtures.ts';
 
@@ -32,9 +32,9 @@ async function answerDialogs(app: RunningApp, path: string): Promise<void> {
 }
 
 it('backs up to the chosen folder, and saves a backup that another app restores', async () => {
-  const { app, url } = await startSolo(await createTempDir());
+  const { app } = await startSolo(await createTempDir());
   const office = await waitForShopUi(app);
-  await addPrinterWithRetry(url, 'BEFORE');
+  await addPrinter(office, 'BEFORE', { connected: true });
 
   const drive = await createTempDir();
   const backups = office.getByRole('region', { name: 'Backups' });

@@ -30,7 +30,6 @@ const fixture = setupE2e(
     model: '2.4',
   })),
 );
-const WAIT = { timeout: 30_000 };
 
 const simulate: typeof startSimulatedPrinter = async (...args) => {
   const printer = await startSimulatedPrinter(...args);
@@ -72,11 +71,11 @@ it('offers new addresses, and asks for the key of a printer that cannot prove wh
   const page = await fixture().ui.open(1);
   const offer = button(page, 'Use this address');
   await openPanel(page, 'Open');
-  await offer.click(WAIT);
+  await offer.click();
   await waitForPrinter(url, 'Open', 'idle');
 
   await openPanel(page, 'Locked');
-  await offer.click(WAIT);
+  await offer.click();
   const dialog = dialogOf(page, 'Connection for Locked');
   await button(dialog, 'Save').click();
   await expectText(dialog, 'Locked was not recognised at that address.');
@@ -100,7 +99,7 @@ it('warns of clones, and asks about both when one has restarted', async () => {
   // A restart shows only in an uptime that has had time to grow.
   await sleep(5_000);
   right.printer.reboot();
-  await confirm.waitFor(WAIT);
+  await confirm.waitFor();
   await confirm.click();
   await waitForDetached(confirm);
   await expectText(printerOf(page, 'Right'), 'Address in doubt');

@@ -13,10 +13,14 @@ import {
   openByButton,
   openSettings,
   submit,
+  waitForDetached,
 } from '../support/pages.ts';
 import { storedFileNames } from '../support/stored-files.ts';
 
-const fixture = setupApp([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }]);
+const fixture = setupApp([
+  { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' },
+  { type: 'order.create', customer: 'Grace', externalId: '#1', lines: [{ sku: 'MUG', quantity: 1 }] },
+]);
 
 it('opens every screen without an error or a policy violation', async () => {
   const page = await fixture().ui.open();
@@ -40,7 +44,8 @@ it('shows the desktop sections of Settings', async () => {
   await button(page, 'Show licences').click();
   const licences = dialogOf(page, 'Third-party licences');
   await expectText(licences, /react-dom [\d.]+ \(MIT\)/);
-  await submit(licences.locator('footer'), 'Close');
+  await page.keyboard.press('Escape');
+  await waitForDetached(licences);
   await openSettings(page, 'notifications');
   const finished = page.getByRole('switch', { name: 'Finished prints' });
   expect(await finished.isChecked()).toBe(true);

@@ -20,7 +20,6 @@ it('charts recent throughput, latency and memory', async () => {
   const metric = await openMetrics();
   const chartOf = (name: string | RegExp) => metric(name).getByRole('img');
   const peakOf = (name: string | RegExp) => chartOf(name).getAttribute('aria-label');
-  const soon = { timeout: 20_000 };
 
   let created = 0;
   const afterAChange = async () => {
@@ -28,7 +27,7 @@ it('charts recent throughput, latency and memory', async () => {
     await seedAsOwner(shop.url(1), [{ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', note: '' }]);
     return peakOf('Changes applied');
   };
-  await expect.poll(afterAChange, soon).toMatch(/[1-9][\d.]* per second/);
+  await expect.poll(afterAChange).toMatch(/[1-9][\d.]* per second/);
   expect(await peakOf(/^Write latency/)).toMatch(/\d ms/);
   expect(await peakOf('Memory')).toMatch(/[1-9][\d.]* MB/);
   expect(await chartOf('Memory').locator('path').last().getAttribute('d')).toMatch(/^M.*L/);

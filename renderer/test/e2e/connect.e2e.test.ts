@@ -26,7 +26,6 @@ import {
 } from '../support/pages.ts';
 
 const fixture = setupE2e([{ type: 'printer.create', id: 'XL-1', maker: 'Prusa', model: 'XL' }]);
-const WAIT = { timeout: 20_000 };
 
 const simulate: typeof startSimulatedPrinter = async (...args) => {
   const printer = await startSimulatedPrinter(...args);
@@ -36,10 +35,8 @@ const simulate: typeof startSimulatedPrinter = async (...args) => {
 
 const expectStatus = (id: string, expected: object) =>
   expect
-    .poll(
-      async (): Promise<unknown> =>
-        (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/${id}/status`)).json(),
-      WAIT,
+    .poll(async (): Promise<unknown> =>
+      (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/${id}/status`)).json(),
     )
     .toMatchObject(expected);
 
@@ -97,7 +94,7 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   expect(await stored()).not.toContain(secret);
 
   await printerOf(page, 'Panda').getByRole('link', { name: 'Panda' }).click();
-  await expect.poll(() => pictureWidth(page, 'Panda'), WAIT).toBeGreaterThan(0);
+  await expect.poll(() => pictureWidth(page, 'Panda')).toBeGreaterThan(0);
 
   await page.evaluate(() => (location.hash = '#/printers'));
   await page.getByRole('button', { name: 'Cameras' }).press('Enter');
@@ -165,7 +162,7 @@ it('shows a PNG camera whose password is in its address, and hides that password
   await submit(dialog, 'Save');
 
   await printerOf(page, 'MK4-9').getByRole('link').first().click();
-  await expect.poll(() => pictureWidth(page, 'MK4-9'), WAIT).toBeGreaterThan(0);
+  await expect.poll(() => pictureWidth(page, 'MK4-9')).toBeGreaterThan(0);
   const get = (route: string) => fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${route}`);
   expect((await get('printers/MK4-9/camera')).headers.get('content-type')).toBe('image/png');
   for (const route of ['printers', 'activity', 'export'])
@@ -187,7 +184,7 @@ it('connects an existing printer, trusts its replacement and disconnects it', as
   await expectStatus('XL-1', { state: 'idle' });
 
   const record = async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/XL-1`)).text();
-  await expect.poll(record, WAIT).toContain(original.identity);
+  await expect.poll(record).toContain(original.identity);
   await original.close();
   await expectStatus('XL-1', { state: 'offline' });
   await simulate('prusalink', { port: Number(new URL(url).port), secret });
@@ -240,7 +237,7 @@ it('changes start options without the key, and shows the defaults of the model',
   await fill(dialog, { Timelapse: 'on', 'Flow calibration': 'off' });
   await submit(dialog, 'Save');
   const record = async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/P2S-1`)).text();
-  await expect.poll(record, WAIT).toContain('timelapse');
+  await expect.poll(record).toContain('timelapse');
 
   await open();
   await dialog.getByText('Start options').click();

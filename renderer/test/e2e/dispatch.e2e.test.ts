@@ -92,9 +92,7 @@ it('sets up auto-start, works through Today and releases a hold', async () => {
   await button(fault, 'I have checked it').waitFor();
   server.printer.reboot();
   await expect
-    .poll(async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), {
-      timeout: 15_000,
-    })
+    .poll(async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json())
     .toMatchObject({ state: 'idle' });
   expect(await todayRow(page, /^A Pl/).count()).toBe(0);
   await submit(await openByButton(fault, 'I have checked it', 'Fault on A'), 'Back in service');

@@ -634,7 +634,7 @@ async function expectRestored(
   return dialog;
 }
 
-/** One form of each screen, for slow failures that treat all forms alike. */
+/** One form of each screen, for a crash and a lost leader, which are slow and treat all forms alike. */
 const SAMPLE = ['printer.create', 'filament.edit', 'job.create'] as const;
 
 beforeEach(async () => {
@@ -646,10 +646,10 @@ afterEach(async () => {
 });
 
 describe('every form', () => {
-  it.each(Object.entries(FORMS).map(([kind, form], at) => [kind, form, form.at ?? (at % 3) + 1] as const))(
-    '%s keeps its input through a refusal, a crash and a closed window',
-    async (kind, { open, title, refused, expectedError }, number) => {
-      const first = await fixture().ui.open(number);
+  it.each(Object.entries(FORMS))(
+    '%s keeps its input through a refusal and a closed window',
+    async (kind, { open, title, refused, expectedError, at = 1 }) => {
+      const first = await fixture().ui.open(at);
       const filled = await open(first);
       await fillAll(filled, refused);
       const values = await readFields(filled);
@@ -659,9 +659,12 @@ describe('every form', () => {
         expect(await readFields(filled)).toEqual(values);
       }
 
-      const crashed = await fixture().ui.crash(first);
-      await expectRestored(crashed, title, values);
-      const opened = await fixture().ui.reopen(crashed);
+      let page = first;
+      if (SAMPLE.some((one) => one === kind)) {
+        page = await fixture().ui.crash(first);
+        await expectRestored(page, title, values);
+      }
+      const opened = await fixture().ui.reopen(page);
       const dialog = await expectRestored(opened, title, values);
 
       // Closing the dialog discards the draft, like Cancel.

@@ -58,9 +58,7 @@ it.runIf(process.platform === 'linux')(
     ).setFiles({ name: 'hook.gcode', mimeType: 'text/plain', buffer: Buffer.from(GCODE) });
 
     await button(page, 'Plate is clear, start hook').click();
-    await expect
-      .poll(() => get('printers/PR-0001/status'), { timeout: 20_000 })
-      .toMatchObject({ state: 'printing' });
+    await expect.poll(() => get('printers/PR-0001/status')).toMatchObject({ state: 'printing' });
     expect(await interactions()).toEqual({ clicks: 6, fields: 1 });
     expect(await get('printers/PR-0001')).toMatchObject({ maker: 'Voron', model: '2.4 350' });
     expect(await get('settings')).toMatchObject({ currency: 'USD' });

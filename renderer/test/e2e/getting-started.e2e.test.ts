@@ -22,7 +22,7 @@ import {
 const { joiner, member, processOf } = setupOnboarding();
 const SLOW = { timeout: 60_000 };
 
-it('leads through the checklist to a print that survives a crash', { timeout: 240_000 }, async () => {
+it('leads through the checklist to a print that survives a crash', async () => {
   const [port = 0] = await freePorts(1);
   const sample = join(await createTempDir(), 'test.gcode');
   const simulator = runEntry('printraft', {

@@ -1,8 +1,8 @@
 /** A tablet on the LAN: opens a pairing link in a real browser. */
 import { fileURLToPath } from 'node:url';
-import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
+import { launchTestBrowser } from '#build/tools/test/browser.ts';
 import { addToken } from '#electron/http/auth/testing/sessions.ts';
 import { serveLan, type LanTestServer } from '#electron/test/support/lan-server.ts';
 import { serveThirdPartySite, type ThirdPartySite } from '../support/third-party-site.ts';
@@ -19,7 +19,7 @@ let requestedUrls: string[];
 let pageErrors: string[];
 
 beforeAll(async () => {
-  browser = await chromium.launch(launchOptions(await findBrowser()));
+  browser = await launchTestBrowser();
 });
 afterAll(() => browser.close());
 beforeEach(async () => {

@@ -129,7 +129,7 @@ it('re-renders only the tile of the printer that reports', async () => {
     await expectText(printerOf(page, 'C'), `${(percent += 3)}%`);
     return [...new Set(await takeRenders(page))];
   };
-  await expect.poll(rendersOfReport, { timeout: 10_000 }).toEqual(['Printer C']);
+  await expect.poll(rendersOfReport).toEqual(['Printer C']);
 });
 
 it('reports each failure of a bulk action, and never cancels a later print', async () => {

@@ -22,7 +22,6 @@ import {
 const TITLE = 'Wall bracket for the dehumidifier in the cellar';
 const NAME = `${TITLE}_0.2mm_PLA_2h14m.gcode`;
 const fixture = setupE2e([printer('A'), spool('S1'), spool('S2'), job('J', { file: NAME })]);
-const WAIT = { timeout: 20_000 };
 
 it('asks about a print, proposes its spool, and corrects, assigns and undoes it', async () => {
   const url = fixture().shop.url(1);
@@ -38,7 +37,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   server.printer.finish();
   // The plate is known once the file has been read, which changes the grams that the dialog would show.
   await expect
-    .poll(() => read('prints/P-0001'), WAIT)
+    .poll(() => read('prints/P-0001'))
     .toMatchObject({ outcome: 'done', plateIndex: 1, usage: [{ spool: null }] });
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S1', printer: 'A', slot: 1 }]);
   await expectText(card, 'Spool unknown');

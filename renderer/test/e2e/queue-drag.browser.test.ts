@@ -14,7 +14,8 @@ async function drag(page: Page, from: string, to: string): Promise<void> {
     if (box === null) throw new Error(`The handle of ${id} is not visible.`);
     return [box.x + box.width / 2, box.y + box.height / 2] as const;
   };
-  const [start, end] = [await middleOf(from), await middleOf(to)];
+  const start = await middleOf(from);
+  const end = await middleOf(to);
   await page.mouse.move(...start);
   await page.mouse.down();
   await page.mouse.move(...end, { steps: 8 });

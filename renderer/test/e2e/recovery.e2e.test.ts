@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { storedText } from '../support/access.ts';
+import { addPrinter } from '../support/add-printer.ts';
 import { countInteractions } from '../support/count-interactions.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { invite, joinWith, waitUntilJoined } from '../support/joining.ts';
@@ -42,24 +43,6 @@ async function addWorkstation(to: Page, name: string): Promise<WorkstationPage> 
   await waitUntilJoined(page);
   await expectText(cardOf(to, name), /Up to date/i);
   return page;
-}
-
-async function addPrinter(page: Page, id: string, { connected = false } = {}): Promise<void> {
-  await goTo(page, 'Printers');
-  await button(page, 'Add printer').first().click();
-  const dialog = dialogOf(page, 'Add printer');
-  if (connected) {
-    await fill(dialog, {
-      Brand: 'bambu',
-      Address: '127.0.0.1:1',
-      'Access code': '12345678',
-      'Serial number': id,
-    });
-  }
-  await fill(dialog, { Manufacturer: 'Bambu Lab', Model: 'A1', ID: id });
-  if (connected) await button(dialog, 'Add printer').click();
-  await submit(dialog, connected ? 'Add it anyway' : 'Add printer');
-  await printerOf(page, id).waitFor();
 }
 
 async function expectPrinters(page: Page, ...ids: readonly string[]): Promise<void> {
@@ -253,7 +236,7 @@ async function replaceWorkstation(page: Page, name: string): Promise<void> {
   await expectPrinters(page, 'NEW');
 }
 
-describe('a shop of three or more', { timeout: 2 * FAILOVER_TIMEOUT_MS }, () => {
+describe('a shop of three or more', () => {
   async function startThree() {
     const office = await member();
     const workshop = await addWorkstation(office, 'Workshop');

@@ -19,7 +19,6 @@ import {
 } from '../support/pages.ts';
 
 const fixture = setupE2e();
-const WAIT = { timeout: 20_000 };
 
 const spool = (id: string, material: string, colour: string, hex: string) =>
   ({
@@ -52,7 +51,7 @@ it('prints in a shop without spools, and takes a word on what a slot holds', asy
   await todayRow(page, 'M Ready to start')
     .getByRole('button', { name: /^Start / })
     .click();
-  await expect.poll(() => get('jobs/J'), WAIT).toMatchObject({ running: 1 });
+  await expect.poll(() => get('jobs/J')).toMatchObject({ running: 1 });
   expect(await toastOf(page, 'You started job').innerText()).not.toContain('spool');
 
   await goTo(page, 'Printers');
@@ -82,9 +81,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await expectText(card, 'PETG');
 
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S-white', printer: 'A', slot: 1 }]);
-  await expect
-    .poll(() => printer.described(1), WAIT)
-    .toMatchObject({ material: 'PLA', colourHex: '#ffffff' });
+  await expect.poll(() => printer.described(1)).toMatchObject({ material: 'PLA', colourHex: '#ffffff' });
   await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
 
   printer.load(1, newSpool('PLA', '#f72323'));
@@ -93,11 +90,11 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await expectText(dialog, 'Lava Red', 'Add as new spool');
   await submit(dialog, 'Save');
   await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
-  await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', 'S-0001'] });
+  await expect.poll(record).toMatchObject({ loaded: ['S-red', 'S-0001'] });
 
   printer.load(2, null);
   printer.load(4, tagged);
-  await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', null, null, 'S-0001'] });
+  await expect.poll(record).toMatchObject({ loaded: ['S-red', null, null, 'S-0001'] });
 
   printer.load(1, newSpool('ABS', '#0000ff'));
   await button(card, 'Choose spool').waitFor();

@@ -20,12 +20,10 @@ import {
 } from '../support/pages.ts';
 
 const fixture = setupE2e();
-const WAIT = { timeout: 15_000 };
 
 const read = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
-const expectRecord = (path: string, fields: object) =>
-  expect.poll(() => read(path), WAIT).toMatchObject(fields);
+const expectRecord = (path: string, fields: object) => expect.poll(() => read(path)).toMatchObject(fields);
 
 const spool = (id: string, colour: string, material = 'PETG') =>
   ({
@@ -75,7 +73,7 @@ it('clears a plate and starts the next job by hand in one click on a large tile'
   const tile = printerOf(page, 'T');
   await button(tile, 'Only clear').waitFor();
   await button(tile, 'Plate is clear, start corner-bracket').click();
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
 });
 
 it('clears a good plate in one click, and takes bad parts in its dialog', async () => {
@@ -83,7 +81,7 @@ it('clears a good plate in one click, and takes bad parts in its dialog', async 
   printer.finish();
   await expectText(rows, 'Zed Ltd');
   expect(await clicksFor(page, () => button(rows, 'Plate is clear, start corner-bracket').click())).toBe(1);
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
   await waitForPrinter(fixture().shop.url(1), 'A', 'printing');
 
   printer.finish();
@@ -121,7 +119,7 @@ it('finishes a run-out in two clicks, and does not repeat it if the printer will
   await expectRecord('spools/B-abs', { printer: null });
   printer.load(1, newSpool('PETG', '#0000ff'));
   await submit(await openByButton(rows, 'Resume', 'Resume this print?'), 'Resume');
-  await expect.poll(() => printer.run?.state, WAIT).toBe('printing');
+  await expect.poll(() => printer.run?.state).toBe('printing');
   await expectRecord('spools/B-blue', { retired: false, printer: 'B' });
 });
 
@@ -132,7 +130,7 @@ it('counts the parts of a print that failed near its end in one click, and of an
   expect(await clicksFor(page, () => button(rows, 'The parts are good').click())).toBe(1);
   await expectRecord('jobs/J-D', { goodParts: 4, failed: 0 });
   await button(rows, 'Plate is clear, start corner-bracket').click();
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
   await waitForPrinter(fixture().shop.url(1), 'D', 'printing');
 
   printer.fail();
@@ -166,7 +164,7 @@ it('clears a plate and starts the next job by hand in one click', async () => {
   const { printer, page, rows } = await printing('F');
   printer.finish();
   expect(await clicksFor(page, () => button(rows, 'Plate is clear, start corner-bracket').click())).toBe(1);
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
 });
 
 it('leads through a thermal runaway and its failed print in one dialog', async () => {
@@ -179,7 +177,7 @@ it('leads through a thermal runaway and its failed print in one dialog', async (
   await expectText(dialog, 'no longer reports the fault');
   await dialog.getByRole('checkbox', { name: 'Plate is clear' }).check();
   await submit(dialog, 'Back in service, start corner-bracket');
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
   await waitForDetached(rows.filter({ has: rows.page().getByRole('button') }));
 });
 
@@ -209,7 +207,7 @@ it('starts the job that a spool was fetched for', async () => {
     await openByButton(rows, 'Change spool', 'Spool for I'),
     'Spool is loaded, start corner-bracket',
   );
-  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await expect.poll(() => printer.starts).toHaveLength(2);
 });
 
 it('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {

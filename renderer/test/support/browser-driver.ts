@@ -1,8 +1,7 @@
 /** Drives the web UI in a real Chromium, over WebSockets. */
-import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core';
 import { inject } from 'vitest';
-import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
+import { launchTestBrowser } from '#build/tools/test/browser.ts';
 import { openPopup, createOpener } from '#build/tools/test/page-opener.ts';
 import { enforceKeyboardOnly } from './keyboard-only/input-mode.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
@@ -31,7 +30,7 @@ const RECONNECT_ERRORS =
 
 /** @param url returns a workstation's origin, without a trailing slash */
 export async function createBrowserDriver(url: (number: number) => string): Promise<BrowserDriver> {
-  const browser: Browser = await chromium.launch(launchOptions(await findBrowser()));
+  const browser: Browser = await launchTestBrowser();
   const contexts = new Map<string, Promise<BrowserContext>>();
   const openers = new Map<BrowserContext, Page>();
   const pages = new Set<Page>();
@@ -70,7 +69,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
     const context = page.context();
     await page.close();
     pages.delete(page);
-    const replacement = await newPage(context);
+    const replacement = await newPage(context, new URL(address).origin);
     await replacement.goto(address);
     return replacement;
   };

@@ -126,18 +126,16 @@ export const fieldOf = (dialog: Locator, label: string) => dialog.getByLabel(lab
 
 /** Fills fields by label. For a select or a picker, pass the option's value. */
 export async function fill(dialog: Locator, values: Readonly<Record<string, string>>): Promise<void> {
-  for (const [label, value] of Object.entries(values)) {
-    const field = fieldOf(dialog, label);
-    // In a dialog that is still opening, the field would appear to be collapsed.
-    await field.waitFor({ state: 'attached' });
-    if (!(await field.isVisible()))
-      await field.locator('xpath=ancestor::details[not(@open)]/summary').click();
-    await setField(field, value);
-  }
+  for (const [label, value] of Object.entries(values)) await setField(fieldOf(dialog, label), value);
 }
 
+/** Sets a field of any kind, first expanding its section if that is collapsed. */
 export async function setField(field: Locator, value: string): Promise<void> {
-  const kind = await field.evaluate((element) => element.getAttribute('role') ?? element.tagName);
+  const { kind, isCollapsed } = await field.evaluate((element) => ({
+    kind: element.getAttribute('role') ?? element.tagName,
+    isCollapsed: element.closest('details:not([open])') !== null,
+  }));
+  if (isCollapsed) await field.locator('xpath=ancestor::details[not(@open)]/summary').click();
   if (kind === 'combobox') await pick(field, value);
   else if (kind === 'SELECT') await field.selectOption(value);
   else await field.fill(value);

@@ -1,15 +1,14 @@
 /** Checks that keyboard-only mode really fails on controls that need a mouse. */
-import { chromium } from 'playwright-core';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
+import { launchTestBrowser } from '#build/tools/test/browser.ts';
 import { focusByKeyboard } from './focus-by-keyboard.ts';
 import { chooseOption, typeInto } from './typing.ts';
 
 let browser: Browser;
 let page: Page;
 beforeAll(async () => {
-  browser = await chromium.launch(launchOptions(await findBrowser()));
+  browser = await launchTestBrowser();
   page = await browser.newPage();
 });
 afterAll(() => browser.close());

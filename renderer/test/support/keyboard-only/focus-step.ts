@@ -37,6 +37,7 @@ export function nextFocusStep(target: Element): FocusStep {
     times: Math.abs(steps),
   });
 
+  if (!target.isConnected) return blocked('it was removed');
   if (control === null) return blocked('it is not keyboard-operable');
   if (control.matches(':disabled, [aria-disabled=true]')) return blocked('it is disabled');
   if (active === control)

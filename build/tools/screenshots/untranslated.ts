@@ -1,11 +1,7 @@
-/** Checks that no scene shows English in the German UI, apart from user data. */
+/** Finds English in the German UI, apart from user data. */
 import type { Page } from 'playwright-core';
-import { describe, expect, it } from 'vitest';
 import { sampleShop } from '#shared/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
-import { sceneFixture } from './scene-fixture.ts';
-import { STAGES } from './play.ts';
-import { SCENES } from './scenes.ts';
 
 /** Common English words that do not occur in German. */
 const ENGLISH =
@@ -46,7 +42,7 @@ function sampleStrings(): readonly string[] {
   return [...found].filter(({ length }) => length > 1);
 }
 
-async function findUntranslated(page: Page): Promise<readonly string[]> {
+export async function findUntranslated(page: Page): Promise<readonly string[]> {
   const shown = await page.evaluate(collectTexts);
   return shown.filter((text) => {
     // Stripping user data is slow, so do it only for text that looks English.
@@ -80,14 +76,3 @@ const USER_TEXTS = [
   'St Brendan’s Secondary School, Department of Design and Technology',
   'They collect it on Friday.',
 ].sort((a, b) => b.length - a.length);
-
-describe.each(STAGES)('stage %s', (stage) => {
-  const play = sceneFixture(stage, 'de');
-
-  it.each(SCENES.filter((scene) => scene.stage === stage))(
-    '$name is fully translated into German',
-    async (scene) => {
-      expect(await findUntranslated(await play(scene))).toEqual([]);
-    },
-  );
-});
