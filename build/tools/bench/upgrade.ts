@@ -27,7 +27,8 @@ async function run(
   { jobs, rounds }: Readonly<{ jobs: number; rounds: number }>,
 ): Promise<void> {
   await using scratch = await mkdtempDisposable(join(tmpdir(), 'printraft-bench-'));
-  const [original, copy] = [join(scratch.path, 'original'), join(scratch.path, 'copy')];
+  const original = join(scratch.path, 'original');
+  const copy = join(scratch.path, 'copy');
   console.error(`Adding ${jobs} jobs`);
   const cluster = await startStandalone(resolve(release), original);
   await executeAll(cluster, [...history(jobs)]);

@@ -37,7 +37,9 @@ export async function resumeUpgrade(directory: string): Promise<void> {
       format?: number;
     };
     if (name === `upgrade-${shopFile.format}`) {
+      // The commit must be durable before any old record is deleted.
       await fsyncDirectory(directory);
+      await fsyncDirectory(staging);
       const { log, snapshots } = storagePaths(recordsDir(directory));
       await merge(staging, directory, [log, snapshots]);
     }
