@@ -81,7 +81,7 @@ const MODULES = {
   'cluster/membership': ['cluster/raft/types', 'cluster/transport'],
   'cluster/discovery': [],
   'cluster/transport': ['cluster/raft/types'],
-  'cluster/storage': ['cluster/raft/types'],
+  'cluster/storage': ['cluster/raft/types', 'cluster/raft/provisional'],
   http: ['api', 'http/auth'],
   'http/auth': ['api'],
   desktop: ['api'],

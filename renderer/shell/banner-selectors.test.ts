@@ -58,6 +58,25 @@ describe('selectAlerts', () => {
     );
   });
 
+  it('names the computer to update next, and offers no recovery while an older one runs', () => {
+    const members = [{ ...aHealth().members[0]!, reachable: false, otherVersion: 'older' } as const];
+    const waiting = {
+      ...readOnly,
+      members,
+      warnings: [{ code: 'peerOutdated' as const, names: ['Laser-PC'] }],
+    };
+    expect(
+      selectAlerts(ENGLISH, { ...waiting, waitingFor: { ...waitingFor, update: true } }, 'connected'),
+    ).toMatchObject([
+      {
+        message: 'Read-only: this computer is updated. Update Workshop or Laser-PC next.',
+        help: 'If the update there waits for this computer, choose “Restart anyway”.',
+        action: 'shop',
+      },
+    ]);
+    expect(selectAlerts(ENGLISH, waiting, 'connected').map(({ action }) => action)).not.toContain('recover');
+  });
+
   it('offers a reload when outdated, but not when disconnected', () => {
     expect(selectAlerts(ENGLISH, readOnly, 'outdated')).toMatchObject([{ action: 'reload' }]);
     expect(selectAlerts(ENGLISH, readOnly, 'lost')).toMatchObject([{ action: null }]);

@@ -235,6 +235,7 @@ export function truncateLog(server: Server, from: Index): void {
 
 export function view(server: Server): CoreView {
   const { log } = server;
+  const commit = provisional(server)?.commit ?? server.commit;
   const progress = new Map<NodeId, Progress>();
   for (const [id, { state, match, next, silentTicks }] of server.leading?.peers ?? [])
     progress.set(id, { state, match, next, silentTicks });
@@ -244,7 +245,7 @@ export function view(server: Server): CoreView {
     term: server.term,
     vote: server.vote,
     leader: server.leader,
-    commit: provisional(server)?.commit ?? server.commit,
+    commit,
     applied: server.applied,
     firstIndex: log.firstIndex,
     lastIndex: log.lastIndex,
@@ -252,7 +253,7 @@ export function view(server: Server): CoreView {
     stable: server.durability.stable,
     configuration: configuration(server),
     configurationIndex: server.configurations.newest.index,
-    configurationCommitted: isConfigurationCommitted(server),
+    configurationCommitted: server.configurations.newest.index <= commit,
     committedInTerm: server.leading !== null && hasCommittedInTerm(server),
     transferringTo: server.leading?.handover?.to ?? null,
     damaged: server.damagedInTerm !== null,

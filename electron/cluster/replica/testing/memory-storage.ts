@@ -5,6 +5,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Entry, HardState, Index, RestoredState, SnapshotMeta } from '../../raft/types.ts';
 import { DamagedSnapshotError } from '../../storage/errors.ts';
+import { isOvertaken } from '../../storage/replay.ts';
 import type { Append, Opened, SnapshotWriter, Storage } from '../../storage/types.ts';
 
 type Snapshot = Readonly<{ meta: SnapshotMeta; records: readonly string[] }>;
@@ -57,7 +58,7 @@ export class MemoryStorage implements Storage {
       },
       commit: async () => {
         await this.#write();
-        this.#install({ meta, records });
+        this.#install({ meta, records }, 'written');
       },
       abort: () => Promise.resolve(),
     });
@@ -88,7 +89,7 @@ export class MemoryStorage implements Storage {
     if (this.#incoming.length !== offset) return 'rejected' as const;
     this.#incoming = Buffer.concat([this.#incoming, data]);
     if (!done) return 'stored' as const;
-    this.#install(JSON.parse(this.#incoming.toString()) as Snapshot);
+    this.#install(JSON.parse(this.#incoming.toString()) as Snapshot, 'received');
     return 'installed' as const;
   }
 
@@ -107,8 +108,8 @@ export class MemoryStorage implements Storage {
     return Promise.resolve();
   }
 
-  #install(snapshot: Snapshot): void {
-    if (snapshot.meta.index >= (this.snapshot?.meta.index ?? 0)) this.snapshot = snapshot;
+  #install(snapshot: Snapshot, origin: 'written' | 'received'): void {
+    if (!isOvertaken(snapshot.meta, origin, this.snapshot?.meta ?? null)) this.snapshot = snapshot;
   }
 
   async #write(): Promise<void> {
