@@ -1,5 +1,5 @@
 /** Restores or bootstraps a member's Raft log. */
-import type { Configuration, RestoredState } from '../cluster/raft/types.ts';
+import type { Configuration, Entry, RestoredState } from '../cluster/raft/types.ts';
 import type { BootstrapRecord } from '../cluster/replica/state-machine/envelope.ts';
 import type { Storage } from '../cluster/storage/types.ts';
 
@@ -17,18 +17,22 @@ export async function restoreOrBootstrap(
     return { hardState, snapshot, entries, damaged };
   }
   if (hasJoined) return { hardState, snapshot: null, entries: [], damaged: false };
-  const payload = {
-    kind: 'configuration' as const,
-    configuration: initialConfiguration(bootstrap),
-    data: JSON.stringify(bootstrap),
-  };
   const first = {
     hardState: { term: 1, vote: null, commit: 1 },
     firstIndex: 1,
-    entries: [{ index: 1, term: 1, payload }],
+    entries: [bootstrapEntry(bootstrap)],
   };
   await storage.append(first);
   return { hardState: first.hardState, snapshot: null, entries: first.entries, damaged: false };
+}
+
+export function bootstrapEntry(bootstrap: BootstrapRecord): Entry {
+  const configuration = initialConfiguration(bootstrap);
+  return {
+    index: 1,
+    term: 1,
+    payload: { kind: 'configuration', configuration, data: JSON.stringify(bootstrap) },
+  };
 }
 
 /** The initial members as voters. A joiner learns the current voters from the log. */

@@ -49,7 +49,7 @@ export async function convertFolder(
   onStep('saving');
   if (shopKey === null && usesKey(records, key))
     await new KeyFiles(shopKeysDir(staging), keychain, log).add(key);
-  await writeStorage(recordsDir(staging), { ...stored, records });
+  await writeStorage(recordsDir(staging), { ...stored, records }, membership.bootstrap);
 
   onStep('checking');
   const storage = await openStorage(recordsDir(staging));
@@ -57,7 +57,7 @@ export async function convertFolder(
     assertNotLost(storage, membership, directory);
     await assertOwnRecords(storage, membership, directory);
     // A snapshot that does not match its checksum is set aside on opening. Loading one checks its digest.
-    if (stored.meta.index !== (storage.opened.snapshot?.index ?? 0))
+    if (stored.meta.index !== (storage.opened.snapshot?.index ?? storage.opened.entries.length))
       throw new StateError('the converted records could not be read back');
     if (storage.opened.snapshot !== null) await loadSnapshot(storage, () => true);
   } finally {
