@@ -5,6 +5,7 @@
 import { PRINTER_MUTANTS } from './printer-mutants.ts';
 import { SHOP_MUTANTS } from './shop-mutants.ts';
 import type { Mutant } from './types.ts';
+import { UPDATE_MUTANTS } from './update-mutants.ts';
 
 const VOTE_REPLY = "sendOnceDurable(server, from, { type: 'voteReply', term: server.term, granted });";
 
@@ -87,8 +88,8 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'acknowledged-before-fsync',
     rule: 'a follower acknowledges only durable entries (fig. 2)',
     file: 'cluster/raft/follower.ts',
-    find: "sendOnceDurable(server, from, { type: 'appendReply', term: server.term, match });",
-    replace: "send(server, from, { type: 'appendReply', term: server.term, match });",
+    find: "sendOnceDurable(server, from, { type: 'appendReply', term, match });",
+    replace: "send(server, from, { type: 'appendReply', term, match });",
   },
   {
     name: 'late-append-truncates',
@@ -268,5 +269,6 @@ const CORE_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
 export const MUTANTS: readonly Mutant[] = [
   ...CORE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'core' })),
   ...SHOP_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'shop' })),
+  ...UPDATE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'update' })),
   ...PRINTER_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'printers' })),
 ];

@@ -1,11 +1,14 @@
-/** What `npm run sim` simulates: the core alone, the whole shop, a shop with connected printers, or a printer left alone. */
+/**
+ * What `npm run sim` simulates: the core alone, the whole shop, a shop that is being updated,
+ * a shop with connected printers, or a printer left alone.
+ */
 import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
 import { runSeed } from '#electron/cluster/raft/testing/swarm.ts';
 import { DEFAULT_STEPS, runNight, runPrinters } from '#electron/test/simulation/printers/run.ts';
-import { runShop } from '#electron/test/simulation/run.ts';
+import { runShop, runUpdate, type ShopRunResult } from '#electron/test/simulation/run.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 
-export type LevelName = 'core' | 'shop' | 'printers' | 'night';
+export type LevelName = 'core' | 'shop' | 'update' | 'printers' | 'night';
 
 /** Event counts by kind. */
 export type RunStats = Readonly<Record<string, number>>;
@@ -27,31 +30,34 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
       return { leaders, 'entries committed': committed, reads, 'membership changes': changes };
     },
   },
-  shop: {
-    seeds: 100,
-    steps: 200,
-    run: async (seed, options) => {
-      const { time, faults, counts, leaders, committed, configurations, messages } = await runShop(
-        seed,
-        options,
-      );
-      return {
-        'simulated hours': time / HOUR_MS,
-        leaders,
-        'entries committed': committed,
-        configurations: configurations,
-        messages,
-        writes: counts.writes,
-        reads: counts.reads,
-        'unanswered writes': counts.unknown,
-        'retried writes': counts.retried,
-        ...Object.fromEntries(faults),
-      };
-    },
-  },
+  shop: { seeds: 100, steps: 200, run: (seed, options) => runShop(seed, options).then(shopStats) },
+  update: { seeds: 100, steps: 120, run: (seed, options) => runUpdate(seed, options).then(shopStats) },
   printers: { seeds: 10, steps: DEFAULT_STEPS, run: runPrinters },
   night: { seeds: 6, steps: 1, run: runNight },
 };
+
+function shopStats({
+  time,
+  faults,
+  counts,
+  leaders,
+  committed,
+  configurations,
+  messages,
+}: ShopRunResult): RunStats {
+  return {
+    'simulated hours': time / HOUR_MS,
+    leaders,
+    'entries committed': committed,
+    configurations: configurations,
+    messages,
+    writes: counts.writes,
+    reads: counts.reads,
+    'unanswered writes': counts.unknown,
+    'retried writes': counts.retried,
+    ...Object.fromEntries(faults),
+  };
+}
 
 /** Sums the counts by kind, in order of first appearance. */
 export function sumStats(all: readonly RunStats[]): RunStats {

@@ -15,7 +15,7 @@ export type SimOptions = Readonly<{
   shrink: boolean;
 }>;
 
-const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop', 'printers', 'night'];
+const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop', 'update', 'printers', 'night'];
 
 /** `--seed`. Without `--seeds`, it replays a single run. */
 export const seedOption = (): Option =>
@@ -34,7 +34,7 @@ export function parseSim(argv: readonly string[]): SimOptions {
     .addOption(seedOption())
     .option(
       '--seeds <n>',
-      'number of seeds (default: 1 with --seed, otherwise 1000 for core, 100 for shop, 10 for printers and 6 for night)',
+      'number of seeds (default: 1 with --seed, otherwise 1000 for core, 100 for shop and update, 10 for printers and 6 for night)',
       integerParser('--seeds', 1, 10 ** 9),
     )
     .option(

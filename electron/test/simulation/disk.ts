@@ -2,12 +2,19 @@
  * A simulated disk that uses the real storage replay logic. Writes can be slow, hang, fail, run out of space,
  * be cut short by a crash or become unreadable.
  */
+import { isSameSnapshot } from '../../cluster/raft/provisional.ts';
 import type { Random } from '../../cluster/raft/testing/random.ts';
 import type { HardState, Index, RestoredState, SnapshotMeta, Term } from '../../cluster/raft/types.ts';
 import { type FrozenState, StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
 import type { Write } from '../../cluster/storage/document.ts';
 import { FullError, StorageError } from '../../cluster/storage/errors.ts';
-import { afterSnapshot, replay, type ReplayedLog, resetsLog } from '../../cluster/storage/replay.ts';
+import {
+  afterSnapshot,
+  isOvertaken,
+  replay,
+  type ReplayedLog,
+  resetsLog,
+} from '../../cluster/storage/replay.ts';
 import type { Append, Opened, SnapshotWriter, Storage } from '../../cluster/storage/types.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -163,7 +170,7 @@ export class SimStorage implements Storage {
     const records: string[] = [];
     return Promise.resolve({
       write: (slice) => this.#write('snapshots', () => void records.push(...slice), { syncs: false }),
-      commit: () => this.#write('snapshots', () => this.#install({ meta, records })),
+      commit: () => this.#write('snapshots', () => this.#install({ meta, records }, 'written')),
       abort: () => Promise.resolve(),
     });
   }
@@ -179,7 +186,7 @@ export class SimStorage implements Storage {
   async readSnapshotChunk(meta: SnapshotMeta, offset: number) {
     await this.#timeline.sleep(1);
     const { snapshot } = this.#disk;
-    if (snapshot?.meta.index !== meta.index || snapshot.meta.term !== meta.term) return null;
+    if (snapshot === null || !isSameSnapshot(snapshot.meta, meta)) return null;
     const bytes = Buffer.from(JSON.stringify(snapshot));
     if (offset > bytes.length) return null;
     const end = offset + CHUNK_BYTES;
@@ -271,11 +278,7 @@ export class SimStorage implements Storage {
   ): 'stored' | 'installed' | 'rejected' {
     if (offset === 0) this.#incoming = { meta, bytes: Buffer.alloc(0) };
     const incoming = this.#incoming;
-    if (
-      incoming?.meta.index !== meta.index ||
-      incoming.meta.term !== meta.term ||
-      incoming.bytes.length !== offset
-    ) {
+    if (incoming === null || !isSameSnapshot(incoming.meta, meta) || incoming.bytes.length !== offset) {
       this.#incoming = null;
       return 'rejected';
     }
@@ -283,13 +286,14 @@ export class SimStorage implements Storage {
     if (!done) return 'stored';
     this.#incoming = null;
     const snapshot = JSON.parse(incoming.bytes.toString()) as Snapshot;
-    if (snapshot.meta.index !== meta.index || snapshot.meta.term !== meta.term) return 'rejected';
-    this.#install(snapshot);
+    if (!isSameSnapshot(snapshot.meta, meta)) return 'rejected';
+    this.#install(snapshot, 'received');
     this.#superseded = true;
     return 'installed';
   }
 
-  #install(snapshot: Snapshot): void {
-    if (snapshot.meta.index > (this.#disk.snapshot?.meta.index ?? 0)) this.#disk.snapshot = snapshot;
+  #install(snapshot: Snapshot, origin: 'written' | 'received'): void {
+    if (!isOvertaken(snapshot.meta, origin, this.#disk.snapshot?.meta ?? null))
+      this.#disk.snapshot = snapshot;
   }
 }

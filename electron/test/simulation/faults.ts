@@ -1,6 +1,7 @@
 /** The simulation's faults and their seeded weights. */
 import type { Random } from '../../cluster/raft/testing/random.ts';
 import type { SimNetwork } from './network.ts';
+import { NEWEST_FORMAT } from './updates.ts';
 import type { SimWorkstation } from './workstation.ts';
 
 export type Fault =
@@ -23,7 +24,8 @@ export type Fault =
   | 'heal the disks'
   | 'clock drift'
   | 'clock steps'
-  | 'shut down';
+  | 'shut down'
+  | 'update';
 
 export type Weights = Readonly<Record<Fault, number>>;
 
@@ -55,6 +57,7 @@ export function drawWeights(random: Random): Weights {
     'clock drift': maybe(1),
     'clock steps': maybe(1),
     'shut down': maybe(1),
+    update: 0,
   };
 }
 
@@ -146,5 +149,16 @@ export function injectFault({ shop, network, random }: World, fault: Fault): str
     case 'shut down':
       victim.shutDown();
       return id;
+    case 'update': {
+      // Mostly catch up with the others, or a majority would rarely form.
+      const newest = Math.max(...shop.map(({ format }) => format));
+      const behind = shop.filter(({ format }) => format < newest);
+      const catchesUp = behind.length > 0 && random.chance(0.85);
+      const chosen = catchesUp && !behind.includes(victim) ? random.pick(behind) : victim;
+      const format = catchesUp ? newest : newest + 1;
+      if (format > NEWEST_FORMAT) return null;
+      chosen.update(format);
+      return `${chosen.id} to ${format}`;
+    }
   }
 }

@@ -31,7 +31,7 @@ export class InvariantChecker {
       const { core, applied, digest } = status;
       this.#checkSingleLeader(core);
       this.#checkMonotonic(workstation, core, applied);
-      this.#checkDigest(workstation.id, applied, digest);
+      if (workstation.replica?.isProvisional === false) this.#checkDigest(workstation.id, applied, digest);
       this.#checkVoters(core, shop);
       if (core.configurationCommitted) this.configurations.add(core.configurationIndex);
       if (core.commit > this.committed) {
@@ -49,8 +49,12 @@ export class InvariantChecker {
     this.leaders.set(term, id);
   }
 
-  /** Term, commit index and applied index never decrease within a boot. */
-  #checkMonotonic({ id, boots: boot }: SimWorkstation, { term, commit }: CoreView, applied: Index): void {
+  /** Term, commit index and applied index never decrease within a boot, unless a provisional state is replaced. */
+  #checkMonotonic(
+    { id, boots: boot, replica }: SimWorkstation,
+    { term, commit, provisional }: CoreView,
+    applied: Index,
+  ): void {
     const last = this.#last.get(id) ?? { boot: 0, term: 0, commit: 0, applied: 0 };
     ensure(
       last.boot !== boot || term >= last.term,
@@ -61,7 +65,11 @@ export class InvariantChecker {
       last.boot !== boot || applied >= last.applied,
       () => `${id}'s applied index went back to ${applied}`,
     );
-    this.#last.set(id, { boot, term, commit, applied });
+    const isProvisional = provisional || replica?.isProvisional === true;
+    this.#last.set(
+      id,
+      isProvisional ? { boot, term, commit: 0, applied: 0 } : { boot, term, commit, applied },
+    );
   }
 
   /**

@@ -12,6 +12,8 @@ import type { Timeline } from './timeline.ts';
 /** The network endpoint of one boot of a node. */
 export type Endpoint = {
   readonly hello: Hello;
+  /** Only endpoints with the same data format connect. */
+  readonly format: number;
   readonly events: TransportEvents<WireMessage>;
   readonly connected: Set<NodeId>;
   /** Runs `work` once the node is awake. */
@@ -45,12 +47,12 @@ export class SimNetwork {
     this.#random = random;
   }
 
-  links(hello: Hello, whenAwake: Endpoint['whenAwake']): Transport<WireMessage> {
+  links(hello: Hello, format: number, whenAwake: Endpoint['whenAwake']): Transport<WireMessage> {
     const id = hello.node;
     let endpoint: Endpoint | null = null;
     return {
       start: (events) => {
-        endpoint = { hello, events, connected: new Set(), whenAwake };
+        endpoint = { hello, format, events, connected: new Set(), whenAwake };
         this.#endpoints.set(id, endpoint);
         for (const other of this.#endpoints.keys()) this.#connectLater(id, other);
         return Promise.resolve({ host: 'simulated', port: 7_100 });
@@ -118,7 +120,7 @@ export class SimNetwork {
       const one = this.#endpoints.get(a);
       const other = this.#endpoints.get(b);
       if (one === undefined || other === undefined || one.connected.has(b)) return;
-      if (this.#isCut(a, b) || this.#isCut(b, a)) return;
+      if (one.format !== other.format || this.#isCut(a, b) || this.#isCut(b, a)) return;
       one.connected.add(b);
       other.connected.add(a);
       one.whenAwake(() => one.events.up(b, other.hello, 'simulated'));

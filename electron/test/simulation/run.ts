@@ -17,6 +17,7 @@ import { SimNetwork } from './network.ts';
 import { type Counts, SimClients } from './clients.ts';
 import { Timeline } from './timeline.ts';
 import { InvariantChecker } from './invariants.ts';
+import { formatWithMajority } from './updates.ts';
 import type { SimWorkstation } from './workstation.ts';
 
 export type ShopRunResult = Readonly<{
@@ -55,6 +56,12 @@ const DISASTERS = ['recovery', 'rollback', null, 'rollback'] as const;
 export async function runShop(seed: number, options: RunOptions): Promise<ShopRunResult> {
   const run = new Run(seed, options);
   return run.timeline.withVirtualClock(() => run.run());
+}
+
+/** Like `runShop`, while the workstations are updated to new data formats in any order. */
+export async function runUpdate(seed: number, options: RunOptions): Promise<ShopRunResult> {
+  const run = new Run(seed, options);
+  return await run.timeline.withVirtualClock(() => run.runUpdate());
 }
 
 class Run {
@@ -104,20 +111,51 @@ class Run {
   }
 
   async run(): Promise<ShopRunResult> {
-    const invariants = new InvariantChecker(RULES);
-    this.#invariants = invariants;
-    const random = this.#random;
-    for (const workstation of this.#shop) workstation.start();
-    const [first] = this.#shop;
-    if (first !== undefined) await this.#until('the shop is set up', this.#clients.setUp(first));
-    this.#startClients();
-    const weights = drawWeights(random);
+    const invariants = await this.#open();
+    const weights = drawWeights(this.#random);
     await this.#runFaults(weights, this.#options.steps);
     await this.#heal();
     this.#verify();
     const disaster = DISASTERS[this.#seed % DISASTERS.length] ?? null;
     if (disaster !== null) await this.#runDisaster(disaster, weights);
     return this.#result(invariants);
+  }
+
+  async runUpdate(): Promise<ShopRunResult> {
+    const invariants = await this.#open();
+    const weights = { ...drawWeights(this.#random), update: this.#random.pick([1, 2, 4]) };
+    await this.#runFaults(weights, this.#options.steps);
+    await this.#endFaults();
+    await this.#finishUpdate();
+    await this.#settle();
+    this.#verify();
+    return this.#result(invariants);
+  }
+
+  async #open(): Promise<InvariantChecker> {
+    const invariants = new InvariantChecker(RULES);
+    this.#invariants = invariants;
+    for (const workstation of this.#shop) workstation.start();
+    const [first] = this.#shop;
+    if (first !== undefined) await this.#until('the shop is set up', this.#clients.setUp(first));
+    this.#startClients();
+    return invariants;
+  }
+
+  /** Updates the rest one by one. Before each, the shop must work if a majority of its voters has one format. */
+  async #finishUpdate(): Promise<void> {
+    const shop = this.#shop;
+    const newest = Math.max(...shop.map(({ format }) => format));
+    const behind = () => shop.filter(({ format }) => format < newest);
+    while (behind().length > 0) {
+      await this.#until('a leader in the format of the majority', () => {
+        const format = formatWithMajority(shop);
+        return format === undefined || shop.some((one) => one.format === format && isLeader(one));
+      });
+      const next = this.#random.pick(behind());
+      this.#options.trace?.(`${Math.round(this.timeline.now)} update: ${next.id} to ${newest}`);
+      next.update(newest);
+    }
   }
 
   /** Comes last, because linearizability and Raft's invariants do not hold across a disaster. */
@@ -196,6 +234,11 @@ class Run {
   }
 
   async #heal(): Promise<void> {
+    await this.#endFaults();
+    await this.#settle();
+  }
+
+  async #endFaults(): Promise<void> {
     this.#options.trace?.(`${this.timeline.now} healed`);
     const { loss, duplication } = this.#network;
     if (loss > 0) this.#faults.set('message lost', this.#network.lost);
@@ -214,6 +257,9 @@ class Run {
       for (const workstation of this.#shop) workstation.start();
       return this.#shop.every(({ isUp }) => isUp);
     });
+  }
+
+  async #settle(): Promise<void> {
     await this.#until('a leader', () => this.#shop.some(isLeader));
     this.#clients.stop();
     await this.#until('all requests have completed', () => this.#clients.waiting === 0);

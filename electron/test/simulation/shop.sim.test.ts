@@ -5,10 +5,11 @@ import { isFuzzing, SEED } from '#shared/testing/depth.ts';
 import { importBundled } from '../support/bundled.ts';
 import type * as Run from './run.ts';
 
-const { runShop } = await importBundled<typeof Run>(new URL('run.ts', import.meta.url));
+const { runShop, runUpdate } = await importBundled<typeof Run>(new URL('run.ts', import.meta.url));
 
 const SEEDS = isFuzzing ? 24 : 5;
 const STEPS = 200;
+const UPDATE_STEPS = 120;
 
 describe('a shop of real replicas under process, power, network, disk and clock faults', () => {
   it('stays linearizable, applies acknowledged writes exactly once and recovers after healing', async () => {
@@ -26,6 +27,19 @@ describe('a shop of real replicas under process, power, network, disk and clock 
     expect(sumBy(results, ({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
     const faults = new Set(results.flatMap((result) => [...result.faults.keys()]));
     expect(faults.size).toBeGreaterThanOrEqual(isFuzzing ? 21 : 10);
+  });
+
+  it('loses nothing while it is updated, and works whenever a majority of the voters has one format', async () => {
+    const results: Run.ShopRunResult[] = [];
+    for (let seed = SEED; seed < SEED + SEEDS; seed++) {
+      results.push(
+        await runUpdate(seed, { steps: UPDATE_STEPS }).catch((cause: unknown) => {
+          throw new Error(`reproduce with: npm run sim -- --level update --seed ${seed}`, { cause });
+        }),
+      );
+    }
+    expect(sumBy(results, ({ faults }) => faults.get('update') ?? 0)).toBeGreaterThan(2 * SEEDS);
+    expect(sumBy(results, ({ counts }) => counts.writes)).toBeGreaterThan(30 * SEEDS);
   });
 
   it('is deterministic for a seed', async () => {

@@ -16,6 +16,7 @@ import { StorageError } from '../../cluster/storage/errors.ts';
 import { SimDisk } from './disk.ts';
 import type { SimNetwork } from './network.ts';
 import type { Timeline } from './timeline.ts';
+import { convertDisk } from './updates.ts';
 
 /** The workstation is down, so the request's outcome is unknown. */
 export class NodeDownError extends Error {
@@ -56,6 +57,7 @@ export class SimWorkstation {
   rate = 1;
   wallOffset = 0;
   boots = 0;
+  #format = 0;
   /** The states given up after a fork. Null until a folder is rolled back, when a fork is a false alarm. */
   exports: StateMachine[] | null = null;
   #boot: BootId = { counter: 0, nonce: 'never started' };
@@ -91,6 +93,9 @@ export class SimWorkstation {
   get isAwake(): boolean {
     return this.isOn && this.#asleep === null;
   }
+  get format(): number {
+    return this.#format;
+  }
   /** Null while stopped. */
   get replica(): Replica | null {
     return this.#replica;
@@ -117,6 +122,7 @@ export class SimWorkstation {
         peerAddress: { port: 7_100 },
         quitting: false,
       },
+      this.#format,
       whenAwake,
     );
     const noop = () => undefined;
@@ -177,6 +183,14 @@ export class SimWorkstation {
     });
     void replica.start();
     this.#every(VOTER_MANAGER_TICK_MS, () => this.#voterManager?.tick());
+  }
+
+  /** Kills the process if it runs, and restarts it with a newer data format. */
+  update(format: number): void {
+    this.crash();
+    this.#format = format;
+    convertDisk(this.disk, `${this.id}.${format}`);
+    this.start();
   }
 
   /** Copies the data folder. Returns a function that puts the copy back while the workstation is off. */
