@@ -109,6 +109,24 @@ export const RECOVERY: readonly Scene[] = [
   { ...CONTROL_OFF, name: 'recovery-control-off', act: ({ see }) => see('.banner button') },
   {
     ...SHOP,
+    name: 'shop-waiting-for-update',
+    before: overrideHealth((health) => {
+      const names = health.members.filter(({ self }) => !self).map(({ name }) => name);
+      return {
+        ...health,
+        mode: 'readOnly',
+        mayFail: 0,
+        waitingFor: { count: 1, names, update: true },
+        warnings: [{ code: 'peerOutdated', names }],
+        members: health.members.map((member) =>
+          member.self ? member : { ...member, reachable: false, lag: null, otherVersion: 'older' },
+        ),
+      };
+    }),
+    act: ({ see }) => see('.banner[data-shown=true]'),
+  },
+  {
+    ...SHOP,
     name: 'shop-only-copy',
     // Also shows the hint to mark a workstation as always on.
     before: overrideHealth((health) => ({
