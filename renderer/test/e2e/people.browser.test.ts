@@ -30,7 +30,7 @@ import {
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 
 const fixture = setupE2e([{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S' }], {
-  workstations: 2,
+  workstations: 3,
 });
 
 async function openAsSam(workstation: number) {
