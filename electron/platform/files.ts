@@ -14,7 +14,7 @@ import {
   stat,
   unlink,
 } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { retryWhileLocked } from './retry-locked-file.ts';
 import { errorCode, isLocked } from './fs-errors.ts';
 import { assertCreatable } from './paths.ts';
@@ -79,6 +79,13 @@ export async function writeAtomically(
 /** Renames a file or directory. Durable only after `fsyncDirectory`. */
 export const renamePath = (from: string, to: string): Promise<void> =>
   retryWhileLocked(() => rename(from, to));
+
+/** Durably moves the file or directory `name` from one directory to another. */
+export async function moveEntry(name: string, from: string, to: string): Promise<void> {
+  await renamePath(join(from, name), join(to, name));
+  await fsyncDirectory(to);
+  await fsyncDirectory(from);
+}
 
 /** Durably truncates a file to `bytes`. */
 export async function truncateFile(path: string, bytes: number): Promise<void> {

@@ -17,6 +17,7 @@ import {
   fsyncDirectory,
   listDirectory,
   makeDirectory,
+  moveEntry,
   removeDirectory,
   renamePath,
 } from '../../platform/files.ts';
@@ -117,19 +118,13 @@ export async function resumeEpoch(directory: string): Promise<string | null> {
   for (const part of MEMBER_PARTS.filter((name) => pending.includes(name))) {
     if (current.includes(part)) {
       await makeDirectory(replaced);
-      await move(part, directory, replaced);
+      await moveEntry(part, directory, replaced);
     }
-    await move(part, committed, directory);
+    await moveEntry(part, committed, directory);
   }
   const archive = (await listDirectory(replaced)).length > 0 ? archivePath(directory) : null;
   if (archive !== null) await renamePath(replaced, archive);
   await fsyncDirectory(directory);
   await removeDirectory(committed);
   return archive;
-}
-
-async function move(name: string, from: string, to: string): Promise<void> {
-  await renamePath(join(from, name), join(to, name));
-  await fsyncDirectory(to);
-  await fsyncDirectory(from);
 }

@@ -6,11 +6,11 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { FORMAT } from '#shared/contract/format.ts';
-import { storagePaths } from '../../cluster/storage/paths.ts';
 import {
   fsyncDirectory,
   listDirectory,
   makeDirectory,
+  moveEntry,
   readTextFile,
   removeDirectory,
   renamePath,
@@ -19,6 +19,10 @@ import { recordsDir } from '../data-dir/access.ts';
 
 const STAGING = /^upgrade-\d+$/;
 const SHOP_FILE = 'shop.json';
+/** The folders in `records/` that keep none of their old files. */
+const STORAGE = ['log', 'snapshots'];
+/** The subfolder of the staging folder that takes the old log and snapshots. */
+const REPLACED = 'replaced';
 
 /** Has the layout of a data folder, and holds only what changes. */
 export const stagingDir = (directory: string): string => join(directory, `upgrade-${FORMAT}`);
@@ -40,29 +44,31 @@ export async function resumeUpgrade(directory: string): Promise<void> {
       // The commit must be durable before any old record is deleted.
       await fsyncDirectory(directory);
       await fsyncDirectory(staging);
-      const { log, snapshots } = storagePaths(recordsDir(directory));
-      await merge(staging, directory, [log, snapshots]);
+      await setAsideStorage(directory, staging);
+      await merge(staging, directory);
     }
     await removeDirectory(staging);
     await fsyncDirectory(directory);
   }
 }
 
-/**
- * Moves a tree's files over another's. Safe to repeat after a crash.
- * @param replaced the folders of `to` that keep none of their own files
- */
-async function merge(from: string, to: string, replaced: readonly string[]): Promise<void> {
-  await makeDirectory(to);
+/** Makes way for the staged log and snapshots, unless they have been moved into place already. */
+async function setAsideStorage(directory: string, staging: string): Promise<void> {
+  const staged = await listDirectory(recordsDir(staging));
+  const present = await listDirectory(recordsDir(directory));
+  for (const part of STORAGE.filter((name) => staged.includes(name) && present.includes(name))) {
+    await makeDirectory(join(staging, REPLACED));
+    await moveEntry(part, recordsDir(directory), join(staging, REPLACED));
+  }
+}
+
+/** Moves a tree's contents over another's. Safe to repeat after a crash. */
+async function merge(from: string, to: string): Promise<void> {
+  const present = await listDirectory(to);
   for (const entry of await readdir(from, { withFileTypes: true })) {
-    const source = join(from, entry.name);
-    const target = join(to, entry.name);
-    if (entry.isDirectory() && !replaced.includes(target)) await merge(source, target, replaced);
-    else {
-      if (entry.isDirectory()) await removeDirectory(target);
-      await renamePath(source, target);
-      await fsyncDirectory(to);
-      await fsyncDirectory(from);
-    }
+    if (entry.name === REPLACED) continue;
+    if (entry.isDirectory() && present.includes(entry.name))
+      await merge(join(from, entry.name), join(to, entry.name));
+    else await moveEntry(entry.name, from, to);
   }
 }
