@@ -25,6 +25,7 @@ const SCRIPTS: Record<string, Record<string, Program>> = {
     headless: () => import('./package/headless/main.ts'),
   },
   release: {
+    format: () => import('./tools/release/main.ts'),
     sign: () => import('./package/sign.ts'),
     smoke: () => import('./package/smoke.ts'),
   },

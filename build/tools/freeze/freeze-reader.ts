@@ -25,7 +25,7 @@ function checkOut(commit: string, directory: string): void {
   // The first two releases are older than `reader.ts`, so a patch adds it.
   const patch = join(import.meta.dirname, `${commit.slice(0, 8)}.patch`);
   if (existsSync(patch)) git(['apply', patch], directory);
-  execSync('npm ci --omit=dev --ignore-scripts --no-audit --no-fund', {
+  execSync('npm ci --include=dev --ignore-scripts --no-audit --no-fund', {
     cwd: directory,
     stdio: ['ignore', 2, 2],
   });
@@ -53,9 +53,13 @@ async function bundle(checkout: string): Promise<string> {
 
 /**
  * Writes the commit's reader, with its migration, to `readers/` and adds it to `releases.json`.
+ * @param beforeWriting may use the commit's checkout. If it rejects, nothing is written.
  * @throws if the commit's format is not newer than the last release's
  */
-export async function freezeReader(revision: string): Promise<Release> {
+export async function freezeReader(
+  revision: string,
+  beforeWriting?: (release: Release, checkout: string) => Promise<void>,
+): Promise<Release> {
   const commit = git(['rev-parse', '--verify', `${revision}^{commit}`]);
   await using checkout = await mkdtempDisposable(join(tmpdir(), 'printraft-release-'));
   checkOut(commit, checkout.path);
@@ -66,6 +70,7 @@ export async function freezeReader(revision: string): Promise<Release> {
     throw new Error(`Format ${format} or a later one has been released, and a reader is never replaced.`);
   const compressed = brotliCompressSync(await readFile(script));
   const release = { format, commit, sha256: hash('sha256', compressed) };
+  await beforeWriting?.(release, checkout.path);
   await writeFile(readerFile(release), compressed);
   await writeFile(LIST, `${JSON.stringify([...releases, release], null, 2)}\n`);
   return release;

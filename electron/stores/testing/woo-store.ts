@@ -36,15 +36,17 @@ async function createCertificate() {
   return { key, cert: certificate.toString('pem') };
 }
 
+type OnEnd = (cleanup: () => Promise<void>) => void;
+
 /** Serves HTTPS on loopback until the test ends. Give a workstation `env`, so that it trusts the certificate. */
-export async function serveHttps(listener: RequestListener) {
+export async function serveHttps(listener: RequestListener, onEnd: OnEnd = onTestFinished) {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-store-'));
   const certificate = await createCertificate();
   const env = { NODE_EXTRA_CA_CERTS: join(directory, 'store.pem') };
   await writeFile(env.NODE_EXTRA_CA_CERTS, certificate.cert);
   const server = createServer(certificate, listener);
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(async () => {
+  onEnd(async () => {
     server.close().closeAllConnections();
     await rm(directory, { recursive: true, force: true });
   });
@@ -141,9 +143,13 @@ export class WooStore {
   readonly orders = new Map<number, WooOrder>();
   #lastId = 100;
 
-  static async start(): Promise<WooStore> {
+  /** @param onEnd needed outside a test */
+  static async start(onEnd?: OnEnd): Promise<WooStore> {
     const store = new WooStore();
-    const { url, env, cert } = await serveHttps((request, response) => void store.#serve(request, response));
+    const { url, env, cert } = await serveHttps(
+      (request, response) => void store.#serve(request, response),
+      onEnd,
+    );
     return Object.assign(store, { env, cert, connection: { ...store.connection, url } });
   }
 

@@ -11,7 +11,7 @@ import { readSlicedFile } from '../../files/slicer/sliced-file.ts';
 import { bgcode, block, pngHeader, pngOf } from '../../files/slicer/testing/binary.ts';
 import { zip } from '../../files/slicer/testing/files.ts';
 import { withArchive } from '../../node/backup/archive.ts';
-import { BASELINE } from '../../node/backup/testing/baseline.ts';
+import { fixturePaths } from '../released/fixtures.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { checkReaders } from './check-readers.ts';
 import { zip64 } from './targets.ts';
@@ -90,7 +90,7 @@ it('refuses a ZIP offset that no file can have, as a sliced file and as a backup
 });
 
 it('refuses a backup whose manifest or one of whose records expands like a ZIP bomb', async () => {
-  const manifest = await withArchive(BASELINE.path, (archive) => archive.manifest);
+  const manifest = await withArchive(fixturePaths(8, 'backup').path, (archive) => archive.manifest);
   const countRecords = async (padding: string, records: string) => {
     const entries = { 'manifest.json': JSON.stringify(manifest) + padding, 'records.jsonl': records };
     return withArchive(await write(zip(entries)), async (archive) => {

@@ -1,0 +1,172 @@
+/** Every intended difference between what a release had and what today's build makes of it. */
+import { sumBy } from '#shared/lib/arrays.ts';
+import {
+  andMore,
+  ANY,
+  derived,
+  type Difference,
+  dropped,
+  renamed,
+  set,
+  unchecked,
+  without,
+} from './compare.ts';
+import type { Fields, Fixture } from './fixtures.ts';
+
+/** By table, such as `jobs`, which also covers its archive and the answer to `/jobs`. A path covers only the answer. */
+type Differences = Readonly<Record<string, readonly Difference[]>>;
+
+const withoutExtension = ({ name }: Fields) => String(name).replace(/\.(gcode|ufp)(\.3mf)?/, '');
+
+/** Every plate got a part, and parts took over from files. `format-8.test.ts` checks what is left unchecked. */
+function after8({ stored, at }: Fixture): Differences {
+  const parts = stored?.records['parts'] ?? [];
+  /** A part was a plate in one colour. Those of a plate have become one. */
+  const groupOf = (id: unknown) => {
+    const { fileId, plateIndex } = parts.find((part) => part['id'] === id) ?? {};
+    return parts.filter((part) => part['fileId'] === fileId && part['plateIndex'] === plateIndex);
+  };
+  const keptPart = (id: unknown) => groupOf(id)[0]?.['id'];
+  const isMerged = ({ id }: Fields) => keptPart(id) !== id;
+  const partOfPlate = ({ part, fileId }: Fields) => keptPart(part) ?? (fileId === null ? null : ANY);
+  const total = (list: unknown, field: string) => sumBy(list as Record<string, number>[], field);
+  return {
+    parts: [
+      ...['fileId', 'plateIndex', 'colour', 'material', 'weightMg', 'counted'].map(dropped),
+      ...['name', 'plates'].map(unchecked),
+      set('distinct', false),
+      set('model', null),
+      set('unreviewed', false),
+      derived('mergedInto', (part) => (isMerged(part) ? keptPart(part['id']) : null)),
+      derived(
+        'stock',
+        (part) => (entries: unknown) =>
+          total(entries, 'quantity') === (isMerged(part) ? 0 : total(groupOf(part['id']), 'stock')),
+      ),
+      andMore,
+    ],
+    '/parts': [without(isMerged)],
+    counters: [derived('next', ({ id, next }) => (id === 'parts' ? ANY : next))],
+    products: [
+      ...['fileId', 'plateIndex', 'material', 'colour'].map((field) => unchecked(`parts.${field}`)),
+      derived('parts.part', partOfPlate),
+      set('aliasColours', []),
+      set('colours', []),
+    ],
+    orders: [
+      ...['lines', 'items'].flatMap((list) => [
+        dropped(`${list}.weightMg`),
+        derived(`${list}.name`, withoutExtension),
+        derived(`${list}.part`, partOfPlate),
+      ]),
+      unchecked('items.held'),
+      set('source', null),
+      set('declineReason', null),
+    ],
+    // The forecast now counts on a printer that is offline.
+    '/orders': [unchecked('approximate'), unchecked('obstacle')],
+    jobs: [
+      dropped('alternateFiles'),
+      derived('name', ({ fileId, file }) => (fileId === null ? file : ANY)),
+      derived('stockKey', ({ part, order }) => (part !== null && order === null ? ANY : null)),
+      derived('part', partOfPlate),
+      derived('namedPlate', ({ fileId, plateIndex }) => (fileId === null ? null : { fileId, plateIndex })),
+      derived('runningParts', ({ running, partsPerPlate }) => Number(running) * Number(partsPerPlate)),
+      set('unreserved', false),
+      set('heldBy', null),
+    ],
+    prints: [
+      dropped('reports.last'),
+      dropped('reports.closesAt'),
+      derived('madeOf', ({ fileId }) => (fileId === null ? null : ANY)),
+      set('stoppedAtEnd', false),
+      set('withoutSpool', []),
+      set('substitute', false),
+    ],
+    '/prints': [derived('name', ({ name, fileId }) => (fileId === null ? name : ANY))],
+    spools: [dropped('weighedPrints'), set('loadedAt', null)],
+    printers: [
+      derived('connection.shown', ({ lastRun }) => {
+        if (typeof lastRun !== 'string') return null;
+        const [runId, file] = lastRun.split('\n').map((text) => text || null);
+        return lastRun === '' ? 'nothing' : { runId, file };
+      }),
+      dropped('connection.lastRun'),
+      derived('connection.cameraQuerySecretName', ({ cameraUrl }) => (cameraUrl === null ? undefined : ANY)),
+      derived(
+        'connection.cameraUrl',
+        ({ cameraUrl }) => (cameraUrl as string | null)?.replace(/\?.+/, '?***') ?? null,
+      ),
+      dropped('unclaimed'),
+      set('ejectSeconds', { file: null, snippet: null }),
+      set('stated', []),
+    ],
+    files: [set('acceptedAsWhole', false), set('profile', null), set('mesh', null)],
+    settings: [set('markupPercent', 100)],
+    // A camera's query has become a secret.
+    secrets: [andMore],
+    outbox: [derived('event.data.job.name', ({ file }) => file)],
+    seenFiles: [set('plates', [])],
+    // Models are imported now.
+    watchedFolders: [
+      derived('rejected', ({ rejected }) =>
+        (rejected as Fields[]).filter(({ reason }) => reason !== 'notSliced'),
+      ),
+    ],
+    activity: [derived('converted', (activity) => (Number(activity['at']) < at ? true : undefined))],
+    '/activity': [derived('note', (activity) => (Number(activity['at']) < at ? activity['note'] : ANY))],
+  };
+}
+
+const AFTER_12: Differences = {
+  stores: [renamed('earlier', 'preexistingOrderRefs'), renamed('chosen', 'orderRefsToImport')],
+  orders: [renamed('source.told', 'readyWrittenBack')],
+};
+
+/** By released format, what the next one has changed. Add to the last one whenever you extend the migration. */
+const AFTER = new Map<number, (fixture: Fixture) => Differences>([
+  [8, after8],
+  [12, () => AFTER_12],
+]);
+
+/** A restored shop runs on a new computer, and must not take over printers from the old one. */
+const ON_RESTORE: Differences = {
+  settings: [set('printerControl', false)],
+  printers: [set('connection.owner', null)],
+  files: [set('holders', [])],
+  '/printers': [unchecked('connection.owner')],
+  '/files': [unchecked('holders')],
+};
+
+/** A new job's rank comes from the log's length, which depends on when files are scanned. */
+const ON_IMPORT: Differences = { '/jobs': [unchecked('rank')] };
+
+const ON_OPENING: Record<Fixture['kind'], Differences> = {
+  folder: {},
+  backup: ON_RESTORE,
+  exports: ON_IMPORT,
+};
+
+/** These depend on the moment of asking, or on the log's length. */
+const IN_ANSWERS: Differences = {
+  '/orders': [unchecked('expectedAt')],
+  '/printers': [unchecked('connection.generation')],
+};
+
+const since = (fixture: Fixture) =>
+  [...AFTER].filter(([format]) => format >= fixture.format).map(([, after]) => after(fixture));
+
+/** Returns what today's build should have, given the fixture's value of a table or a path. */
+export function expectedOf(fixture: Fixture, name: string, value: unknown): unknown {
+  const keys = [...new Set([name.replace(/^\//, ''), name])];
+  return [...since(fixture), ON_OPENING[fixture.kind], IN_ANSWERS]
+    .flatMap((differences) => keys.flatMap((key) => differences[key] ?? []))
+    .reduce((changed, { apply }) => apply(changed), value);
+}
+
+/** Whether a difference since the fixture is about a field, such as `orders.source.told`, or about one that contains it. */
+export const isIntended = (fixture: Fixture, field: string): boolean =>
+  since(fixture)
+    .flatMap((differences) => Object.entries(differences))
+    .flatMap(([table, list]) => list.flatMap(({ paths }) => paths.map((path) => `${table}.${path}.`)))
+    .some((prefix) => `${field}.`.startsWith(prefix));
