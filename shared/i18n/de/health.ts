@@ -96,8 +96,7 @@ export const health: Translation<typeof english> = {
     clockImplausibleHelp: 'Datum und Uhrzeit prüfen.',
     leaderClockHelp: 'Datum und Uhrzeit prüfen. Bis sie stimmen, startet nichts automatisch.',
     peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
-    peerOutdatedHelp:
-      'Dort aktualisieren, dann arbeitet der Computer wieder mit. Er muss nicht neu beitreten.',
+    peerOutdatedHelp: 'Das Update dort installieren. Kein Computer muss neu beitreten.',
     outdated: 'Auf diesem Computer läuft ein älteres PrintRaft als auf {{names}}.',
     outdatedHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte ist fast voll: noch {{free}}.',

@@ -89,7 +89,7 @@ export const health = {
     clockImplausibleHelp: 'Check the date and time.',
     leaderClockHelp: 'Check the date and time. Auto-start waits until they are right.',
     peerOutdated: 'An older version of PrintRaft is running on {{names}}.',
-    peerOutdatedHelp: 'Update it there to bring it back into the shop. It does not need to join again.',
+    peerOutdatedHelp: 'Install the update there. No computer needs to join again.',
     outdated: 'This computer has an older version of PrintRaft than {{names}}.',
     outdatedHelp: 'Update PrintRaft on this computer.',
     diskLow: 'The disk is almost full: {{free}} left.',
