@@ -16,7 +16,7 @@ export async function upgradeBackup(
   records: Records,
   createdAt: number,
   shopKey: Uint8Array | null,
-): Promise<Readonly<{ records: Records; key: Uint8Array | null }>> {
+): Promise<Readonly<{ records: readonly string[]; key: Uint8Array | null }>> {
   const checked = await frozenReader(from).readBackup(records, { withoutSecrets: shopKey === null });
   const key = shopKey ?? randomBytes(KEY_BYTES);
   const upgraded = await upgradeRecords(from, checked, { at: createdAt, key });

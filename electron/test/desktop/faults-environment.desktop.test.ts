@@ -5,6 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { goTo, noticeOf, printerOf, expectText } from '#renderer/test/support/pages.ts';
 import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
+import { FORMAT } from '#shared/contract/format.ts';
+import { formatOf } from '../../node/upgrade/folder-format.ts';
+import { extract, fixturePaths } from '../released/fixtures.ts';
 import { longWaits } from '../../platform/retry-locked-file.ts';
 import { runApp } from '../support/app-process.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
@@ -60,6 +63,17 @@ describe('a file that another program has open', () => {
     expect(await page.getByRole('link').allInnerTexts()).toEqual(['Quit']);
     await writer.close();
     await waitForShopUi(page);
+  });
+});
+
+describe('a data directory of the first release', () => {
+  it('is converted, which runs every frozen reader in Electron', async () => {
+    const data = await createTempDir();
+    extract(fixturePaths(8, 'folder').path, data);
+    // The shop has people, so its window would ask who is there.
+    const app = await startApp(['--data', data, '--no-auth']);
+    expect(formatOf(data), app.stderr).toBe(FORMAT);
+    await waitForShopUi(app);
   });
 });
 
