@@ -10,6 +10,7 @@ import {
 import {
   type DateOrder,
   type DecimalMark,
+  type ImportOptions,
   exportPath,
   type ExportTarget,
   type FileKind,
@@ -43,6 +44,9 @@ export type ImportSettings = Readonly<{
   map?: readonly string[];
   dateOrder?: DateOrder;
   decimal?: DecimalMark;
+  sheet?: string;
+  keep?: ImportOptions['keep'];
+  confirmWeights?: true;
 }>;
 
 export type ShopApi = ReturnType<typeof createShopApi>;
@@ -52,11 +56,15 @@ const MEMBERSHIP = '/api/v2/membership';
 /** How a valid export starts. CSV starts with a byte order mark. */
 const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
 
-function importPath({ kind, map = [], dateOrder, decimal }: ImportSettings, dryRun: boolean): string {
+function importPath(settings: ImportSettings, dryRun: boolean): string {
+  const { kind, map = [], dateOrder, decimal, sheet, keep, confirmWeights } = settings;
   const query = new URLSearchParams();
   for (const pair of map) query.append('map', pair);
   if (dateOrder !== undefined) query.set('dateOrder', dateOrder);
   if (decimal !== undefined) query.set('decimal', decimal);
+  if (sheet !== undefined) query.set('sheet', sheet);
+  if (keep !== undefined) query.set('keep', keep);
+  if (confirmWeights) query.set('weights', 'confirmed');
   if (dryRun) query.set('dryRun', 'true');
   return `/api/v2/import/${kind ?? 'auto'}${query.size > 0 ? '?' : ''}${query.toString()}`;
 }

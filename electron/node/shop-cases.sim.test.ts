@@ -19,6 +19,7 @@ const FIXED: readonly string[] = [
   'change-by-hand',
   'end-macro',
   'ender-3-v2',
+  'kilograms',
   'looped',
   'push-below-top',
   'shopify-colour',

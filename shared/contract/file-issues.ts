@@ -15,7 +15,11 @@ type CellParams = Readonly<{ cell: string }>;
 type SimpleIssues = Readonly<{
   /* The whole file. */
   empty: NoParams;
-  workbook: NoParams;
+  notWorkbook: NoParams;
+  damagedWorkbook: NoParams;
+  workbookTooLarge: Readonly<{ megabytes: number }>;
+  tooSlow: Readonly<{ seconds: number }>;
+  chooseSheet: Readonly<{ sheets: string }>;
   notText: NoParams;
   damagedJson: NoParams;
   notJson: NoParams;
@@ -30,11 +34,7 @@ type SimpleIssues = Readonly<{
   fileTooLarge: Readonly<{ megabytes: number }>;
   tooManyValues: NoParams;
   tooManyRows: Readonly<{ max: number }>;
-  /* Encoding and CSV syntax. */
-  incompleteCharacter: NoParams;
-  truncatedCharacter: NoParams;
-  mixedEncodings: NoParams;
-  invalidByte: Readonly<{ byte: number }>;
+  /* CSV syntax. */
   nul: NoParams;
   textAfterQuote: NoParams;
   unclosedQuote: NoParams;
@@ -53,6 +53,7 @@ type SimpleIssues = Readonly<{
   tooManyErrors: NoParams;
   /* A cell, or a field of a third-party record. */
   missing: NoParams;
+  noValue: NoParams;
   notYesNo: NoParams;
   notDate: NoParams;
   notNumber: CellParams;
@@ -64,6 +65,10 @@ type SimpleIssues = Readonly<{
   notList: NoParams;
   notListOrObject: NoParams;
   shortened: Readonly<{ max: number }>;
+  /* An export that is older than the shop's records. */
+  changedSinceExport: Readonly<{ file: string; shop: string }>;
+  olderValue: Readonly<{ file: string; shop: string }>;
+  removedSinceExport: NoParams;
   /* Invalid records. */
   productMismatch: Readonly<{ filament: string; product: string }>;
   materialImmutable: Readonly<{ material: string }>;
@@ -111,8 +116,6 @@ export type SkipReason =
 /** Issues that nest other messages or need their own formatter. */
 type CompositeIssues = Readonly<{
   refusal: Readonly<{ refusal: Refusal }>;
-  /** A file-level issue with its position. */
-  at: Readonly<{ line: number; character: number; issue: FileIssue }>;
   inList: Readonly<{ issue: FileIssue }>;
   skipped: Readonly<{ issue: FileIssue }>;
   /** `id`: the order that an earlier import made of it, which is still open. */
@@ -147,8 +150,6 @@ type Formatter<C extends keyof CompositeIssues> = (
 
 const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
   refusal: (translator, { refusal }) => formatRefusal(translator, refusal),
-  at: (translator, { line, character, issue }) =>
-    translator.t('imports.issues.at', { line, character, reason: formatFileIssue(translator, issue) }),
   inList: (translator, { issue }) =>
     translator.t('imports.issues.inList', { reason: formatFileIssue(translator, issue) }),
   skipped: (translator, { issue }) =>
@@ -191,9 +192,13 @@ export function formatFileIssue(translator: Translator, { code, params }: FileIs
 export function fileMessage<C extends FileIssueCode>(
   ...[code, params]: FileIssueParams[C] extends NoParams ? [code: C] : [code: C, params: FileIssueParams[C]]
 ): Required<FileMessage> {
-  const reason = { code, params: params ?? {} } as FileIssue;
-  return { message: formatFileIssue(ENGLISH, reason), reason };
+  return issueMessage({ code, params: params ?? {} } as FileIssue);
 }
+
+export const issueMessage = (reason: FileIssue): Required<FileMessage> => ({
+  message: formatFileIssue(ENGLISH, reason),
+  reason,
+});
 
 /** Converts a zod issue, falling back to zod's own message if it has no code. */
 export function zodIssueMessage(issue: z.core.$ZodIssue): FileMessage {

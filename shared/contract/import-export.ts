@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
+import { MAX_COLUMNS } from './import-limits.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 import { Sha256 } from '../domain/files/schema.ts';
 import { Placement } from '../domain/parts/schema.ts';
@@ -40,10 +41,9 @@ export type DateOrder = (typeof DATE_ORDERS)[number];
 export const DECIMAL_MARKS = ['point', 'comma'] as const;
 export type DecimalMark = (typeof DECIMAL_MARKS)[number];
 
-/** More than any real table has. Checking the header takes quadratic time. */
-export const MAX_COLUMNS = 200;
+export const CONFLICT_SIDES = ['shop', 'file'] as const;
 
-/** How to read a CSV file. Whatever is omitted is detected. */
+/** How to read a table. Whatever is omitted is detected. */
 export const ImportOptions = z.object({
   /** `field` is a field's name or its column header in an export. Null ignores the column. */
   columns: z
@@ -59,6 +59,18 @@ export const ImportOptions = z.object({
     .enum(DECIMAL_MARKS)
     .optional()
     .meta({ description: 'The decimal mark, for numbers such as `1,234`.' }),
+  sheet: z
+    .string()
+    .max(200)
+    .optional()
+    .meta({ description: 'The sheet to import, if a workbook has several with data.' }),
+  keep: z.enum(CONFLICT_SIDES).optional().meta({
+    description: 'Which value to keep if it was edited in an export and has also changed in the shop.',
+  }),
+  weights: z
+    .literal('confirmed')
+    .optional()
+    .meta({ description: 'Imports weights that are implausible for a spool.' }),
 });
 export type ImportOptions = z.output<typeof ImportOptions>;
 
@@ -88,6 +100,15 @@ export type FilePosition = Readonly<{
 }>;
 export type FileNote = FilePosition & FileMessage;
 export type FileRow = FilePosition & Readonly<{ id: string }>;
+/** A value that an import changes, in the field's stored unit. `cells` has both values as an export writes them. */
+export type ChangedValue = Readonly<{
+  field: string;
+  column: string;
+  before: unknown;
+  after: unknown;
+  cells: readonly [before: string, after: string];
+}>;
+export type ChangedRow = FileRow & Readonly<{ values?: readonly ChangedValue[] }>;
 
 /** Maximum number of rows or errors listed individually. The rest are only counted. */
 export const MAX_LISTED = 500;
@@ -109,7 +130,7 @@ export type ImportPreview = Readonly<{
   counts: Readonly<{ creates: number; changes: number; same: number; errors: number; warnings: number }>;
   /** Each list holds at most `MAX_LISTED` items. */
   creates: readonly FileRow[];
-  changes: readonly FileRow[];
+  changes: readonly ChangedRow[];
   errors: readonly FileNote[];
   warnings: readonly FileNote[];
   /** Unrecognised column headers. */
@@ -117,6 +138,8 @@ export type ImportPreview = Readonly<{
   /** For a sheet: the file's columns, and the fields that they can be mapped to. */
   columns?: readonly FileColumn[];
   fields?: readonly string[];
+  /** For a workbook: its sheets that have data. */
+  sheets?: readonly string[];
   /** For orders: the shop that exported them, if it was recognised. */
   preset?: OrderPreset;
   /** All commands, in order. Empty if there are errors. */

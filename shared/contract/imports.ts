@@ -14,6 +14,16 @@ const position = {
 };
 /** `generated`: the id shown by a dry run may differ from the one finally assigned. */
 const Row = z.object({ ...position, id: z.string(), generated: z.boolean().optional() });
+const ChangedValue = z.object({
+  field: z.string(),
+  column: z.string(),
+  before: z.unknown(),
+  after: z.unknown(),
+  cells: z.array(z.string()).meta({ description: 'Both values, as an export writes them.' }),
+});
+const Change = Row.extend({
+  values: z.array(ChangedValue).optional().meta({ description: 'Dry runs only: the old and new values.' }),
+});
 const Note = z.object({ ...position, message: z.string() });
 const count = z.int().nonnegative();
 
@@ -29,14 +39,14 @@ export const ImportResponse = z.object({
     .array(Row)
     .max(MAX_LISTED)
     .meta({ description: 'The records created. Long lists are truncated.' }),
-  changes: z.array(Row).max(MAX_LISTED),
+  changes: z.array(Change).max(MAX_LISTED),
   errors: z.array(Note).max(MAX_LISTED),
   warnings: z.array(Note).max(MAX_LISTED),
   ignored: z.array(z.string()).meta({ description: 'Column headers that were not recognised.' }),
   columns: z
     .array(z.object({ header: z.string(), field: z.string().nullable(), example: z.string() }))
     .optional()
-    .meta({ description: 'CSV tables only: the field that each column goes to. Change it with `map`.' }),
+    .meta({ description: 'Tables only: the field that each column goes to. Change it with `map`.' }),
   left: count.optional().meta({
     description: 'Full exports only: records still to import. Send the file again with a new key.',
   }),

@@ -9,15 +9,20 @@ import { stringify } from 'csv-stringify/browser/esm/sync';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 
 export const DELIMITERS = [',', ';', '\t'] as const;
-export type Delimiter = (typeof DELIMITERS)[number];
+/** A bar is never detected, because lists use it, but a `sep=` line may name it. */
+export type Delimiter = (typeof DELIMITERS)[number] | '|';
 
 /** Both are 1-based; `column` counts characters. */
 export type CsvPosition = Readonly<{ line: number; column: number }>;
+/** `noValue`: a formula has an error, or no saved result. */
+export type CellType = 'text' | 'number' | 'noValue';
 /** `line` is the 1-based line on which the row starts. Quoted cells may span further lines. */
 export type CsvRow = Readonly<{
   kind: 'row';
   line: number;
   cells: readonly string[];
+  /** Only a workbook knows what its cells hold. */
+  types?: readonly CellType[];
   delimiter: Delimiter;
   /**
    * Returns the position where a cell starts.
@@ -32,7 +37,7 @@ const LF = 10;
 const CR = 13;
 
 /** Converts an offset to a 1-based line and column. */
-export function positionAt(text: string, offset: number): CsvPosition {
+function positionAt(text: string, offset: number): CsvPosition {
   let line = 1;
   let start = 0;
   for (let index = 0; index < offset; index++) {

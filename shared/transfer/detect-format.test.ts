@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SHEET_NAMES } from '../contract/import-export.ts';
-import { checkIsText, detectFormat } from './detect-format.ts';
+import { detectFormat } from './detect-format.ts';
 import { SHEETS } from './sheets/index.ts';
 import { writeSheet } from './sheets/write.ts';
 import { shop } from './testing/small-shop.ts';
@@ -46,12 +46,4 @@ describe('JSON detection', () => {
     const result = detectFormat(text);
     expect(result.kind === null && result.message).toMatch(pattern);
   });
-});
-
-it('explains why an empty or binary file is rejected', () => {
-  expect(checkIsText(Uint8Array.of())?.message).toBe('The file is empty.');
-  expect(checkIsText(Uint8Array.of(0x50, 0x4b, 3, 4, 0))?.message).toMatch(/Save the sheet as CSV/);
-  expect(checkIsText(Uint8Array.of(0x89, 0x50, 0, 1))?.message).toMatch(/not a text file/);
-  expect(checkIsText(Uint8Array.of(0xff, 0xfe, 0x49, 0))).toBeNull();
-  expect(checkIsText(new TextEncoder().encode('ID\n'))).toBeNull();
 });

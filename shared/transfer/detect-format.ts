@@ -1,13 +1,13 @@
 /** Detects a file's format from its contents. File names are unreliable and ignored. */
 import { EXPORT_FORMAT } from '../contract/full-export.ts';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import { type FileKind, type ImportOptions, MAX_COLUMNS, SHEET_NAMES } from '../contract/import-export.ts';
-import { parseCsv } from './csv.ts';
+import { type FileKind, type ImportOptions, SHEET_NAMES } from '../contract/import-export.ts';
 import { SHEETS } from './sheets/index.ts';
 import { matchHeaders } from './sheets/headers.ts';
 import { detectPreset, PLAIN_ORDERS } from './orders/layouts.ts';
 import type { TableLayout } from './sheets/sheet.ts';
 import { isSpoolmanHeader } from './spoolman-table.ts';
+import { type FileContent, headerOf } from './table.ts';
 
 /** The format, with `sure` set if it is unambiguous, or the reason why the file cannot be imported. */
 export type DetectedFormat =
@@ -15,21 +15,13 @@ export type DetectedFormat =
 
 const unrecognised = (message: Required<FileMessage>): DetectedFormat => ({ kind: null, ...message });
 
-/** @returns a message if the file is empty or clearly binary, otherwise null */
-export function checkIsText(bytes: Uint8Array): Required<FileMessage> | null {
-  if (bytes.length === 0) return fileMessage('empty');
-  const startsWith = (...start: number[]) => start.every((byte, i) => bytes[i] === byte);
-  // The ZIP (.xlsx, .ods) and OLE (.xls) signatures.
-  if (startsWith(0x50, 0x4b, 3, 4) || startsWith(0xd0, 0xcf, 0x11, 0xe0)) return fileMessage('workbook');
-  const isUtf16 = startsWith(0xff, 0xfe) || startsWith(0xfe, 0xff);
-  return !isUtf16 && bytes.subarray(0, 4_096).includes(0) ? fileMessage('notText') : null;
-}
+/** A title such as `[Draft] Stock` does not start like JSON. */
+export const isJson = (content: FileContent): content is string =>
+  typeof content === 'string' && /^\s*(?:\{|\[\s*(?:[[\]{"]|$))/.test(content);
 
-/** @param text the whole file */
-export function detectFormat(text: string, options: ImportOptions = {}): DetectedFormat {
-  const start = text.trimStart().slice(0, 1);
-  if (start === '') return unrecognised(fileMessage('empty'));
-  return start === '{' || start === '[' ? detectJson(text) : detectCsv(text, options);
+export function detectFormat(content: FileContent, options: ImportOptions = {}): DetectedFormat {
+  if (typeof content === 'string' && content.trim() === '') return unrecognised(fileMessage('empty'));
+  return isJson(content) ? detectJson(content) : detectTable(headerOf(content), options);
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -56,8 +48,7 @@ function detectJson(text: string): DetectedFormat {
   return unrecognised(fileMessage('unknownJson'));
 }
 
-function detectCsv(text: string, options: ImportOptions): DetectedFormat {
-  const header = [...firstRow(text)];
+function detectTable(header: readonly string[], options: ImportOptions): DetectedFormat {
   if (isSpoolmanHeader(header)) return { kind: 'spoolman', sure: true };
   if (detectPreset(header) !== undefined) return { kind: 'orders', sure: true };
   const [best, second] = ([...SHEET_NAMES, 'orders'] as const)
@@ -87,18 +78,3 @@ const bestFirst = (a: ReturnType<typeof rate>, b: ReturnType<typeof rate>) =>
   Number(b.isDistinctive) - Number(a.isDistinctive) ||
   b.count - a.count ||
   b.own - a.own;
-
-/** Maximum number of blank lines before the header. */
-const MAX_LEADING_BLANKS = 100;
-
-/** The cells of a CSV file's header. */
-export function* firstRow(text: string): Generator<string> {
-  let blank = 0;
-  for (const row of parseCsv(text)) {
-    if (row.kind === 'fault' || blank > MAX_LEADING_BLANKS) return;
-    blank += 1;
-    if (row.cells.every((cell) => cell.trim() === '')) continue;
-    yield* row.cells.slice(0, MAX_COLUMNS);
-    return;
-  }
-}

@@ -14,7 +14,7 @@ const MAX_TABLE_ROWS = 5000;
 const MAX_JOINED_CHARACTERS = 4 * MAX_TABLE_BYTES;
 
 /** Joins the export's tables into a CSV file of spools. Returns null for any other file. */
-export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
+export function convertFilamentManager(bytes: Uint8Array): string | null {
   const files = unpack(bytes);
   const profiles = readTable(files['profiles.csv']);
   const spools = readTable(files['spools.csv']);
@@ -38,7 +38,7 @@ export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
     );
   });
   if (sumBy(rows.flat(), 'length') > MAX_JOINED_CHARACTERS) return null;
-  return new TextEncoder().encode([...writeCsv([header, ...rows])].join(''));
+  return [...writeCsv([header, ...rows])].join('');
 }
 
 function unpack(bytes: Uint8Array): Readonly<Record<string, Uint8Array>> {

@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { FILE_KINDS, type FileKind, type FileNote } from '../contract/import-export.ts';
+import { MAX_ROWS } from '../contract/import-limits.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH, MAX_BATCH_SPOOLS } from '../domain/commands.ts';
 import {
@@ -11,81 +12,57 @@ import {
   planFileSteps,
   detectKindSteps,
   MAX_JSON_BYTES,
-  MAX_ROWS,
 } from './import-file.ts';
 import { drain } from '../domain/steps.ts';
 import { shop } from './testing/small-shop.ts';
 import { MAX_ERRORS } from './limits.ts';
 
-const utf8 = (text: string) => new TextEncoder().encode(text);
-const latin = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0));
-const utf16 = (text: string) =>
-  Uint8Array.of(
-    0xff,
-    0xfe,
-    ...Array.from(text, (character) => [character.charCodeAt(0) & 255, character.charCodeAt(0) >> 8]).flat(),
-  );
-const plan = (kind: FileKind, bytes: Uint8Array) => drain(planFileSteps(kind, bytes, shop()));
+const plan = (kind: FileKind, text: string) => drain(planFileSteps(kind, text, shop()));
 
 describe('accepts', () => {
   const note = (text: string) => `Material,Colour,Note\nPLA,Green,${text}\n`;
-  it.each<[string, FileKind, Uint8Array, object]>([
-    ['a formula as plain text', 'filament', utf8(note("=cmd|' /C calc'!A0")), { note: "=cmd|' /C calc'!A0" }],
-    ['an escaped formula, which it unescapes', 'filament', utf8(note("'=1+1")), { note: '=1+1' }],
-    [
-      'UTF-8 with a byte order mark',
-      'filament',
-      utf8(`\uFEFF${note('grün')}`),
-      { material: 'PLA', note: 'grün' },
-    ],
-    ['UTF-16', 'filament', utf16(note('grün')), { note: 'grün' }],
-    ['windows-1252', 'filament', latin(note('gr\u00fcn \u0096 30')), { note: 'grün – 30' }],
+  it.each<[string, FileKind, string, object]>([
+    ['a formula as plain text', 'filament', note("=cmd|' /C calc'!A0"), { note: "=cmd|' /C calc'!A0" }],
+    ['an escaped formula, which it unescapes', 'filament', note("'=1+1"), { note: '=1+1' }],
+    ['UTF-8 with a byte order mark', 'filament', `\uFEFF${note('grün')}`, { material: 'PLA', note: 'grün' }],
     [
       'semicolons with decimal commas',
       'filament',
-      utf8('Material;Colour;Density\nPLA;x;1,24\n'),
+      'Material;Colour;Density\nPLA;x;1,24\n',
       { densityMgPerCm3: 1_240 },
     ],
-    ['tabs', 'filament', utf8('Material\tColour\nPLA\tx, y\n'), { colour: 'x, y' }],
-    ['CR line endings', 'filament', utf8('Material,Colour\rPLA,x\r'), { colour: 'x' }],
-    ['a cell with a trailing line break', 'printers', utf8('Maker,Model\n"a\n",b\n'), { maker: 'a' }],
-    ['characters outside the BMP', 'filament', utf8(note('🧵')), { note: '🧵' }],
+    ['tabs', 'filament', 'Material\tColour\nPLA\tx, y\n', { colour: 'x, y' }],
+    ['CR line endings', 'filament', 'Material,Colour\rPLA,x\r', { colour: 'x' }],
+    ['a cell with a trailing line break', 'printers', 'Maker,Model\n"a\n",b\n', { maker: 'a' }],
+    ['characters outside the BMP', 'filament', note('🧵'), { note: '🧵' }],
     [
       'the maximum number of copies',
       'jobs',
-      utf8('File,Weight,Spool,Copies\nc,0.01,S1,10000\n'),
+      'File,Weight,Spool,Copies\nc,0.01,S1,10000\n',
       { copies: 10_000 },
     ],
     [
       'the latest allowed date',
       'jobs',
-      utf8('File,Weight,Spool,Due\nc,1,S1,2199-12-31\n'),
+      'File,Weight,Spool,Due\nc,1,S1,2199-12-31\n',
       { dueAt: 7_258_118_399_999 },
     ],
     [
       'Object.prototype property names',
       'filament',
-      utf8('Material,Colour,__proto__\nPLA,constructor,x\n'),
+      'Material,Colour,__proto__\nPLA,constructor,x\n',
       { colour: 'constructor' },
     ],
-  ])('%s', (_name, kind, bytes, command) => {
-    const { errors, commands } = plan(kind, bytes);
+  ])('%s', (_name, kind, text, command) => {
+    const { errors, commands } = plan(kind, text);
     expect([errors, commands]).toMatchObject([[], [command]]);
   });
 });
 
 describe('rejects, with a position and reason,', () => {
-  const cell = (header: string, text: string) => utf8(`Material,Colour,${header}\nPLA,Green,${text}\n`);
+  const cell = (header: string, text: string) => `Material,Colour,${header}\nPLA,Green,${text}\n`;
   const at = (line: number, character: number, column: string | null) => ({ line, character, column });
-  it.each<[string, FileKind, Uint8Array, object, RegExp]>([
-    [
-      'mixed encodings',
-      'filament',
-      Uint8Array.of(...utf8('Material,Colour\nPLA,ü'), 0xfc),
-      at(2, 6, '6'),
-      /encoding changes here/,
-    ],
-    ['truncated UTF-16', 'filament', utf16('ID\nx').slice(0, -1), at(2, 1, '1'), /middle of a character/],
+  it.each<[string, FileKind, string, object, RegExp]>([
     ['a NUL', 'filament', cell('Note', 'a\0b'), at(2, 12, '12'), /NUL/],
     ['a control character', 'filament', cell('Note', 'a\u0007b'), at(2, 11, 'Note'), /control characters/],
     [
@@ -111,31 +88,19 @@ describe('rejects, with a position and reason,', () => {
       /exceeds the limit of 65536/,
     ],
     ['a long cell', 'filament', cell('Note', 'x'.repeat(20_000)), at(2, 11, 'Note'), /limit is 16384/],
-    [
-      'a 1 MB header',
-      'filament',
-      utf8(`${'x'.repeat(1_000_000)}\n`),
-      at(1, 1, '1'),
-      /exceeds the limit of 65536/,
-    ],
-    [
-      'a duplicate header',
-      'filament',
-      utf8('Material,Colour,Note,note\n'),
-      at(1, 22, 'note'),
-      /duplicate column/,
-    ],
+    ['a 1 MB header', 'filament', `${'x'.repeat(1_000_000)}\n`, at(1, 1, '1'), /exceeds the limit of 65536/],
+    ['a duplicate header', 'filament', 'Material,Colour,Note,note\n', at(1, 22, 'note'), /duplicate column/],
     [
       'a column under two names',
       'filament',
-      utf8('Material,Colour,Color\n'),
+      'Material,Colour,Color\n',
       at(1, 17, 'Color'),
       /duplicate column/,
     ],
     [
       'an extra cell',
       'filament',
-      utf8('Material,Colour\nPLA,x,y\n'),
+      'Material,Colour\nPLA,x,y\n',
       at(2, 7, null),
       /3 cells, but the header has 2/,
     ],
@@ -147,33 +112,27 @@ describe('rejects, with a position and reason,', () => {
     [
       'the year 9999',
       'jobs',
-      utf8('File,Weight,Spool,Due\nc,1,S1,9999-12-31\n'),
+      'File,Weight,Spool,Due\nc,1,S1,9999-12-31\n',
       at(2, 8, 'Due (UTC)'),
       /before the year 2200/,
     ],
     [
       'a billion copies',
       'jobs',
-      utf8('File,Weight,Spool,Copies\nc,1,S1,1000000000\n'),
+      'File,Weight,Spool,Copies\nc,1,S1,1000000000\n',
       at(2, 8, 'Copies'),
       /at most 10000/,
     ],
     [
       'an invalid cell after a multi-line cell',
       'filament',
-      utf8('Material,Colour,Shelf,Hex\nPLA,x,"a\nb",red\n'),
+      'Material,Colour,Shelf,Hex\nPLA,x,"a\nb",red\n',
       at(3, 4, 'Hex'),
       /must be a colour/,
     ],
-    [
-      'a reserved id',
-      'filament',
-      utf8('ID,Material,Colour\n__proto__,PLA,x\n'),
-      at(2, 1, 'ID'),
-      /reserved word/,
-    ],
-  ])('%s', (_name, kind, bytes, position, pattern) => {
-    const { errors, commands } = plan(kind, bytes);
+    ['a reserved id', 'filament', 'ID,Material,Colour\n__proto__,PLA,x\n', at(2, 1, 'ID'), /reserved word/],
+  ])('%s', (_name, kind, text, position, pattern) => {
+    const { errors, commands } = plan(kind, text);
     expect(commands).toEqual([]);
     expect(errors[0]).toMatchObject(position);
     expect(errors[0]?.message).toMatch(pattern);
@@ -185,23 +144,23 @@ describe('import size limits', () => {
 
   it('suggests a split size if there are too many changes', () => {
     const rows = Array.from({ length: MAX_BATCH + 1 }, (_, n) => `P${n},a,b,yes`).join('\n');
-    expect(
-      onlyMessage(plan('printers', utf8(`ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`)).errors),
-    ).toMatch(/\(1000 changes\)\. Split it into parts of 1000 rows, each with the header row/);
+    expect(onlyMessage(plan('printers', `ID,Maker,Model\n${rows.replaceAll(',yes', '')}\n`).errors)).toMatch(
+      /\(1000 changes\)\. Split it into parts of 1000 rows, each with the header row/,
+    );
     // Each row needs two commands: create, and start maintenance.
     const twice = rows.split('\n').slice(0, 600).join('\n');
-    expect(onlyMessage(plan('printers', utf8(`ID,Maker,Model,Maintenance\n${twice}\n`)).errors)).toMatch(
+    expect(onlyMessage(plan('printers', `ID,Maker,Model,Maintenance\n${twice}\n`).errors)).toMatch(
       /parts of 500 rows/,
     );
   });
 
   it('suggests a split size if there are too many bytes', () => {
     const rows = Array.from({ length: 900 }, (_, n) => `PLA,C${n},${'ü'.repeat(500)}`).join('\n');
-    const attempt = onlyMessage(plan('filament', utf8(`Material,Colour,Note\n${rows}\n`)).errors);
+    const attempt = onlyMessage(plan('filament', `Material,Colour,Note\n${rows}\n`).errors);
     expect(attempt).toMatch(/exceeds the limit for one import \(600 KB of changes\)\. Split it/);
     const [, parts = ''] = /parts of (\d+) rows/.exec(JSON.stringify(attempt)) ?? [];
     const fitting = rows.split('\n').slice(0, Number(parts)).join('\n');
-    const { errors, commands } = plan('filament', utf8(`Material,Colour,Note\n${fitting}\n`));
+    const { errors, commands } = plan('filament', `Material,Colour,Note\n${fitting}\n`);
     expect(errors).toEqual([]);
     expect(batchBytes(commands)).toBeLessThanOrEqual(MAX_CHANGE_BYTES);
     expect(batchBytes(commands)).toBeGreaterThan(MAX_CHANGE_BYTES * 0.8);
@@ -209,7 +168,7 @@ describe('import size limits', () => {
 
   it.each([0, 1, 50, 51, 1_000])('measures %i commands incrementally and exactly', (count) => {
     const rows = Array.from({ length: count }, (_, n) => `PLA,Grün ${n}\n`);
-    const { commands } = plan('filament', utf8(`Material,Colour\n${rows.join('')}`));
+    const { commands } = plan('filament', `Material,Colour\n${rows.join('')}`);
     expect(commands).toHaveLength(count);
     expect(drain(batchBytesSteps(commands))).toBe(batchBytes(commands));
     expect([...batchBytesSteps(commands)].length).toBeGreaterThanOrEqual(count / 50 - 1);
@@ -217,7 +176,7 @@ describe('import size limits', () => {
 
   it('suggests removing unchanged rows if there are too many rows', () => {
     const rows = 'PLA,Red,1\n'.repeat(MAX_ROWS + 1);
-    expect(onlyMessage(plan('spools', utf8(`Material,Colour,Total\n${rows}`)).errors)).toMatch(
+    expect(onlyMessage(plan('spools', `Material,Colour,Total\n${rows}`).errors)).toMatch(
       /Remove unchanged rows/,
     );
   });
@@ -229,10 +188,10 @@ describe('import size limits', () => {
       material: 'PLA',
       diameter: 1.75,
     }));
-    expect(onlyMessage(plan('spoolman', utf8(JSON.stringify({ filaments }))).errors)).toMatch(
+    expect(onlyMessage(plan('spoolman', JSON.stringify({ filaments })).errors)).toMatch(
       /parts of 1000 records/,
     );
-    const long = utf8(`{"spools":"${'x'.repeat(MAX_JSON_BYTES)}"}`);
+    const long = `{"spools":"${'x'.repeat(MAX_JSON_BYTES)}"}`;
     expect(onlyMessage(plan('spoolman', long).errors)).toMatch(/larger than 6 MB/);
     expect(drain(detectKindSteps(long))).toMatchObject({
       kind: null,
@@ -241,10 +200,7 @@ describe('import size limits', () => {
   });
 
   it('merges identical spools to stay within the command limit', () => {
-    const { errors, commands, creates } = plan(
-      'spools',
-      utf8(`Filament,Total\n${'F1,1000\n'.repeat(1_700)}`),
-    );
+    const { errors, commands, creates } = plan('spools', `Filament,Total\n${'F1,1000\n'.repeat(1_700)}`);
     expect(errors).toEqual([]);
     expect(commands).toMatchObject([{ count: 500 }, { count: 500 }, { count: 500 }, { count: 200 }]);
     expect(new Set(creates.map(({ id }) => id)).size).toBe(1_700);
@@ -254,7 +210,7 @@ describe('import size limits', () => {
 describe('a malicious file', () => {
   const attempt = (kind: FileKind, text: string) => {
     const start = process.cpuUsage();
-    const { errors, commands } = plan(kind, utf8(text));
+    const { errors, commands } = plan(kind, text);
     const { user } = process.cpuUsage(start);
     expect(commands).toEqual([]);
     return { errors, seconds: user / 1e6 };
@@ -319,26 +275,26 @@ describe('a malicious file', () => {
   });
 
   it('is not parsed if it is JSON with too many values', () => {
-    const bytes = utf8(`[${'{},'.repeat(200_000)}{}]`);
-    expect(plan('spoolman', bytes).errors).toMatchObject([{ reason: { code: 'tooManyValues' } }]);
-    expect(drain(detectKindSteps(bytes))).toMatchObject({ kind: null, reason: { code: 'tooManyValues' } });
+    const text = `[${'{},'.repeat(200_000)}{}]`;
+    expect(plan('spoolman', text).errors).toMatchObject([{ reason: { code: 'tooManyValues' } }]);
+    expect(drain(detectKindSteps(text))).toMatchObject({ kind: null, reason: { code: 'tooManyValues' } });
   });
 
   it('cannot block the event loop with blank lines', () => {
     const lines = 50_000;
-    const steps = planFileSteps('printers', utf8(`ID,Maker,Model\n${'\n'.repeat(lines)}`), shop());
+    const steps = planFileSteps('printers', `ID,Maker,Model\n${'\n'.repeat(lines)}`, shop());
     let yields = 0;
     while (steps.next().done !== true) yields += 1;
     expect(yields).toBeGreaterThanOrEqual(lines);
   });
 
   it('cannot exceed the spool limit of a batch', () => {
-    const { errors } = plan('spools', utf8(`Filament,Total\n${'F1,1000\n'.repeat(MAX_BATCH_SPOOLS + 1)}`));
+    const { errors } = plan('spools', `Filament,Total\n${'F1,1000\n'.repeat(MAX_BATCH_SPOOLS + 1)}`);
     expect(errors[0]?.message).toMatch(/\(2000 spools\)\. Split it into parts of 2000 rows/);
   });
 });
 
-it('arbitrary bytes produce commands or error messages, never both', async () => {
+it('arbitrary text produces commands or error messages, never both', async () => {
   const tokens = fc.constantFrom(
     'ID',
     'Material',
@@ -369,13 +325,13 @@ it('arbitrary bytes produce commands or error messages, never both', async () =>
     '\uFEFF',
     'ü',
   );
-  const bytes = fc.oneof(
-    fc.uint8Array({ maxLength: 200 }),
-    fc.array(tokens, { maxLength: 40 }).map((parts) => utf8(parts.join(''))),
-    fc.json().map(utf8),
+  const text = fc.oneof(
+    fc.string({ unit: 'binary', maxLength: 200 }),
+    fc.array(tokens, { maxLength: 40 }).map((parts) => parts.join('')),
+    fc.json(),
   );
   await fc.assert(
-    fc.property(bytes, fc.constantFrom(...FILE_KINDS), (file, kind) => {
+    fc.property(text, fc.constantFrom(...FILE_KINDS), (file, kind) => {
       const { errors, commands } = plan(kind, file);
       if (errors.length > 0) expect(commands).toEqual([]);
       for (const { message } of errors) expect(message).not.toBe('');

@@ -2,9 +2,10 @@
  * Plans the import of a file in any supported format. All its changes become one log entry, so the import is
  * atomic. Files that would not fit are rejected early. Unchanged rows do not count as changes.
  */
-import { isExport, withoutHistory } from '../contract/full-export.ts';
+import { EXPORT_START, withoutHistory } from '../contract/full-export.ts';
 import { type FileIssueParams, type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import {
+  type ChangedRow,
   type FileColumn,
   type FileKind,
   type ImportOptions,
@@ -14,25 +15,22 @@ import {
   type OrderPreset,
   type Remainder,
 } from '../contract/import-export.ts';
+import { MAX_ROWS } from '../contract/import-limits.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { countCreatedSpools, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from '../domain/commands.ts';
 import { omitDefaults } from '../domain/omit-defaults.ts';
 import type { State } from '../domain/model.ts';
-import { parseCsv } from './csv.ts';
-import { decodeSteps } from './decode.ts';
 import { planSteps } from './plan.ts';
-import { checkIsText, type DetectedFormat, detectFormat, firstRow } from './detect-format.ts';
+import { type DetectedFormat, detectFormat, isJson } from './detect-format.ts';
 import { orderSteps } from './orders/plan.ts';
 import { restoreSteps } from './restore.ts';
 import { legacySteps } from './legacy.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
 import { isSpoolmanHeader, spoolmanTableSteps } from './spoolman-table.ts';
-import { convertFilamentManager } from './filament-manager.ts';
+import { type FileContent, headerOf, tableRows } from './table.ts';
 
-/** Maximum number of rows read, including unchanged ones. */
-export const MAX_ROWS = 20_000;
 /** `JSON.parse` cannot yield, so its input is limited. */
 export const MAX_JSON_BYTES = 6 * 1024 * 1024;
 const LIMITS = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
@@ -40,7 +38,7 @@ const LIMITS = { commands: MAX_BATCH, rows: MAX_ROWS } as const;
 export type FilePlan = Readonly<{
   /** `generated`: the id is assigned automatically and may differ from the dry run's. */
   creates: readonly (FileRow & Readonly<{ generated?: boolean }>)[];
-  changes: readonly FileRow[];
+  changes: readonly ChangedRow[];
   same: readonly FileRow[];
   errors: readonly FileNote[];
   /** Data that is altered or skipped on import. */
@@ -70,21 +68,12 @@ export const failedFilePlan = (errors: readonly FileNote[]): FilePlan => ({
  */
 export function* planFileSteps(
   kind: FileKind,
-  bytes: Uint8Array,
+  content: FileContent,
   state: State,
   options: ImportOptions = {},
 ): Generator<undefined, FilePlan> {
-  const stripsHistory = kind === 'everything' && isExport(bytes);
   const isTable = isSheet(kind) || kind === 'orders';
-  if (!isTable && !stripsHistory && bytes.length > MAX_JSON_BYTES) return failedFilePlan([TOO_LONG]);
-  const decoded = yield* decodeFileSteps(bytes);
-  if (!decoded.ok) {
-    const { line, column, message, reason } = decoded;
-    return failedFilePlan([{ line, column: String(column), character: column, message, reason }]);
-  }
-  yield;
-  const text = stripsHistory ? yield* withoutHistory(decoded.text) : decoded.text;
-  const { overflow, ...planned } = yield* textSteps(kind, text, state, { ...options, limits: LIMITS });
+  const { overflow, ...planned } = yield* contentSteps(kind, content, state, { ...options, limits: LIMITS });
   const unit = isTable ? 'rows' : 'records';
   if (overflow !== null)
     return failedFilePlan([tooLargeMessage(unit, overflow, { max: MAX_BATCH, of: 'changes' })]);
@@ -98,23 +87,20 @@ export function* planFileSteps(
   return failedFilePlan([tooLargeMessage(unit, fitting, { max: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
-function* textSteps(
+function* contentSteps(
   kind: FileKind,
-  text: string,
+  content: FileContent,
   state: State,
   options: ImportOptions & Readonly<{ limits: typeof LIMITS }>,
 ) {
-  if (isSheet(kind)) return yield* planSteps(SHEETS[kind], parseCsv(text), state, options);
-  if (kind === 'orders') return yield* orderSteps(text, state, options);
-  if (kind === 'spoolman' && !isJson(text) && isSpoolmanHeader([...firstRow(text)]))
-    return yield* spoolmanTableSteps(text, state, options);
-  return yield* jsonSteps(kind, text, state);
+  if (isSheet(kind)) return yield* planSteps(SHEETS[kind], tableRows(content), state, options);
+  if (kind === 'orders') return yield* orderSteps(content, state, options);
+  if (kind === 'spoolman' && !isJson(content) && isSpoolmanHeader(headerOf(content)))
+    return yield* spoolmanTableSteps(content, state, options);
+  if (typeof content !== 'string') return { ...failedFilePlan([fileMessage('notJson')]), overflow: null };
+  const stripsHistory = kind === 'everything' && content.startsWith(EXPORT_START);
+  return yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(content) : content, state);
 }
-
-/** Returns a file's text, or the table that a supported archive converts to. */
-export const decodeFileSteps = (bytes: Uint8Array) => decodeSteps(convertFilamentManager(bytes) ?? bytes);
-
-const isJson = (text: string) => /^\s*[[{]/.test(text);
 
 const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
 
@@ -134,24 +120,16 @@ function* jsonSteps(kind: keyof typeof SOURCES, text: string, state: State) {
 
 /** Detects a file's format, or explains why it cannot be imported. */
 export function* detectKindSteps(
-  bytes: Uint8Array,
+  content: FileContent,
   options: ImportOptions = {},
 ): Generator<undefined, DetectedFormat> {
-  if (isExport(bytes)) return { kind: 'everything', sure: true };
-  if (convertFilamentManager(bytes) !== null) return { kind: 'spools', sure: true };
-  const reason = checkIsText(bytes);
-  if (reason !== null) return { kind: null, ...reason };
-  const decoded = yield* decodeSteps(bytes);
-  if (!decoded.ok) {
-    const { line, column: character, reason: issue } = decoded;
-    return { kind: null, ...fileMessage('at', { line, character, issue }) };
+  if (isJson(content)) {
+    if (content.startsWith(EXPORT_START)) return { kind: 'everything', sure: true };
+    if (content.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
+    if (hasTooManyValues(content)) return { kind: null, ...fileMessage('tooManyValues') };
   }
   yield;
-  if (isJson(decoded.text) && bytes.length > MAX_JSON_BYTES) return { kind: null, ...TOO_LONG };
-  if (isJson(decoded.text) && hasTooManyValues(decoded.text))
-    return { kind: null, ...fileMessage('tooManyValues') };
-  yield;
-  return detectFormat(decoded.text, options);
+  return detectFormat(content, options);
 }
 
 const TOO_LONG = fileMessage('fileTooLarge', { megabytes: MAX_JSON_BYTES / 1024 / 1024 });

@@ -1,6 +1,6 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { FileColumn } from '../contract/import-export.ts';
+import type { ChangedRow, FileColumn } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
@@ -19,7 +19,7 @@ export type PlannedRow = Readonly<{ line: number; id: Id }>;
 export type CreatedRow = PlannedRow & Readonly<{ generated: boolean }>;
 export type ImportPlan = Readonly<{
   creates: readonly CreatedRow[];
-  changes: readonly PlannedRow[];
+  changes: readonly (PlannedRow & Pick<ChangedRow, 'values'>)[];
   /** Rows that change nothing. */
   same: readonly PlannedRow[];
   /** The commands, in execution order. Empty if there are errors. */

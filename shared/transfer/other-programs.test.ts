@@ -5,6 +5,7 @@ import type { ImportOptions } from '../contract/import-export.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
 import { exportShop } from './export.ts';
+import { convertFilamentManager } from './filament-manager.ts';
 import { detectKindSteps, planFileSteps } from './import-file.ts';
 import { applyCommands } from './testing/import-csv.ts';
 import { shopOf } from './testing/shops.ts';
@@ -12,10 +13,10 @@ import { shopOf } from './testing/shops.ts';
 const G = 1_000;
 
 function plan(file: string | Uint8Array, shop = new Tables(), options: ImportOptions = {}) {
-  const bytes = typeof file === 'string' ? strToU8(file) : file;
-  const detected = drain(detectKindSteps(bytes, options));
+  const text = typeof file === 'string' ? file : convertFilamentManager(file)!;
+  const detected = drain(detectKindSteps(text, options));
   expect(detected).toMatchObject({ sure: true });
-  return drain(planFileSteps(detected.kind!, bytes, shop, options));
+  return drain(planFileSteps(detected.kind!, text, shop, options));
 }
 
 /** Imports a file. Each spool is returned with its filament's fields. */
@@ -117,7 +118,7 @@ describe('FilamentManager archive', () => {
       archive('\n'.repeat(100_000)),
       archive('1,2\n'.repeat(100_000)),
     ])
-      expect(drain(detectKindSteps(file))).toMatchObject({ kind: null, reason: { code: 'workbook' } });
+      expect(convertFilamentManager(file)).toBeNull();
   });
 });
 

@@ -6,13 +6,15 @@
  * required fields, leave values unchanged. Unknown finished jobs are skipped (`sheets/jobs.ts`). Cells are
  * never evaluated: `=cmd|' /C calc'!A0` is an ordinary note.
  */
-import type { ImportOptions } from '../contract/import-export.ts';
+import type { ChangedValue, ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
+import { liveOrArchived } from '../domain/state/archives.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { type ImportPlan, ImportPlanner } from './import-planner.ts';
 import { DryRun } from './dry-run.ts';
 import { readRows } from './rows.ts';
 import type { Sheet } from './sheets/sheet.ts';
+import { exportedRows } from './sheets/write.ts';
 
 export type { ImportPlan } from './import-planner.ts';
 
@@ -22,7 +24,7 @@ const UNLIMITED = { commands: Infinity, rows: Infinity } as const;
 
 /**
  * Plans the import incrementally, yielding so that other work can run.
- * @param rows from `parseCsv`
+ * @param rows from `tableRows`
  */
 export function* planSteps(
   sheet: Sheet,
@@ -32,7 +34,8 @@ export function* planSteps(
 ): Generator<undefined, ImportPlan> {
   const read = yield* readRows(sheet, rows, shop, limits, options);
   if (read.overflow !== null) return overflowPlan(read.overflow);
-  const planner = new ImportPlanner(sheet, new DryRun(shop), read);
+  const dryRun = new DryRun(shop);
+  const planner = new ImportPlanner(sheet, dryRun, read);
   let planned = 0;
   for (const row of read.rows) {
     planner.plan(row);
@@ -41,7 +44,29 @@ export function* planSteps(
     yield;
   }
   yield* planner.finish();
-  return planner.result(read.columns);
+  const plan = planner.result(read.columns);
+  const changedValues = valueComparer(sheet, shop, dryRun.shop);
+  const changes = [];
+  for (const row of plan.changes) {
+    changes.push({ ...row, values: changedValues(row.id) });
+    yield;
+  }
+  return { ...plan, changes };
+}
+
+/** Returns a function that lists the values of a record that differ between two states. */
+function valueComparer(sheet: Sheet, before: State, after: State) {
+  const [oldRowOf, newRowOf] = [exportedRows(sheet, before), exportedRows(sheet, after)];
+  return (id: string): readonly ChangedValue[] => {
+    const [was, is] = [before, after].map((shop) => liveOrArchived(shop, sheet.table, id));
+    if (was === undefined || is === undefined) return [];
+    const [oldRow, newRow] = [oldRowOf(was), newRowOf(is)];
+    return sheet.columns.flatMap(({ field, header, computed, write }) => {
+      const cells = [write(oldRow), write(newRow)] as const;
+      if (computed || cells[0] === cells[1]) return [];
+      return [{ field, column: header, before: oldRow[field], after: newRow[field], cells }];
+    });
+  };
 }
 
 export const overflowPlan = (overflow: number): ImportPlan => ({

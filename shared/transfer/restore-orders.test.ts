@@ -13,7 +13,7 @@ import { planFileSteps } from './import-file.ts';
 const exported = (shop: Tables) => drain(withoutHistory([...exportShop(shop)].join('')));
 
 function restore(text: string, into: ShopFixture) {
-  const plan = drain(planFileSteps('everything', new TextEncoder().encode(text), into));
+  const plan = drain(planFileSteps('everything', text, into));
   into.do(...plan.commands);
   return plan;
 }
@@ -170,9 +170,7 @@ it('survives a file whose merges or revisions form a cycle', () => {
 });
 
 it('refuses commands with a repeated plate, a cycle of revisions, or good parts that do not add up', () => {
-  const { commands } = drain(
-    planFileSteps('everything', new TextEncoder().encode(exported(clipShop())), laterShop()),
-  );
+  const { commands } = drain(planFileSteps('everything', exported(clipShop()), laterShop()));
   const part = commands.find((one) => one.type === 'part.import');
   const plates = part?.plates ?? [];
   const isValid = (changed: unknown) => SingleSchema.safeParse({ ...part, plates: changed }).success;
@@ -194,9 +192,9 @@ it('uploads every open order, and the latest thousand of the others with a warni
   const latest = Array.from({ length: 1_000 }, (_, n) => `O${n + 2}`);
   expect(orders.map(({ id }) => id).sort()).toEqual([...latest, 'open'].sort());
   const codesFor = (source: Tables) =>
-    drain(
-      planFileSteps('everything', new TextEncoder().encode(exported(source)), new ShopFixture()),
-    ).warnings.map(({ reason }) => reason?.code);
+    drain(planFileSteps('everything', exported(source), new ShopFixture())).warnings.map(
+      ({ reason }) => reason?.code,
+    );
   expect(codesFor(shop)).toContain('oldOrders');
   expect(codesFor(busyShop())).not.toContain('oldOrders');
 });

@@ -20,10 +20,9 @@ import { shopOf, shops } from './testing/shops.ts';
 
 const anyShop = fc.oneof(shops, commandLogs.map(shopOf));
 const exported = (shop: Tables) => [...exportShop(shop)].join('');
-const bytesOf = (text: string) => new TextEncoder().encode(text);
 
 function restore(text: string, into: Tables): FilePlan {
-  const plan = drain(planFileSteps('everything', bytesOf(text), into));
+  const plan = drain(planFileSteps('everything', text, into));
   applyCommands(plan.commands, into);
   return plan;
 }
@@ -32,8 +31,8 @@ function restore(text: string, into: Tables): FilePlan {
 function userFields(shop: Tables): ReadonlyMap<string, readonly string[]> {
   const excluded = ['status', 'copies', 'done', 'goodParts'];
   return new Map(
-    SHEET_NAMES.map((name) => SHEETS[name]).flatMap(({ table, columns, rows }) =>
-      [...rows(shop, false)]
+    SHEET_NAMES.map((name) => SHEETS[name]).flatMap(({ table, columns, records, rowOf }) =>
+      Array.from(records(shop, false), (record) => rowOf?.(record, shop) ?? record)
         .filter((row) => table !== 'jobs' || !isFinished(row as Job))
         .map((row) => [
           `${table}.${String(row['id'])}`,
@@ -195,7 +194,7 @@ describe('withoutHistory', () => {
   it('lets an export exceed the JSON size limit', () => {
     const history = `\n${JSON.stringify({ note: 'x'.repeat(MAX_JSON_BYTES) })},`;
     const text = exported(shopOf([spool('S')])).replace('"activity":[', `$&${history}`);
-    expect(drain(detectKindSteps(bytesOf(text)))).toEqual({ kind: 'everything', sure: true });
+    expect(drain(detectKindSteps(text))).toEqual({ kind: 'everything', sure: true });
     expect(restore(text, new Tables()).creates).toHaveLength(2);
   });
 });

@@ -68,8 +68,11 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   return planner.plan(file);
 }
 
-function restoreOrder({ rows, isFirst = () => false }: Sheet, file: State): readonly Fields[] {
-  const all = [...rows(file, false)];
+function restoreOrder(
+  { records, rowOf = (record) => record, isFirst = () => false }: Sheet,
+  file: State,
+): readonly Fields[] {
+  const all = Array.from(records(file, false), (record) => rowOf(record, file));
   return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))];
 }
 

@@ -53,7 +53,8 @@ function userFields(name: SheetName, shop: Tables, excluded: readonly string[] =
   const columns = SHEETS[name].columns.filter(
     ({ computed, header }) => !computed && !excluded.includes(header),
   );
-  return [...SHEETS[name].rows(shop, false)]
+  return [...SHEETS[name].records(shop, false)]
+    .map((record) => SHEETS[name].rowOf?.(record, shop) ?? record)
     .filter((row) => name !== 'jobs' || !isFinished(row as Job))
     .map((row) => columns.map(({ header, write }) => `${header}: ${write(row)}`).join('\n'))
     .sort();
@@ -162,7 +163,7 @@ describe('a job whose spool was retired mid-print', () => {
     const other = withSameStock();
     importCsv('jobs', jobs, other);
     applyCommands([CommandSchema.parse({ type: 'job.edit', id: 'J', spool: 'next' })], other);
-    expect(planCsv('jobs', jobs, other).errors).toMatchObject(refused);
+    expect(planCsv('jobs', jobs, other).commands).toEqual([]);
   });
 
   it('does not make a retired spool valid for new jobs', () => {

@@ -5,6 +5,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { MAX_ERRORS } from './limits.ts';
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
+import { withEditsOnly } from './edited-export.ts';
 import { rowError } from './import-planner.ts';
 import { type LineError, readSheet, type Row } from './sheets/read.ts';
 import type { Fields, RowExpander, RowIssue, Sheet } from './sheets/sheet.ts';
@@ -50,7 +51,10 @@ export function* readRows(
     if (needsOwnCommand(sheet, row.given, shop)) newRecords += 1;
     rows.push(row);
   };
-  for (const item of readSheet(sheet, from, options, settingsOf(shop).timeZone)) {
+  const items = readSheet(sheet, from, options, settingsOf(shop).timeZone);
+  for (const item of withEditsOnly(sheet, items, shop, { keep: options.keep, maxRows: limits.rows })) {
+    if (item.kind === 'overflow') return { ...NONE, overflow: limits.rows };
+    if (item.kind === 'warning') warnings.push(item.warning);
     if (item.kind === 'error') errors.push(item.error);
     if (item.kind === 'columns') columns = item.columns;
     if (item.kind === 'given') {

@@ -5,7 +5,6 @@
  */
 import type { ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
-import { parseCsv } from './csv.ts';
 import { failedJsonPlan } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
 import { ok } from './sheets/cell-format.ts';
@@ -15,6 +14,7 @@ import { PLACES, type Quantity } from './sheets/decimals.ts';
 import { type LineError, readSheet } from './sheets/read.ts';
 import type { Fields, TableLayout } from './sheets/sheet.ts';
 import { spoolmanSteps } from './spoolman.ts';
+import { type FileContent, tableRows } from './table.ts';
 
 export const isSpoolmanHeader = (header: readonly string[]): boolean =>
   header.includes('id') &&
@@ -66,7 +66,7 @@ const LAYOUT: TableLayout = {
 
 /** Plans the import like `spoolmanSteps`, but locates records by line and column. */
 export function* spoolmanTableSteps(
-  text: string,
+  content: FileContent,
   shop: State,
   {
     limits,
@@ -78,7 +78,7 @@ export function* spoolmanTableSteps(
   const lines: number[] = [];
   const errors: LineError[] = [];
   // Spoolman writes UTC without an offset.
-  for (const item of readSheet(LAYOUT, parseCsv(text), { dateOrder, decimal }, 'UTC')) {
+  for (const item of readSheet(LAYOUT, tableRows(content), { dateOrder, decimal }, 'UTC')) {
     if (item.kind === 'error' && errors.push(item.error) >= MAX_ERRORS) break;
     if (item.kind === 'given') {
       records.push(item.given);

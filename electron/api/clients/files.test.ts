@@ -93,11 +93,7 @@ describe('an import preview', () => {
     ['that is empty', '', { message: /^The file is empty\.$/ }],
     ['with unknown columns', 'x,y\n1,2\n', { message: /No known columns/ }],
     ['with binary content', Uint8Array.of(1, 0, 2), { message: /not a text file/ }],
-    [
-      'with an invalid encoding',
-      Uint8Array.of(0x49, 0x44, 0x0a, 0x81),
-      { message: /^Line 2, character 1: The byte 129/ },
-    ],
+    ['that is half a workbook', Uint8Array.of(0x50, 0x4b, 3, 4), { message: /workbook is damaged/ }],
   ])(
     'of a file %s reports the error and its position, and returns no commands',
     async (_label, file, error) => {

@@ -1,6 +1,7 @@
 /** Handles clients' import preview and export requests. */
 import { Buffer } from 'node:buffer';
 import type { z } from 'zod';
+import type { FileMessage } from '#shared/contract/file-issues.ts';
 import {
   exportFileName,
   type ImportPreview,
@@ -18,6 +19,7 @@ import { SHEETS } from '#shared/transfer/sheets/index.ts';
 import { mappableColumns } from '#shared/transfer/sheets/sheet.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
+import { openFile } from './opening/open-file.ts';
 import { runInSlices } from './time-slices.ts';
 import { downloadName, geometryName } from '#shared/contract/uploads.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
@@ -42,21 +44,22 @@ export async function previewImport(
   params: z.output<typeof PlanParams>,
   signal?: AbortSignal,
 ): Promise<ImportPreview> {
-  const bytes = Buffer.from(params.file, 'base64');
+  const file = await openFile(Buffer.from(params.file, 'base64'), params.sheet, signal);
+  const { sheets } = file;
+  const unreadable = ({ message, reason }: FileMessage): ImportPreview => ({
+    ...toUiSummary(failedFilePlan([{ message, reason }])),
+    kind: null,
+    sure: false,
+    ...(sheets && { sheets }),
+    commands: [],
+  });
+  if ('error' in file) return unreadable(file.error);
   const detected =
     params.kind === null
-      ? await runInSlices(detectKindSteps(bytes, params), signal)
+      ? await runInSlices(detectKindSteps(file.content, params), signal)
       : { kind: params.kind, sure: true };
-  if (detected.kind === null) {
-    const { message, reason } = detected;
-    return {
-      ...toUiSummary(failedFilePlan([{ message, reason }])),
-      kind: null,
-      sure: false,
-      commands: [],
-    };
-  }
-  const plan = await planFile(detected.kind, bytes, shop, signal, params);
+  if (detected.kind === null) return unreadable(detected);
+  const plan = await planFile(detected.kind, file.content, shop, signal, params);
   const { commands } = plan;
   const layout = isSheet(detected.kind) ? SHEETS[detected.kind] : detected.kind === 'orders' && PLAIN_ORDERS;
   const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
@@ -64,6 +67,7 @@ export async function previewImport(
     ...toUiSummary(plan),
     kind: detected.kind,
     sure: detected.sure,
+    ...(sheets && { sheets }),
     ...(layout && { fields: mappableColumns(layout).map(({ field }) => field) }),
     commands: batch?.type === 'batch' ? batch.commands : [],
   };

@@ -8,6 +8,7 @@ import {
 } from '#shared/contract/import-export.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { type FilePlan, planFileSteps } from '#shared/transfer/import-file.ts';
+import type { FileContent } from '#shared/transfer/table.ts';
 import { runInSlices } from './time-slices.ts';
 
 /**
@@ -16,14 +17,14 @@ import { runInSlices } from './time-slices.ts';
  */
 export async function planFile(
   kind: FileKind,
-  bytes: Uint8Array,
+  content: FileContent,
   shop: LiveState,
   signal?: AbortSignal,
   options?: ImportOptions,
 ): Promise<FilePlan> {
   const snapshot = shop.readSnapshot();
   try {
-    return await runInSlices(planFileSteps(kind, bytes, snapshot, options), signal);
+    return await runInSlices(planFileSteps(kind, content, snapshot, options), signal);
   } finally {
     snapshot.end();
   }

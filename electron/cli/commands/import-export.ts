@@ -1,6 +1,7 @@
 /** `import` and `export`. */
 import { type Command, Option } from 'commander';
 import {
+  CONFLICT_SIDES,
   DATE_ORDERS,
   DECIMAL_MARKS,
   type ExportName,
@@ -31,7 +32,7 @@ const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
 export function addImportExportCommands(program: Command, { api, print, printSuccess }: CliContext): void {
   program
     .command('import <file>')
-    .description('Import a CSV file, or an export from PrintRaft or another program.')
+    .description('Import a CSV file, an .xlsx workbook, or an export from PrintRaft or another program.')
     .option('--kind <kind>', `file contents: ${FILE_KINDS.join(', ')} (default: detect)`, parseKind)
     .addOption(
       new Option(
@@ -45,6 +46,13 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
       new Option('--date-order <order>', 'how to read 4/3/26 (default: detect)').choices(DATE_ORDERS),
     )
     .addOption(new Option('--decimal <mark>', 'the decimal mark (default: detect)').choices(DECIMAL_MARKS))
+    .option('--sheet <name>', 'the sheet to import, if a workbook has several')
+    .addOption(
+      new Option('--keep <side>', 'the value to keep if both the file and the shop have changed it').choices(
+        CONFLICT_SIDES,
+      ),
+    )
+    .option('--confirm-weights', 'import weights that are implausible for a spool')
     .option('--dry-run', 'preview the changes without applying them')
     .addOption(keyOption())
     .action(async (path: string, { dryRun, ...settings }: ImportSettings & { dryRun?: true }) => {
@@ -135,7 +143,7 @@ export function formatImport(file: string, result: ImportResponse): string {
 
 function formatRows({ creates, changes, counts, applied }: ImportResponse): string {
   const rows = [
-    ...creates.map((row) => ({ ...row, action: applied ? 'added' : 'add' })),
+    ...creates.map((row) => ({ ...row, values: undefined, action: applied ? 'added' : 'add' })),
     ...changes.map((row) => ({ ...row, action: applied ? 'updated' : 'update' })),
   ].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   if (rows.length === 0) return '';
@@ -144,6 +152,12 @@ function formatRows({ creates, changes, counts, applied }: ImportResponse): stri
     [hasLines ? 'LINE' : 'PATH']: ({ line, path = '' }) => String(line ?? path),
     ACTION: 'action',
     ID: ({ id, generated = false }) => (generated ? `${id} (or next free ID)` : id),
+    ...(rows.some(({ values }) => values !== undefined) && {
+      CHANGES: ({ values = [] }: (typeof rows)[number]) =>
+        values
+          .map(({ column, cells }) => `${column}: ${cells.map((cell) => cell || '–').join(' → ')}`)
+          .join(', '),
+    }),
   });
   return text + andMore(counts.creates + counts.changes - rows.length);
 }

@@ -10,15 +10,10 @@ import {
 import { formatErrorCount, problemErrors } from '#shared/contract/imports.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { type State, TABLES } from '#shared/domain/model.ts';
-import { parseCsv } from '#shared/transfer/csv.ts';
-import {
-  decodeFileSteps,
-  type FilePlan,
-  planFileSteps,
-  failedFilePlan,
-} from '#shared/transfer/import-file.ts';
+import { type FilePlan, planFileSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
 import { readRows } from '#shared/transfer/rows.ts';
 import { SHEETS } from '#shared/transfer/sheets/index.ts';
+import { type FileContent, tableRows } from '#shared/transfer/table.ts';
 import { planFile } from '../../api/clients/import-plan.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
@@ -31,6 +26,7 @@ export type ImportRequest = Readonly<{
   workstation: Workstation;
   kind: FileKind;
   bytes: Uint8Array;
+  content: FileContent;
   options: ImportOptions;
   key: string;
   operator: string | undefined;
@@ -44,7 +40,7 @@ export type ImportRequest = Readonly<{
  * outcomes
  */
 export async function importOnce(request: ImportRequest): Promise<FilePlan> {
-  const { workstation, kind, bytes, operator, signal } = request;
+  const { workstation, kind, content, operator, signal } = request;
   const key = new ImportKey(request);
   for (;;) {
     await workstation.barrier();
@@ -63,7 +59,7 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
       }
     }
     if (last !== undefined && earlier.length >= MAX_ATTEMPTS) throw refusalToHttpError(last.refusal);
-    const plan = await planFile(kind, bytes, workstation.shop, signal, request.options);
+    const plan = await planFile(kind, content, workstation.shop, signal, request.options);
     if (plan.errors.length > 0) throw importError(plan);
     if (plan.commands.length === 0) return plan;
     // Yield, because the end of planning and the proposal each process all rows synchronously.
@@ -81,7 +77,7 @@ export async function importOnce(request: ImportRequest): Promise<FilePlan> {
   }
 }
 
-function importError({ errors }: FilePlan): HttpError {
+export function importError({ errors }: FilePlan): HttpError {
   const detail = `Nothing was imported: ${formatErrorCount(errors.length)}.`;
   const reported = problemErrors(errors.slice(0, MAX_LISTED));
   return new HttpError(422, detail, {}, 'importErrors', { errors: reported });
@@ -107,16 +103,19 @@ const tablesOf = (kind: FileKind) =>
 
 /** Returns a plan's rows without the predicted IDs. */
 function plannedContents(kind: FileKind, { creates, changes, same }: FilePlan): Contents {
-  const rows = [...creates, ...changes.map((row) => ({ ...row, generated: false })), ...same].map(
-    ({ id, generated = false, ...position }: FileRow & { generated?: boolean }): SourceRow =>
-      generated ? { position } : { position, id },
+  const rows = [
+    ...creates,
+    ...changes.map(({ values: _, ...row }) => ({ ...row, generated: false })),
+    ...same,
+  ].map(({ id, generated = false, ...position }: FileRow & { generated?: boolean }): SourceRow =>
+    generated ? { position } : { position, id },
   );
   return { tables: tablesOf(kind), rows };
 }
 
 /** Reads a file's rows and metadata. Formats other than sheets go through the planner. */
 function* readContents(
-  { kind, bytes, options }: ImportRequest,
+  { kind, content, options }: ImportRequest,
   state: State,
 ): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
@@ -129,7 +128,7 @@ function* readContents(
       preset,
       left = 0,
       leftOut,
-    } = yield* planFileSteps(kind, bytes, state, options);
+    } = yield* planFileSteps(kind, content, state, options);
     // For a full export, anything still to be created belongs to the next part.
     const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
     return {
@@ -142,10 +141,10 @@ function* readContents(
       ...(next > 0 && { left: next }),
     };
   }
-  const decoded = yield* decodeFileSteps(bytes);
-  if (!decoded.ok) return { tables, rows: [] };
   const limits = { commands: Infinity, rows: Infinity };
-  const { rows, columns } = yield* readRows(SHEETS[kind], parseCsv(decoded.text), state, limits, options);
+  // Only the rows' ids matter here, so a value that has changed since the import is no conflict.
+  const read = readRows(SHEETS[kind], tableRows(content), state, limits, { ...options, keep: 'shop' });
+  const { rows, columns } = yield* read;
   return {
     tables,
     rows: rows.map(({ line, given }): SourceRow => {

@@ -4,19 +4,28 @@
 import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '#shared/contract/import-export.ts';
+import { FILE_KINDS, type FileKind, ImportOptions } from '#shared/contract/import-export.ts';
+import { MAX_COLUMNS } from '#shared/contract/import-limits.ts';
 import { ImportResponse } from '#shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '#shared/contract/limits.ts';
-import { detectKindSteps } from '#shared/transfer/import-file.ts';
+import { detectKindSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
+import type { FileContent } from '#shared/transfer/table.ts';
 import { planFile, toApiSummary } from '../../api/clients/import-plan.ts';
+import { openFile } from '../../api/clients/opening/open-file.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { onResponseClosed } from '../responses.ts';
 import { HttpError } from '../errors.ts';
-import { importOnce } from './idempotent-import.ts';
+import { importError, importOnce } from './idempotent-import.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
-const MEDIA_TYPES = ['text/csv', 'application/json', 'application/octet-stream', 'application/zip'];
+const MEDIA_TYPES = [
+  'text/csv',
+  'application/json',
+  'application/octet-stream',
+  'application/zip',
+  'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+];
 
 const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
 const Mapping = z.string().regex(/^.+=[^=]*$/, 'must be HEADER=FIELD');
@@ -40,7 +49,7 @@ const ImportBody = z
 const schema = {
   summary: 'Import a file.',
   description: [
-    'Accepts a CSV table, or an export from PrintRaft, Spoolman, SpoolManager, FilamentManager or the original system.',
+    'Accepts a table as CSV or .xlsx, or an export from PrintRaft, Spoolman, SpoolManager, FilamentManager or the original system.',
     '`orders` also takes the exports of Shopify, WooCommerce and Etsy, and skips orders that were imported before.',
     'Set `what` to `auto` to detect the kind. Each request is atomic.',
     'A large full export is imported in parts: while the response has `left`, send the file again with a new key.',
@@ -117,31 +126,39 @@ async function handleImport(request: FastifyRequest<ImportRoute>, reply: Fastify
   const controller = new AbortController();
   onResponseClosed(reply.raw, () => controller.abort(new HttpError(503, 'The client disconnected.')));
   const { signal } = controller;
-  const kind = what === 'auto' ? await requireFileKind(bytes, options, signal) : what;
+  const file = await openFile(bytes, options.sheet, signal);
+  if ('error' in file) {
+    if (what === 'auto') throw new HttpError(422, file.error.message, {}, 'importKind');
+    const failed = failedFilePlan([file.error]);
+    if (!dryRun) throw importError(failed);
+    return { kind: what, applied: false, ...toApiSummary(failed) };
+  }
+  const { content } = file;
+  const kind = what === 'auto' ? await requireFileKind(content, options, signal) : what;
   if (!dryRun) {
-    const done = await importOnce({ workstation, kind, bytes, options, key, operator, signal });
+    const done = await importOnce({ workstation, kind, bytes, content, options, key, operator, signal });
     return { kind, applied: true, ...toApiSummary(done) };
   }
   await workstation.barrier();
-  const plan = await planFile(kind, bytes, workstation.shop, signal, options);
+  const plan = await planFile(kind, content, workstation.shop, signal, options);
   return { kind, applied: false, ...toApiSummary(plan) };
 }
 
-function optionsOf({ map = [], dateOrder, decimal }: z.output<typeof ImportQuery>): ImportOptions {
+function optionsOf({ map = [], dryRun: _, ...options }: z.output<typeof ImportQuery>): ImportOptions {
   const columns = [map].flat().map((pair) => {
     const at = pair.lastIndexOf('=');
     return { header: pair.slice(0, at), field: pair.slice(at + 1).trim() || null };
   });
-  return { columns, dateOrder, decimal };
+  return { columns, ...options };
 }
 
 /** @throws HttpError 422 if the kind is unknown or ambiguous */
 async function requireFileKind(
-  bytes: Uint8Array,
+  content: FileContent,
   options: ImportOptions,
   signal: AbortSignal,
 ): Promise<FileKind> {
-  const detected = await runInSlices(detectKindSteps(bytes, options), signal);
+  const detected = await runInSlices(detectKindSteps(content, options), signal);
   if (detected.kind === null) throw new HttpError(422, detected.message, {}, 'importKind');
   if (detected.sure) return detected.kind;
   const kinds = FILE_KINDS.join(', ');

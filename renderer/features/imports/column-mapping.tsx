@@ -1,5 +1,6 @@
 import { useId, useState } from 'react';
 import {
+  CONFLICT_SIDES,
   DATE_ORDERS,
   DECIMAL_MARKS,
   type ImportOptions,
@@ -83,22 +84,23 @@ export function ColumnMapping({ planned, options, enabled, onChange }: MappingPr
   );
 }
 
-const NOTATIONS = {
+const QUESTIONS = {
   dateOrder: { values: DATE_ORDERS, issue: 'ambiguousDate' },
   decimal: { values: DECIMAL_MARKS, issue: 'ambiguousNumber' },
+  keep: { values: CONFLICT_SIDES, issue: 'changedSinceExport' },
 } as const;
 
-/** Asks how the file writes dates or numbers. Shown only if the file leaves that open. */
-export function NotationField({
+/** Asks how the file writes dates or numbers, or whose change counts. Shown only if the file leaves that open. */
+export function QuestionField({
   name,
   planned,
   options,
   enabled,
   onChange,
-}: MappingProps & Readonly<{ name: keyof typeof NOTATIONS }>) {
+}: MappingProps & Readonly<{ name: keyof typeof QUESTIONS }>) {
   const id = useId();
   const { t } = useTranslator();
-  const { values, issue } = NOTATIONS[name];
+  const { values, issue } = QUESTIONS[name];
   if (options[name] === undefined && !hasError(planned, issue)) return null;
   return (
     <div className="field">
@@ -113,6 +115,31 @@ export function NotationField({
         {values.map((value) => (
           <option key={value} value={value}>
             {t(`imports.notation.${value}`)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** Asks which sheet of a workbook to import, if it has several. */
+export function SheetField({ planned: { sheets = [] }, options, enabled, onChange }: MappingProps) {
+  const id = useId();
+  const { t } = useTranslator();
+  if (sheets.length < 2) return null;
+  return (
+    <div className="field">
+      <label htmlFor={id}>{t('imports.sheet')}</label>
+      <select
+        id={id}
+        value={options.sheet ?? ''}
+        disabled={!enabled}
+        onChange={({ target }) => onChange({ sheet: target.value })}
+      >
+        {options.sheet === undefined && <option value="">{t('imports.notation.choose')}</option>}
+        {sheets.map((name) => (
+          <option key={name} value={name} translate="no">
+            {name}
           </option>
         ))}
       </select>

@@ -5,7 +5,7 @@ import { type OpenDialog, openDialog, useUiStore } from '../../store/ui-store.ts
 /** The dialog's state is persisted as JSON, so it cannot hold the file itself. */
 const dropped = new WeakMap<OpenDialog, File>();
 
-export const isImportable = ({ name }: File): boolean => /\.(csv|tsv|txt|json)$/i.test(name);
+export const isImportable = ({ name }: File): boolean => /\.(csv|tsv|txt|xlsx|json)$/i.test(name);
 
 export function openImport(file: File): void {
   const dialog: OpenDialog = { form: 'import' };

@@ -48,7 +48,7 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
         className="sr-only"
         tabIndex={-1}
         aria-label={t('imports.file')}
-        accept=".csv,.tsv,.txt,.json,text/csv,application/json"
+        accept=".csv,.tsv,.txt,.xlsx,.json,text/csv,application/json"
         onChange={(event) => {
           const [file] = event.target.files ?? [];
           // Reset so the same file can be selected again after it is fixed.

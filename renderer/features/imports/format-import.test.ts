@@ -71,7 +71,7 @@ it('formats positions in a file', () => {
   expect(formatFilePosition(ENGLISH, {})).toBe('');
 });
 
-it('lists each record with its name or changed fields, in file order', () => {
+it('lists each record with its name or changed values, in file order', () => {
   const rows = toPreviewRows(
     ENGLISH,
     planned({
@@ -79,10 +79,19 @@ it('lists each record with its name or changed fields, in file order', () => {
         { line: 4, id: 'P9' },
         { line: 2, id: 'PR-0001' },
       ],
-      changes: [{ line: 3, id: 'P1' }],
+      changes: [
+        {
+          line: 3,
+          id: 'P1',
+          values: [
+            { field: 'nozzlesUm', column: 'Nozzles (mm)', before: [], after: [400], cells: ['', '0.4'] },
+            { field: 'retired', column: 'Retired', before: false, after: true, cells: ['no', 'yes'] },
+          ],
+        },
+      ],
       commands: [
         { type: 'printer.create', id: 'P9', maker: 'Voron', model: '2.4' },
-        { type: 'printer.edit', id: 'P1', note: 'x', nozzlesUm: [400] },
+        { type: 'printer.edit', id: 'P1', nozzlesUm: [400] },
         { type: 'printer.retire', id: 'P1' },
         { type: 'printer.create', maker: 'Prusa', model: 'MK4S' },
       ],
@@ -92,7 +101,7 @@ it('lists each record with its name or changed fields, in file order', () => {
     rows.map(({ position, id, isNew, description: translator }) => [position, id, isNew, translator]),
   ).toEqual([
     ['Line 2', 'PR-0001', true, 'Prusa MK4S'],
-    ['Line 3', 'P1', false, 'note, nozzles, retired'],
+    ['Line 3', 'P1', false, 'Nozzles: none → 0.4 mm · Retired: no → yes'],
     ['Line 4', 'P9', true, 'Voron 2.4'],
   ]);
 });

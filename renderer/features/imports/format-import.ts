@@ -1,6 +1,7 @@
 /** Formats import plans and results. */
 import { formatFileIssue } from '#shared/contract/file-issues.ts';
 import {
+  type ChangedValue,
   type FileNote,
   type FilePosition,
   isSheet,
@@ -8,9 +9,8 @@ import {
 } from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { distinct } from '#shared/lib/arrays.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
-import { fieldName } from '../../lib/format-field.ts';
+import { fieldName, formatFieldValue } from '../../lib/format-field.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { imports } from '#shared/i18n/en/imports.ts';
 
@@ -117,16 +117,18 @@ export function toPreviewRows(
       unnamed.push(...Array<SingleInput>(countOf(command)).fill(command));
   }
   const rows = [
-    ...creates.map((row) => ({ row, isNew: true })),
-    ...changes.map((row) => ({ row, isNew: false })),
-  ].map(({ row, isNew }) => {
+    ...creates.map((row) => ({ row, isNew: true, values: [] })),
+    ...changes.map((row) => ({ row, isNew: false, values: row.values ?? [] })),
+  ].map(({ row, isNew, values }) => {
     const rowCommands = commandsById.get(row.id) ?? (isNew ? unnamed.splice(0, 1) : []);
     return {
       line: row.line ?? 0,
       position: formatFilePosition(translator, row),
       id: row.id,
       isNew,
-      description: describeRow(translator, rowCommands, isNew),
+      description: isNew
+        ? describeCreation(translator, rowCommands)
+        : values.map((value) => describeChange(translator, value)).join(' · '),
     };
   });
   return rows.sort((a, b) => a.line - b.line);
@@ -135,35 +137,18 @@ export function toPreviewRows(
 /** The number of rows a command covers. Identical spools share one command. */
 const countOf = (command: SingleInput) => (command.type === 'spool.create' ? (command.count ?? 1) : 1);
 
-/** Message keys for changes other than edits. */
-const CHANGE_KEYS = {
-  'spool.weigh': 'left',
-  'spool.move': 'place',
-  'spool.retire': 'retired',
-  'spool.restore': 'restored',
-  'filament.retire': 'retired',
-  'filament.restore': 'restored',
-  'printer.retire': 'retired',
-  'printer.restore': 'restored',
-  'printer.maintain': 'maintenance',
-  'job.hold': 'onHold',
-} as const;
+const describeCreation = (translator: Translator, commands: readonly SingleInput[]) =>
+  commands.map((command) => describeNewRecord(translator, command)).find((name) => name !== '') ?? '';
 
-const hasChangeKey = (type: string): type is keyof typeof CHANGE_KEYS => Object.hasOwn(CHANGE_KEYS, type);
+/** These cells hold names, where the activity log would look up ids. */
+const NAMING_FIELDS: ReadonlySet<string> = new Set(['printer', 'spool', 'parts']);
 
-function describeRow(translator: Translator, commands: readonly SingleInput[], isNew: boolean): string {
-  if (isNew)
-    return (
-      commands.map((command) => describeNewRecord(translator, command)).find((name) => name !== '') ?? ''
-    );
-  const labels = commands.flatMap(({ type, ...fields }) => {
-    if (hasChangeKey(type)) return [translator.t(`imports.phrases.${CHANGE_KEYS[type]}`)];
-    if (!type.endsWith('.edit')) return [];
-    return Object.keys(fields)
-      .filter((field) => field !== 'id')
-      .map((field) => fieldName(translator, field));
-  });
-  return distinct(labels).join(', ');
+/** `Location: Shelf 1 → Shelf 2` */
+function describeChange(translator: Translator, { field, before, after, cells }: ChangedValue): string {
+  const values = NAMING_FIELDS.has(field)
+    ? cells.map((cell) => cell || translator.t('fields.nothing'))
+    : [before, after].map((value) => formatFieldValue(translator, field, value));
+  return `${formatImportField(translator, field)}: ${values.join(' → ')}`;
 }
 
 const joined = (...parts: readonly (string | null | undefined)[]) =>

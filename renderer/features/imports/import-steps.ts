@@ -48,7 +48,9 @@ export const draftOf = ({ name, kind, options }: SelectedFile): DraftValues => (
 });
 
 /** Whether the file may be kept with the draft. Orders have addresses, and so may a file that is not recognised. */
-export function mayStoreFile({ kind, columns = [] }: ImportPreview): boolean {
+export function mayStoreFile({ kind, columns = [], sheets = [] }: ImportPreview): boolean {
+  // Nothing is known about a workbook's other sheets.
+  if (sheets.length > 1) return false;
   return kind !== null && kind !== 'orders' && !columns.some(({ header }) => isPersonalColumn(header));
 }
 

@@ -16,7 +16,7 @@ import {
   toPreviewRows,
   formatFileError,
 } from './format-import.ts';
-import { ColumnMapping, NotationField } from './column-mapping.tsx';
+import { ColumnMapping, QuestionField, SheetField } from './column-mapping.tsx';
 import type { SelectedFile } from './import-steps.ts';
 
 type PlanViewProps = Readonly<{
@@ -35,12 +35,15 @@ export function PlanView(props: PlanViewProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { errors, warnings, ignored, counts } = planned;
+  const needsSheet = errors[0]?.reason?.code === 'chooseSheet';
   return (
     <div className="plan">
-      <KindField {...props} />
+      <SheetField {...mapping} />
+      {!needsSheet && <KindField {...props} />}
       <ColumnMapping key={planned.kind} {...mapping} />
-      <NotationField name="dateOrder" {...mapping} />
-      <NotationField name="decimal" {...mapping} />
+      <QuestionField name="dateOrder" {...mapping} />
+      <QuestionField name="decimal" {...mapping} />
+      <QuestionField name="keep" {...mapping} />
       <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert size={16} />}
         {formatImportPlan(translator, planned)}

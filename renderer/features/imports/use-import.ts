@@ -147,16 +147,23 @@ export function useImport(): ImportController {
     },
     setKind: (kind) => {
       if (step.step === 'looked' || step.step === 'looking')
-        void preview({ ...step.chosen, kind, options: undefined }, null, step.planned);
-    },
-    setOptions: (options) => {
-      // The mapping is for this kind, so the kind must not be detected again.
-      if (step.step === 'looked' || step.step === 'looking')
         void preview(
-          { ...step.chosen, kind: step.chosen.kind ?? step.planned?.kind ?? null, options },
+          {
+            ...step.chosen,
+            kind,
+            options:
+              step.chosen.options?.sheet === undefined ? undefined : { sheet: step.chosen.options.sheet },
+          },
           null,
           step.planned,
         );
+    },
+    setOptions: (options) => {
+      if (step.step !== 'looked' && step.step !== 'looking') return;
+      // A mapping is for this kind, so only another sheet has its kind detected again.
+      const isSameSheet = options.sheet === step.chosen.options?.sheet;
+      const kind = isSameSheet ? (step.chosen.kind ?? step.planned?.kind ?? null) : null;
+      void preview({ ...step.chosen, kind, options }, null, step.planned);
     },
     send: () => {
       if (step.step === 'unconfirmed' && unconfirmed.current !== null)

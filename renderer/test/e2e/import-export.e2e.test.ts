@@ -1,6 +1,7 @@
 /** Import and export through the UI. Imports are previewed, then applied atomically. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
+import { writeXlsx } from 'hucre';
 import { describe, expect, it } from 'vitest';
 import { MAX_FILE_BYTES } from '#shared/contract/limits.ts';
 import { exportShop } from '#shared/transfer/export.ts';
@@ -79,7 +80,7 @@ describe('CSV import', () => {
       'ID;Maker;Model;Note\nMK4S-1;Prusa;MK4S;In the corner\nV-24;Voron;2.4;\n',
     );
     await expectText(dialog, /mine\.csv/, /1 printer will be added, 1 printer will be updated\./);
-    await expectText(dialog, /V-24/, /Voron 2\.4/, /MK4S-1/, /note/);
+    await expectText(dialog, /V-24/, /Voron 2\.4/, /MK4S-1/, /Note: none → In the corner/);
     expect(await dialog.getByLabel('File type').inputValue()).toBe('printers');
     expect(await printerOf(page, 'V-24').count()).toBe(0);
     await button(dialog, 'Import all').click();
@@ -155,6 +156,32 @@ describe('CSV import', () => {
     await waitForDetached(button(page.getByRole('main'), 'Resolve'));
   });
 
+  it('asks which sheet of a workbook to import', async () => {
+    const page = await fixture().ui.open(1);
+    const dialog = await openImport(page);
+    const sheets = [
+      {
+        name: 'Machines',
+        rows: [
+          ['Maker', 'Model'],
+          ['Prusa', 'XL'],
+        ],
+      },
+      {
+        name: 'Stock',
+        rows: [['Stock'], [], ['Material', 'Colour', 'Weight', 'Left'], ['PA', 'Jade', 1, 0.25]],
+      },
+    ];
+    await selectFile(dialog, 'shop.xlsx', Buffer.from(await writeXlsx({ sheets })));
+    await expectText(dialog, /Choose a sheet/);
+    await dialog.getByLabel('Sheet').selectOption('Machines');
+    await expectText(dialog, /1 printer will be added/);
+    await dialog.getByLabel('Sheet').selectOption('Stock');
+    await expectText(dialog, /PA Jade · 250 g of/, /Line 4/);
+    await button(dialog, 'Import all').click();
+    await expectText(dialog, /1 spool added/);
+  });
+
   it('lets the user choose the type of an ambiguous file', async () => {
     const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
@@ -171,7 +198,7 @@ describe('unsupported files', () => {
   it.each([
     ['an empty file', 'empty.csv', '', /The file is empty/],
     ['a picture', 'photo.png', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 1]), /not a text file/],
-    ['a workbook', 'book.xlsx', Buffer.from([0x50, 0x4b, 3, 4]), /Save the sheet as CSV/],
+    ['half a workbook', 'book.xlsx', Buffer.from([0x50, 0x4b, 3, 4]), /workbook is damaged/],
     ['a letter', 'letter.txt', 'Dear Ada,\nhow are you?\n', /No known columns/],
     ['half a file', 'half.json', '{"spools":[{', /damaged/],
     ['too much', 'log.csv', 'x'.repeat(5 * 1024 * 1024), /the limit is 4 MB/],

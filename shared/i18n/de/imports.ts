@@ -5,7 +5,7 @@ export const imports: Translation<typeof english> = {
   title: 'Importieren',
   intro: 'Vor dem Import wird eine Vorschau der Änderungen angezeigt.',
   complete: 'Import abgeschlossen.',
-  drop: 'Datei hier ablegen: eine Tabelle (CSV) mit Druckern, Filament, Spulen, Aufträgen, Produkten oder Bestellungen oder ein Export aus PrintRaft, Shopify, WooCommerce, Etsy, Spoolman, SpoolManager oder FilamentManager.',
+  drop: 'Datei hier ablegen: eine Tabelle (.xlsx oder CSV) mit Druckern, Filament, Spulen, Aufträgen, Produkten oder Bestellungen oder ein Export aus PrintRaft, Shopify, WooCommerce, Etsy, Spoolman, SpoolManager oder FilamentManager.',
   choose: 'Datei wählen …',
   chooseAgain:
     'Bitte {{file}} noch einmal wählen: Dieses Fenster wurde neu geladen, und von der Datei ist nichts importiert.',
@@ -23,6 +23,7 @@ export const imports: Translation<typeof english> = {
   partialHint: 'Die Datei noch einmal wählen, um zu sehen, was ausgelassen wurde und warum.',
   checkAgain: 'Erneut prüfen',
   done: 'Fertig',
+  sheet: 'Blatt',
   fileType: 'Dateityp',
   notRecognised: 'Nicht erkannt',
   chooseFileType: 'Bitte den Dateityp auswählen.',
@@ -96,14 +97,17 @@ export const imports: Translation<typeof english> = {
     decimal: 'Dezimalzeichen',
     point: 'Punkt (1,234.5)',
     comma: 'Komma (1.234,5)',
+    keep: 'In der Datei und in der Werkstatt geändert',
+    shop: 'Werte der Werkstatt behalten',
+    file: 'Werte der Datei übernehmen',
   },
   kinds: {
-    printers: 'Drucker (CSV)',
-    filament: 'Filament (CSV)',
-    spools: 'Spulen (CSV)',
-    jobs: 'Aufträge (CSV)',
-    products: 'Produkte (CSV)',
-    orders: 'Bestellungen (CSV, Shopify, WooCommerce oder Etsy)',
+    printers: 'Drucker',
+    filament: 'Filament',
+    spools: 'Spulen',
+    jobs: 'Aufträge',
+    products: 'Produkte',
+    orders: 'Bestellungen (Tabelle, Shopify, WooCommerce oder Etsy)',
     everything: 'Gesamtexport aus PrintRaft (JSON)',
     spoolman: 'Export aus Spoolman (JSON oder CSV)',
     original: 'Zustandsdatei des alten Systems (JSON)',
@@ -154,14 +158,6 @@ export const imports: Translation<typeof english> = {
   failed: 'Nichts wurde importiert: {{message}}',
   outcomeUnknown: 'Der Import wurde nicht bestätigt. Bitte erneut prüfen; nichts wird doppelt importiert.',
   notice: 'Import von {{file}}: {{detail}}',
-  phrases: {
-    left: 'Rest',
-    place: 'Ort',
-    retired: 'ausgemustert',
-    restored: 'wieder in Gebrauch',
-    maintenance: 'Wartung',
-    onHold: 'angehalten',
-  },
   amount: '{{left}} von {{total}}',
   ofFilament: 'von {{filament}}',
   tooLarge: 'Die Datei hat {{size}}. Höchstens {{max}} gehen auf einmal: bitte teilen.',
@@ -235,10 +231,24 @@ export const imports: Translation<typeof english> = {
   },
   issues: {
     empty: 'Die Datei ist leer.',
-    workbook:
-      'Das ist eine Arbeitsmappe oder ein Archiv, keine Tabelle: das Blatt als CSV speichern und diese Datei wählen.',
+    notWorkbook:
+      'Nur .xlsx-Arbeitsmappen ohne Passwort lassen sich importieren: die Datei so oder als CSV speichern.',
+    damagedWorkbook:
+      'Die Arbeitsmappe ist beschädigt oder unvollständig: in der Tabellenkalkulation öffnen und neu speichern.',
+    workbookTooLarge:
+      'Die Arbeitsmappe ist entpackt größer als {{megabytes}} MB: die Zeilen für den Import in eine neue Mappe kopieren.',
+    tooSlow:
+      'Die Datei ist zu groß, um sie in {{seconds}} Sekunden und mit dem verfügbaren Speicher zu lesen: in kleinere Dateien aufteilen.',
+    chooseSheet: 'Ein Blatt der Arbeitsmappe wählen: {{sheets}}.',
+    noValue:
+      'die Formel hat einen Fehler oder keinen gespeicherten Wert: korrigieren und die Mappe neu speichern',
+    changedSinceExport:
+      'in der Datei steht „{{file}}“, in der Werkstatt seit dem Export „{{shop}}“: wählen, was gelten soll',
+    olderValue:
+      'bleibt „{{shop}}“, das ist neuer als „{{file}}“: zum Zurücksetzen einen neuen Export bearbeiten',
+    removedSinceExport: 'ausgelassen: dieses Produkt wurde aus der Werkstatt entfernt',
     notText:
-      'Das ist keine Textdatei: eine Tabelle (CSV) oder den Export eines anderen Programms (JSON) wählen.',
+      'Das ist keine Textdatei: eine Tabelle (.xlsx oder CSV) oder den Export eines anderen Programms (JSON) wählen.',
     damagedJson: 'Die Datei ist kein gültiges JSON. Sie ist beschädigt oder unvollständig.',
     notJson: 'Die Datei ist kein JSON.',
     notExport: 'Das ist kein Gesamtexport aus PrintRaft.',
@@ -265,11 +275,6 @@ export const imports: Translation<typeof english> = {
       records:
         'Die Datei ändert mehr, als auf einmal geht ({{max}}). In Teile zu {{parts}} Datensätzen teilen und nacheinander importieren.',
     },
-    at: 'Zeile {{line}}, Zeichen {{character}}: {{reason}}',
-    incompleteCharacter: 'Unvollständiges Zeichen: die Datei ist beschädigt.',
-    truncatedCharacter: 'Die Datei endet mitten in einem Zeichen.',
-    mixedEncodings: 'Ab hier sind die Buchstaben anders kodiert als davor: als UTF-8 speichern.',
-    invalidByte: 'Das Byte {{byte}} ist in keiner unterstützten Kodierung gültig.',
     nul: 'Ein NUL-Zeichen: das ist keine Textdatei oder eine in einer Kodierung, die sie nicht nennt.',
     textAfterQuote: 'Unerwarteter Text nach einem schließenden Anführungszeichen.',
     unclosedQuote: 'Schließendes Anführungszeichen fehlt.',

@@ -53,7 +53,7 @@ it('keeps the order of the columns, and adds new fields at the end', () => {
 it('imports a new field from any row of an order, and exports it in all of them', () => {
   const shop = newShop();
   const csv = 'Order,SKU,Quantity,Carrier\n7,A,1,\n7,B,1,DHL\n';
-  const { commands } = drain(planFileSteps('orders', new TextEncoder().encode(csv), shop));
+  const { commands } = drain(planFileSteps('orders', csv, shop));
   shop.do({ type: 'batch', commands });
   expect(exportOf(shop).map((row) => row.split(',').at(-1))).toEqual(['Carrier', 'DHL', 'DHL']);
 });
@@ -63,7 +63,7 @@ it.each(['Colour', 'Color', 'Farbe'])(
   (header) => {
     const shop = newShop();
     const csv = `Order,Name,SKU,Quantity,${header}\n7,Ada,LID,1,Red\n7,Ada,LID,2,\n`;
-    shop.do(...drain(planFileSteps('orders', new TextEncoder().encode(csv), shop)).commands);
+    shop.do(...drain(planFileSteps('orders', csv, shop)).commands);
     expect(shop.order('O-0001').items).toMatchObject([{ colour: 'Red' }, { colour: null }]);
     expect(exportOf(shop).join()).toMatch(/,Item,Colour,Quantity,.*,Lid,Red,1,.*,Lid,,2,/);
   },

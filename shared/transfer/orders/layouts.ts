@@ -206,6 +206,8 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
   ),
 };
 
+export const ORDER_LAYOUTS = [PLAIN_ORDERS, ...Object.values(PRESETS)];
+
 export const orderLayout = (preset: OrderPreset | undefined): TableLayout =>
   preset === undefined ? PLAIN_ORDERS : PRESETS[preset];
 

@@ -12,7 +12,7 @@ import { writeOrders } from './export.ts';
 const newShop = () => new OrderShop().do({ type: 'settings.edit', currency: 'EUR' }, product());
 
 function run(shop: OrderShop, csv: string, options?: ImportOptions) {
-  const plan = drain(planFileSteps('orders', new TextEncoder().encode(csv), shop, options));
+  const plan = drain(planFileSteps('orders', csv, shop, options));
   if (plan.commands.length > 0) shop.do({ type: 'batch', commands: plan.commands });
   const texts = (notes: typeof plan.errors) =>
     notes.map(({ line, column, message }) => [line, column, message].filter(Boolean).join(': '));

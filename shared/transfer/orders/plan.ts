@@ -24,7 +24,6 @@ import type { StoreLine } from '../../domain/stores/schema.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
-import { firstRow } from '../detect-format.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
 import {
   type CreatedRow,
@@ -36,6 +35,7 @@ import {
 import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
 import type { Fields, TableLayout } from '../sheets/sheet.ts';
+import { type FileContent, headerOf } from '../table.ts';
 import { detectPreset, orderLayout, type OrderRow, OTHER_INPUTS } from './layouts.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
@@ -44,17 +44,17 @@ type Options = ImportOptions & Readonly<{ limits: Readonly<{ commands: number; r
 
 /** Yields often, so that other work can run. */
 export function* orderSteps(
-  text: string,
+  content: FileContent,
   shop: State,
   { limits, ...options }: Options,
 ): Generator<undefined, ImportPlan & Readonly<{ preset?: OrderPreset }>> {
-  const preset = detectPreset([...firstRow(text)]);
+  const preset = detectPreset(headerOf(content));
   if (preset === 'etsySummary') {
     const error = { line: 1, column: null, character: 1, ...fileMessage('etsySummary') };
     return { ...overflowPlan(0), overflow: null, errors: [error] };
   }
   const layout = orderLayout(preset);
-  const read = yield* readOrders(layout, text, {
+  const read = yield* readOrders(layout, content, {
     ...options,
     timeZone: settingsOf(shop).timeZone,
     maxRows: limits.rows,

@@ -1,12 +1,12 @@
 /** Reads a file's rows, and groups them into orders. */
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions } from '../../contract/import-export.ts';
-import { parseCsv } from '../csv.ts';
 import { rowError } from '../import-planner.ts';
 import { MAX_ERRORS } from '../limits.ts';
 import { tooManyErrors } from '../rows.ts';
 import { type LineError, readSheet, type Row } from '../sheets/read.ts';
 import type { RowIssue, TableLayout } from '../sheets/sheet.ts';
+import { type FileContent, tableRows } from '../table.ts';
 import type { OrderRow } from './layouts.ts';
 
 export type OrderFileRow = Omit<Row, 'given'> & Readonly<{ given: OrderRow }>;
@@ -22,14 +22,14 @@ type OrdersRead = Readonly<{
 /** Returns null if the file has more than `maxRows` rows. */
 export function* readOrders(
   layout: TableLayout,
-  text: string,
+  content: FileContent,
   { timeZone, maxRows, ...options }: ImportOptions & Readonly<{ timeZone: string; maxRows: number }>,
 ): Generator<undefined, OrdersRead | null> {
   const orders = new Map<string, FileOrder>();
   const errors: LineError[] = [];
   let columns: readonly FileColumn[] = [];
   let count = 0;
-  for (const item of readSheet(layout, parseCsv(text), options, timeZone)) {
+  for (const item of readSheet(layout, tableRows(content), options, timeZone)) {
     if (item.kind === 'error') errors.push(item.error);
     if (item.kind === 'columns') columns = item.columns;
     if (item.kind === 'given') {

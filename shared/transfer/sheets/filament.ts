@@ -13,7 +13,7 @@ export const filamentSheet: Sheet = {
   importColumns: VARIANT_COLUMNS,
   expander: () => (given) => ({ records: [normaliseProduct(given)] }),
   requiredColumns: [['id'], ['material', 'colour']],
-  rows: ({ filaments }) => inIdOrder(filaments),
+  records: ({ filaments }) => inIdOrder(filaments),
   // A retired filament may duplicate an active one, but it must be created and retired first.
   isFirst: ({ retired }) => retired === true,
   plan(given, { filaments }): RowPlan {

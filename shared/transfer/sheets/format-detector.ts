@@ -3,14 +3,26 @@
  * user's choice comes first, then the column's own cells, then the rest of the file.
  */
 import type { DateOrder, DecimalMark, ImportOptions } from '../../contract/import-export.ts';
-import type { Delimiter } from '../csv.ts';
+import type { CsvRow, Delimiter } from '../csv.ts';
 import type { CellFormat } from './cell-format.ts';
 import { patternOrder, provenOrder } from './dates.ts';
-import { provenMark } from './decimals.ts';
+import { parseAmount, provenMark } from './decimals.ts';
 import type { MatchedHeader } from './headers.ts';
 
 /** The decimal mark that spreadsheets use with each delimiter. */
-const USUAL_MARK = { ',': 'point', ';': 'comma', '\t': 'point' } as const;
+const USUAL_MARK = { ',': 'point', ';': 'comma', '\t': 'point', '|': 'point' } as const;
+
+const FULL_WEIGHTS: ReadonlySet<string | undefined> = new Set(['totalMg', 'netMg']);
+const SPOOL_WEIGHTS = new Set([
+  ...FULL_WEIGHTS,
+  'remainingMg',
+  'usedMg',
+  'grossMg',
+  'emptyReelMg',
+  'reorderBelowMg',
+]);
+/** More than the largest common spool in kilograms, and less than a sample in grams. */
+const MAX_KILOGRAMS = 12;
 
 /** Returns the value from the first non-empty source, unless that source has conflicting values. */
 function decide<T>(...sources: readonly Iterable<T | undefined>[]): T | undefined {
@@ -35,13 +47,20 @@ export class FormatDetector {
       ...header,
       marks: new Set<DecimalMark | undefined>(),
       orders: new Set<DateOrder | undefined>(),
+      /** The weights of a spool for which neither the cell nor the header gives a unit. */
+      bareWeights: [] as Readonly<{ cell: string; isNumber: boolean }>[],
     }));
   }
 
-  add(cells: readonly string[]): void {
-    for (const [i, { column, unit, marks, orders }] of this.#columns.entries()) {
+  add({ cells, types }: CsvRow): void {
+    for (const [i, { column, unit, marks, orders, bareWeights }] of this.#columns.entries()) {
       const cell = cells[i]?.trim() ?? '';
       const quantity = column?.quantity;
+      const isNumber = types?.[i] === 'number';
+      if (unit === '' && SPOOL_WEIGHTS.has(column?.field) && /^[\d.,]+$/.test(cell))
+        bareWeights.push({ cell, isNumber });
+      // A workbook's numbers say nothing about how its texts are written.
+      if (isNumber) continue;
       // Ignored columns, such as a purchase date, show the order too.
       if (column === undefined || quantity === 'date') orders.add(provenOrder(cell));
       // People write 1.75 mm whatever their decimal mark is.
@@ -58,8 +77,7 @@ export class FormatDetector {
     const isUsual = (separator === '.' ? 'point' : 'comma') === this.#usualMark;
     this.#hasUnusualMark ||= !isUsual;
     // No full spool weighs one gram.
-    const isFullSpool = field === 'totalMg' || field === 'netMg';
-    if (lastDigit === '0' && (isFullSpool || !isUsual))
+    if (lastDigit === '0' && (FULL_WEIGHTS.has(field) || !isUsual))
       this.#likelyMarks.add(separator === '.' ? 'comma' : 'point');
   }
 
@@ -68,11 +86,35 @@ export class FormatDetector {
     const allMarks = this.#columns.flatMap(({ marks }) => [...marks]);
     const allOrders = this.#columns.flatMap(({ orders }) => [...orders]);
     const usual = this.#hasUnusualMark ? [] : [this.#usualMark];
-    return this.#columns.map(({ unit, marks, orders }) => ({
+    const formats = this.#columns.map(({ unit, marks, orders }) => ({
       decimal: decimal ?? decide(marks, allMarks, this.#likelyMarks, usual),
       dateOrder: dateOrder ?? patternOrder(unit) ?? decide(orders, allOrders),
       unit,
       timeZone,
     }));
+    return this.#withKilograms(formats);
+  }
+
+  /**
+   * No spool holds 1 g or 2.5 g, so such a column is in kilograms, and so is the 0.75 beside it. Without full weights,
+   * only a fraction gives it away: 5 may be the last grams of a spool.
+   */
+  #withKilograms(formats: readonly CellFormat[]): readonly CellFormat[] {
+    const columns = formats.map((format, i) => {
+      const { column, bareWeights = [] } = this.#columns[i] ?? {};
+      const weights = bareWeights.map(({ cell, isNumber }) => {
+        const read = parseAmount(cell, 'mg', isNumber ? { ...format, decimal: 'point' } : format);
+        return read.ok ? (read.value ?? 0) / 1_000 : Infinity;
+      });
+      const isSmall = weights.some((one) => one > 0) && weights.every((one) => one <= MAX_KILOGRAMS);
+      return { format, weights, isSmall, isFull: FULL_WEIGHTS.has(column?.field) };
+    });
+    const full = columns.find(({ isFull }) => isFull);
+    const inKilograms = full
+      ? full.isSmall || full.format.unit === 'kg'
+      : columns.some(({ isSmall, weights }) => isSmall && weights.some((one) => one > 0 && one < 1));
+    return columns.map(({ format, isSmall }) =>
+      inKilograms && isSmall ? { ...format, unit: 'kg' } : format,
+    );
   }
 }

@@ -96,6 +96,20 @@ function acceptsUnit({ quantity }: Column, { key, unit }: ReturnType<typeof pars
   return quantity === 'date' || unitFactor(quantity, unit) !== undefined;
 }
 
+/** The keys of all names for a column, best first. */
+const keysOf = ({ header, aliases, field }: Column) =>
+  [parseHeader(header).name, ...aliases, ...(SYNONYMS[field]?.split(', ') ?? [])].map(keyOf);
+
+/** Returns a test of whether any of the layouts has a column of that name. */
+export function headerRecogniser(layouts: readonly TableLayout[]): (header: string) => boolean {
+  let keys: ReadonlySet<string> | undefined;
+  return (header) => {
+    keys ??= new Set(layouts.flatMap(readableColumns).flatMap(keysOf));
+    const { key, name } = parseHeader(header.slice(0, 80));
+    return keys.has(key) || keys.has(name);
+  };
+}
+
 /** A column of the file. `column` is undefined if it is ignored; `isExact` is false for a synonym. */
 export type MatchedHeader = Readonly<{
   header: string;
@@ -134,15 +148,10 @@ export function matchHeaders(
     for (const item of openHeaders()) if (names.includes(item.header.toLowerCase())) item.column = column;
   }
   for (const column of openColumns()) {
-    const names = [
-      parseHeader(column.header).name,
-      ...column.aliases,
-      ...(SYNONYMS[column.field]?.split(', ') ?? []),
-    ];
     const candidates = openHeaders().filter((item) => acceptsUnit(column, item));
-    const [best] = names
-      .map(keyOf)
-      .flatMap((key) => candidates.filter((item) => item.name === key || item.key === key));
+    const [best] = keysOf(column).flatMap((key) =>
+      candidates.filter((item) => item.name === key || item.key === key),
+    );
     if (best !== undefined) {
       best.column = column;
       best.isExact = false;

@@ -16,7 +16,7 @@ import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
-function* rows(shop: State, includeArchived: boolean): Generator<Job> {
+function* records(shop: State, includeArchived: boolean): Generator<Job> {
   const jobs = [...shop.jobs.values()].sort(inQueueOrder);
   yield* jobs.filter((job) => !isFinished(job));
   yield* jobs.filter(isFinished);
@@ -117,7 +117,7 @@ export const jobSheet: Sheet = {
   columns: columnsFor(jobFields, { materials: materialsCodec }),
   requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
   distinctiveColumns: ['file'],
-  rows,
+  records,
   plan(given, shop): RowPlan {
     const { id } = given as Partial<Job>;
     const job = id === undefined ? undefined : (shop.jobs.get(id) ?? shop.archive.jobs.get(id));

@@ -47,7 +47,8 @@ export const printerSheet: Sheet = {
   table: 'printers',
   columns,
   requiredColumns: [['id'], ['name'], ['maker', 'model']],
-  rows: ({ printers }) => inIdOrder(printers).map(rowOf),
+  records: ({ printers }) => inIdOrder(printers),
+  rowOf: (printer) => rowOf(printer as Printer),
   plan(given, { printers }): RowPlan {
     const { id, maintenance, retired } = given as Partial<PrinterRow>;
     const printer = id === undefined ? undefined : printers.get(id);

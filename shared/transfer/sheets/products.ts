@@ -135,10 +135,11 @@ export const productSheet: Sheet = {
     ['sku', 'priceCents'],
     ['sku', 'minimumStock'],
   ],
-  rows: (shop) =>
-    inIdOrder(shop.products)
-      .filter(({ retired }) => !retired)
-      .map((product) => ({ ...product, parts: product.parts.map((entry) => cellOf(shop, entry)) })),
+  records: ({ products }) => inIdOrder(products).filter(({ retired }) => !retired),
+  rowOf: (product, shop) => ({
+    ...product,
+    parts: (product as Product).parts.map((entry) => cellOf(shop, entry)),
+  }),
   expander: (shop) => (given: ProductRow) => {
     const key = bySku(given.sku ?? '');
     const [id = ''] = shop.index.find('products', key);

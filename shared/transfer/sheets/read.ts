@@ -1,12 +1,21 @@
 /** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
 import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
-import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
-import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract/import-export.ts';
-import type { CellFormat, CellResult } from './cell-format.ts';
+import {
+  type CellType,
+  type CsvSyntaxError,
+  type CsvPosition,
+  type CsvRow,
+  unescapeFormula,
+} from '../csv.ts';
+import { type FileColumn, type ImportOptions } from '../../contract/import-export.ts';
+import { MAX_COLUMNS } from '../../contract/import-limits.ts';
+import { type CellFormat, type CellResult, fail } from './cell-format.ts';
 import { amount } from './codecs.ts';
+import { EXPORT_CODE_HEADER } from './export-code.ts';
 import { FormatDetector } from './format-detector.ts';
 import { cleanHeader, findColumn, headerKey, isDiscarded, matchHeaders } from './headers.ts';
 import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
+import { TotalRows } from './total-rows.ts';
 
 /**
  * `column` is the invalid cell's header, its offset in the line if it has none, or null for the whole row.
@@ -17,10 +26,13 @@ export type LineError = Readonly<{ line: number; column: string | null; characte
 export type Row = Readonly<{
   line: number;
   given: Fields;
+  /** The cell that tells what the row held when it was exported. */
+  exportCode?: string;
   positionOf: (field: string | null) => CsvPosition;
 }>;
 export type SheetItem =
-  | Readonly<{ kind: 'columns'; columns: readonly FileColumn[] }>
+  /** `isExport`: the header is that of our own export. */
+  | Readonly<{ kind: 'columns'; columns: readonly FileColumn[]; isExport: boolean }>
   | (Row & Readonly<{ kind: 'given' }>)
   /** Lets the caller run other work. */
   | Readonly<{ kind: 'pause' }>
@@ -38,7 +50,7 @@ const isBlank = ({ cells }: CsvRow) => cells.every((cell) => cell.trim() === '')
 /**
  * Yields the file's columns, then each row's values or errors. Stops after a header error. Cells missing from a
  * short row are left unset.
- * @param rows from `parseCsv`
+ * @param rows from `tableRows`
  */
 export function* readSheet(
   sheet: TableLayout,
@@ -64,25 +76,44 @@ export function* readSheet(
     field: column?.field ?? null,
     example: '',
   }));
-  for (const { cells } of sample.filter((row) => row.kind === 'row')) {
-    detector.add(cells);
-    if (sheet.hasPersonalData !== true) addExamples(described, cells);
+  const columns = matched.map(({ column }) => column);
+  const totals = new TotalRows(columns);
+  const isData = ({ cells }: CsvRow) =>
+    !totals.isLabelled(cells) && !cells.every((cell, i) => cell === (header.cells[i] ?? ''));
+  for (const row of sample.filter((one) => one.kind === 'row')) {
+    if (isData(row) && !totals.hasOnlyAmounts(row.cells)) {
+      detector.add(row);
+      if (sheet.hasPersonalData !== true) addExamples(described, row.cells);
+    }
     yield PAUSE;
   }
-  const columns = matched.map(({ column }) => column);
+  const codeAt = matched.findIndex((one) => one.header === EXPORT_CODE_HEADER);
+  const isExported = ({ header }: Column) => matched.some((one) => one.header === header);
   yield {
     kind: 'columns',
     columns: described.filter(
-      ({ header }, i) => header !== '' && !columns[i]?.computed && !isDiscarded(sheet, header),
+      ({ header }, i) =>
+        header !== '' && i !== codeAt && !columns[i]?.computed && !isDiscarded(sheet, header),
     ),
+    isExport:
+      codeAt >= 0 ||
+      sheet.columns.every(isExported) ||
+      sheet.columns.some((column) => column.field === 'createdAt' && isExported(column)),
   };
   const errors = [...mappingErrors(sheet, options, header), ...headerErrors(sheet, columns, header)];
   yield* errors;
   if (errors.length > 0) return;
   const formats = detector.formats(options, timeZone);
   for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
-    for (const row of batch)
-      yield* row.kind === 'fault' ? [syntaxError(row)] : readRow(sheet, columns, formats, row);
+    for (const row of batch) {
+      if (row.kind === 'fault') yield syntaxError(row);
+      else if (!isData(row)) yield PAUSE;
+      else
+        for (const item of readRow(sheet, columns, formats, row)) {
+          if (item.kind !== 'given') yield item;
+          else yield totals.isSum(row.cells, item.given) ? PAUSE : { ...item, exportCode: row.cells[codeAt] };
+        }
+    }
 }
 
 function addExamples(columns: readonly { example: string }[], cells: readonly string[]): void {
@@ -167,15 +198,28 @@ function cellText(cell: string, { field, quantity }: Column): string {
   return field === 'note' ? text.replace(/[\r\n]+/g, ' ') : text;
 }
 
+function readCell(
+  { read, quantity }: Pick<Column, 'read' | 'quantity'>,
+  text: string,
+  format: CellFormat,
+  type: CellType = 'text',
+): CellResult<unknown> {
+  if (type === 'noValue') return fail(fileMessage('noValue'));
+  if (type === 'text') return read(text, format);
+  // A workbook's number has one reading, and a price that a formula gave is rounded.
+  const isPrice = quantity === 'cents' && Number.isFinite(Number(text));
+  return read(isPrice ? Number(text).toFixed(2) : text, { ...format, decimal: 'point' });
+}
+
 const PERCENT = amount('percent');
 
 function* readRow(
   { percentFields }: TableLayout,
   columns: readonly (Column | undefined)[],
   formats: readonly CellFormat[],
-  { line, cells, positionOf: cellPosition }: CsvRow,
+  { line, cells, types, positionOf: cellPosition }: CsvRow,
 ): Generator<SheetItem, undefined> {
-  if (cells.length > columns.length) {
+  if (cells.slice(columns.length).some((cell) => cell.trim() !== '')) {
     yield error(
       cellPosition(columns.length),
       null,
@@ -194,7 +238,7 @@ function* readRow(
     const read: CellResult<unknown> =
       cell.length > MAX_CELL
         ? { ok: false, ...fileMessage('cellTooLong', { actual: cell.length, max: MAX_CELL }) }
-        : codec.read(cellText(cell, column), format);
+        : readCell(codec, cellText(cell, column), format, types?.[i]);
     if (read.ok) given[percentField ?? column.field] ??= read.value;
     else yield error(cellPosition(i), column.header, { message: read.message, reason: read.reason });
     hasErrors ||= !read.ok;

@@ -73,10 +73,14 @@ export type Sheet = TableLayout &
     /** Creates the expander for one file. By default, each row is one record. */
     expander?: (shop: State) => RowExpander;
     /**
-     * The rows to export, in order.
+     * The records to export, in order.
      * @param includeArchived adds the table's archive, if it has one
      */
-    rows: (shop: State, includeArchived: boolean) => Iterable<Fields>;
+    records: (shop: State, includeArchived: boolean) => Iterable<Fields>;
+    /** A record's values by column, if they are not simply its fields. */
+    rowOf?: (record: Fields, shop: State) => Fields;
+    /** Fields that state one fact together, such as where a spool is. */
+    linkedFields?: readonly string[];
     /** Whether a new record must be imported before the others. */
     isFirst?: (given: Fields) => boolean;
     /**

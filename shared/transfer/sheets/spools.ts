@@ -102,7 +102,9 @@ export const spoolSheet: Sheet = {
     ['material', 'spoolName'],
   ],
   distinctiveColumns: ['remainingMg', 'usedMg', 'grossMg', 'remainingPercent', 'spoolName'],
-  rows: (shop) => inIdOrder(shop.spools).map((spool) => rowOf(spool, shop)),
+  records: ({ spools }) => inIdOrder(spools),
+  rowOf: (spool, shop) => rowOf(spool as Spool, shop),
+  linkedFields: ['printer', 'slot', 'location'],
   expander,
   plan: planSpool,
 };

@@ -1,6 +1,7 @@
 import type { State } from '../../domain/model.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
-import type { Sheet } from './sheet.ts';
+import { EXPORT_CODE_HEADER, writeExportCode } from './export-code.ts';
+import type { Fields, Sheet } from './sheet.ts';
 import { exportedPrinterNames } from './printers.ts';
 
 /**
@@ -20,16 +21,23 @@ export function* writeSheet(
   yield* writeCsv(rows(sheet, shop, includeArchived));
 }
 
-function* rows(
-  { columns, rows: recordsOf }: Sheet,
-  shop: State,
-  includeArchived: boolean,
-): Generator<readonly string[]> {
-  yield columns.map(({ header }) => header);
-  const names = exportedPrinterNames(shop);
-  for (const record of recordsOf(shop, includeArchived)) {
-    const printer = names.get(record['printer']);
-    const row = printer === undefined ? record : { ...record, printer };
-    yield columns.map(({ write }) => write(row));
+function* rows(sheet: Sheet, shop: State, includeArchived: boolean): Generator<readonly string[]> {
+  const { columns } = sheet;
+  yield [...columns.map(({ header }) => header), EXPORT_CODE_HEADER];
+  const rowOf = exportedRows(sheet, shop);
+  for (const record of sheet.records(shop, includeArchived)) {
+    const row = rowOf(record);
+    const cells = columns.map(({ write }) => write(row));
+    yield [...cells, writeExportCode(columns, row, cells)];
   }
+}
+
+/** Returns a function that gives a record's values as an export has them. */
+export function exportedRows(sheet: Sheet, shop: State): (record: Fields) => Fields {
+  const names = exportedPrinterNames(shop);
+  return (record) => {
+    const row = sheet.rowOf?.(record, shop) ?? record;
+    const printer = names.get(row['printer']);
+    return printer === undefined ? row : { ...row, printer };
+  };
 }

@@ -1,18 +1,18 @@
 /** CSV import and export helpers for tests. */
-import type { SheetName } from '../../contract/import-export.ts';
+import type { ImportOptions, SheetName } from '../../contract/import-export.ts';
 import { apply } from '../../domain/apply.ts';
 import type { Command } from '../../domain/commands.ts';
 import type { State } from '../../domain/model.ts';
 import type { Tables } from '../../domain/state/tables.ts';
 import { metaOf } from '../../domain/testing/meta.ts';
-import { parseCsv } from '../csv.ts';
 import { type ImportPlan, planSteps } from '../plan.ts';
 import { SHEETS } from '../sheets/index.ts';
 import { writeSheet } from '../sheets/write.ts';
+import { tableRows } from '../table.ts';
 import { drain } from '../../domain/steps.ts';
 
-export const planCsv = (name: SheetName, csv: string, shop: State): ImportPlan =>
-  drain(planSteps(SHEETS[name], parseCsv(csv), shop));
+export const planCsv = (name: SheetName, csv: string, shop: State, options?: ImportOptions): ImportPlan =>
+  drain(planSteps(SHEETS[name], tableRows(csv), shop, options));
 
 export const csvOf = (name: SheetName, shop: State, includeArchived = false): string =>
   [...writeSheet(SHEETS[name], shop, { includeArchived })].join('');

@@ -1,0 +1,125 @@
+/** Reads one sheet of an .xlsx workbook. Formulas give their saved values. */
+import { unzipSync } from 'fflate';
+import { type Cell, isDateFormat, readXlsx, serialToDate, type Sheet } from 'hucre';
+import type { FileIssue } from '#shared/contract/file-issues.ts';
+import { MAX_COLUMNS, MAX_ROWS, MAX_WORKBOOK_MEGABYTES } from '#shared/contract/import-limits.ts';
+import type { WorkbookCell, Worksheet } from '#shared/transfer/worksheet.ts';
+
+/** `sheets` names the visible sheets that have data. */
+export type WorkbookResult = Readonly<{ sheets: readonly string[] }> &
+  (Readonly<{ content: Worksheet }> | Readonly<{ issue: FileIssue }>);
+
+const MAX_UNPACKED_BYTES = MAX_WORKBOOK_MEGABYTES * 1024 * 1024;
+/** Leaves room for a title, the header and totals. */
+const MAX_SHEET_ROWS = MAX_ROWS + 1_000;
+
+const refused = (issue: FileIssue, sheets: readonly string[] = []): WorkbookResult => ({ issue, sheets });
+const TOO_LARGE = refused({ code: 'workbookTooLarge', params: { megabytes: MAX_WORKBOOK_MEGABYTES } });
+
+/** @param name the sheet to read; needed if several have data */
+export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<WorkbookResult> {
+  let workbook;
+  try {
+    const sizes = partSizes(bytes);
+    if (!sizes.has('xl/workbook.xml')) return refused({ code: 'notWorkbook', params: {} });
+    if (sizes.values().reduce((sum, size) => sum + size) > MAX_UNPACKED_BYTES) return TOO_LARGE;
+    workbook = await readXlsx(bytes, {
+      sheets: ({ hidden, veryHidden }) => hidden !== true && veryHidden !== true,
+      sparse: true,
+      readStyles: true,
+      dates: 'serial',
+      maxDecompressedBytes: MAX_UNPACKED_BYTES,
+    });
+  } catch {
+    return refused({ code: 'damagedWorkbook', params: {} });
+  }
+  const filled = workbook.sheets.filter(({ cells }) => cells?.values().some(isFilled));
+  const sheets = filled.map((sheet) => sheet.name);
+  if (sheets.length === 0) return refused({ code: 'empty', params: {} });
+  const sheet = filled.find((one) => one.name === name || (name === undefined && filled.length === 1));
+  if (sheet === undefined)
+    return refused({ code: 'chooseSheet', params: { sheets: sheets.join(', ') } }, sheets);
+  return { sheets, ...readSheet(sheet, workbook.dateSystem === '1904') };
+}
+
+/** The unpacked size of each XML part, according to the archive's directory. */
+function partSizes(bytes: Uint8Array): ReadonlyMap<string, number> {
+  const sizes = new Map<string, number>();
+  let entries = 0;
+  unzipSync(bytes, {
+    filter({ name, originalSize }) {
+      // A ZIP64 directory can claim billions of entries.
+      if (++entries > 65_535) throw new RangeError('too many entries');
+      if (/\.(?:xml|rels)$/.test(name)) sizes.set(name, originalSize);
+      return false;
+    },
+  });
+  return sizes;
+}
+
+const isFilled = ({ value, formula }: Cell) => (value === null ? formula !== undefined : value !== '');
+
+function readSheet({ cells = new Map<string, Cell>(), merges = [] }: Sheet, is1904: boolean) {
+  const rows = new Map<number, WorkbookCell[]>();
+  let width = 0;
+  for (const [key, cell] of cells) {
+    if (!isFilled(cell)) continue;
+    const [row = 0, column = 0] = key.split(',').map(Number);
+    width = Math.max(width, column + 1);
+    const values = rows.get(row) ?? [];
+    values[column] = valueOf(cell, is1904);
+    rows.set(row, values);
+    if (width > MAX_COLUMNS)
+      return { issue: { code: 'tooManyColumns', params: { actual: width, max: MAX_COLUMNS } } } as const;
+    if (rows.size > MAX_SHEET_ROWS)
+      return { issue: { code: 'tooManyRows', params: { max: MAX_ROWS } } } as const;
+  }
+  // A text that is merged down several rows, such as a maker or a customer, belongs to each of them.
+  for (const { startRow, endRow, startCol } of merges) {
+    const value = rows.get(startRow)?.[startCol];
+    for (let row = startRow + 1; value !== undefined && row <= endRow; row++) {
+      const values = rows.get(row);
+      if (values !== undefined) values[startCol] = value;
+    }
+  }
+  const lines = [...rows]
+    .sort(([a], [b]) => a - b)
+    .map(([row, values]) => {
+      const padded = Array.from({ length: width }, (_, at) => (values[at] === undefined ? '' : values[at]));
+      return JSON.stringify([row + 1, ...padded]);
+    });
+  return { content: { rows: lines } };
+}
+
+const SECONDS_PER_DAY = 86_400;
+/** Excel shows 15 digits, which hides the error in 0.1 + 0.2. */
+const shown = (value: number) => Number(value.toPrecision(15));
+const pad = (value: number) => String(value).padStart(2, '0');
+
+function valueOf({ value, type, style }: Cell, is1904: boolean): WorkbookCell {
+  if (
+    value === null ||
+    type === 'error' ||
+    (type === 'formula' && /^#[A-Z/0]+[!?]$|^#N\/A$/.test(String(value)))
+  )
+    return null;
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (typeof value !== 'number') return String(value);
+  const format = style?.numFmt ?? '';
+  // Without its quoted text, colour and language: `[h]:mm` of `[Red][h]:mm "hours"`.
+  const codes = format.replace(/"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]/gi, '');
+  if (isDateFormat(format)) {
+    const seconds = Math.round(value * SECONDS_PER_DAY);
+    if (!/[dy]/i.test(codes) && /[hs]/i.test(codes))
+      return `${Math.floor(seconds / 3_600)}:${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`;
+    // A workbook's times have no zone.
+    const date = serialToDate(seconds / SECONDS_PER_DAY, is1904).toJSON() as string | null;
+    return date?.slice(0, 19).replace('T00:00:00', '') ?? null;
+  }
+  if (codes.includes('%')) return { number: shown(value * 100), unit: '%' };
+  // An article number, such as 0042.
+  if (/^00+$/.test(format) && Number.isInteger(value)) return String(value).padStart(format.length, '0');
+  const [, unit = ''] =
+    /[0#][\s\\]*"?\s*(kg|g|lbs?|oz|h|min)\s*"?(?:;|$)/i.exec(format.replaceAll('\\', '')) ?? [];
+  return { number: shown(value), unit };
+}
