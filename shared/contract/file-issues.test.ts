@@ -18,6 +18,8 @@ const EXAMPLES: FileIssueParams = {
   tooSlow: { seconds: 30 },
   chooseSheet: { sheets: 'Spools, Notes' },
   noValue: {},
+  implausibleTotal: { total: 1 },
+  implausibleRemaining: { total: 1_000, left: 9_700 },
   changedSinceExport: { file: '450', shop: '20' },
   olderValue: { file: '500', shop: '20' },
   removedSinceExport: {},

@@ -75,6 +75,8 @@ type SimpleIssues = Readonly<{
   filamentImmutable: Readonly<{ filament: string }>;
   totalImmutable: NoParams;
   totalAssumed: Readonly<{ grams: number }>;
+  implausibleTotal: Readonly<{ total: number }>;
+  implausibleRemaining: Readonly<{ total: number; left: number }>;
   noSpools: NoParams;
   slotNeedsPrinter: NoParams;
   spoolLoaded: Readonly<{ printer: string }>;

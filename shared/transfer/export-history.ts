@@ -86,7 +86,7 @@ function valuesBefore({ table }: Sheet, { before }: ActivityChange): Fields {
 function rewindName(past: ShopOverlay, { table, id, before }: ActivityChange): boolean {
   if (table !== 'printers' && table !== 'filaments') return false;
   const names = NAMES[table].flatMap((name) =>
-    typeof before?.[name] === 'string' ? [[name, before[name]]] : [],
+    typeof before?.[name] === 'string' ? [[name, before[name]] as const] : [],
   );
   const record = past[table].get(id);
   if (record === undefined || names.length === 0) return false;

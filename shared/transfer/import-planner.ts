@@ -1,6 +1,6 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { ChangedRow, FileColumn } from '../contract/import-export.ts';
+import type { ChangedRow, FileColumn, ImportOptions } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
@@ -39,11 +39,18 @@ export class ImportPlanner {
   readonly #lines = new Map<Id, number>();
   readonly #sheet: Sheet;
   readonly #dryRun: DryRun;
+  readonly #asksWeights: boolean;
   readonly #rows = { creates: [] as CreatedRow[], changes: [] as PlannedRow[], same: [] as PlannedRow[] };
   readonly #deferred: Readonly<{ row: Row; command: UnvalidatedCommand }>[] = [];
 
   /** @param read what was found while reading the rows */
-  constructor(sheet: Sheet, dryRun: DryRun, read: Pick<ImportPlan, 'errors' | 'warnings'>) {
+  constructor(
+    sheet: Sheet,
+    dryRun: DryRun,
+    read: Pick<ImportPlan, 'errors' | 'warnings'>,
+    { weights }: ImportOptions,
+  ) {
+    this.#asksWeights = weights !== 'confirmed';
     this.#sheet = sheet;
     this.#dryRun = dryRun;
     this.errors = [...read.errors];
@@ -71,6 +78,15 @@ export class ImportPlanner {
     if (id === null || !this.#tryAll(row, plan.after(id))) return;
     const last = plan.deferred?.(id) ?? [];
     for (const command of last) this.#deferred.push({ row, command });
+    // A record that comes from another shop's export was accepted there.
+    if (
+      plan.question !== undefined &&
+      this.#asksWeights &&
+      !(plan.create !== null && row.wasExported === true)
+    ) {
+      const { field, ...message } = plan.question;
+      this.#addError(row, field, message);
+    }
     if (plan.create !== null) {
       this.#lines.set(id, line);
       this.#rows.creates.push({ line, id, generated: given['id'] === undefined });

@@ -35,7 +35,7 @@ export function* planSteps(
   const read = yield* readRows(sheet, rows, shop, limits, options);
   if (read.overflow !== null) return overflowPlan(read.overflow);
   const dryRun = new DryRun(shop);
-  const planner = new ImportPlanner(sheet, dryRun, read);
+  const planner = new ImportPlanner(sheet, dryRun, read, options);
   let planned = 0;
   for (const row of read.rows) {
     planner.plan(row);
@@ -56,11 +56,13 @@ export function* planSteps(
 
 /** Returns a function that lists the values of a record that differ between two states. */
 function valueComparer(sheet: Sheet, before: State, after: State) {
-  const [oldRowOf, newRowOf] = [exportedRows(sheet, before), exportedRows(sheet, after)];
+  const oldRowOf = exportedRows(sheet, before);
+  const newRowOf = exportedRows(sheet, after);
   return (id: string): readonly ChangedValue[] => {
     const [was, is] = [before, after].map((shop) => liveOrArchived(shop, sheet.table, id));
     if (was === undefined || is === undefined) return [];
-    const [oldRow, newRow] = [oldRowOf(was), newRowOf(is)];
+    const oldRow = oldRowOf(was);
+    const newRow = newRowOf(is);
     return sheet.columns.flatMap(({ field, header, computed, write }) => {
       const cells = [write(oldRow), write(newRow)] as const;
       if (computed || cells[0] === cells[1]) return [];

@@ -46,6 +46,10 @@ it('counts lines from the top of the file', () => {
   ]);
 });
 
+it('joins the lines of a cell', () => {
+  expect(commands('spools', 'ID,Location\nS3,"Rack 2\ntop"\n')).toMatchObject([{ location: 'Rack 2 top' }]);
+});
+
 it('offers the unknown columns below a title for mapping', () => {
   const { columns } = drain(planFileSteps('spools', 'Spools\nKunststoff,Ton,Masse\nPLA,Rot,750\n', shop()));
   expect(columns.map(({ header }) => header)).toEqual(['Kunststoff', 'Ton', 'Masse']);

@@ -6,6 +6,7 @@ import {
   type ImportOptions,
   type ImportPreview,
 } from '#shared/contract/import-export.ts';
+import { CheckBox } from '../../components/check-box.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatImportField } from './format-import.ts';
 import { withColumn } from './import-steps.ts';
@@ -144,5 +145,19 @@ export function SheetField({ planned: { sheets = [] }, options, enabled, onChang
         ))}
       </select>
     </div>
+  );
+}
+
+/** Lets the user confirm the weights that the preview doubts. */
+export function WeightsField({ planned, options, enabled, onChange }: MappingProps) {
+  const { t } = useTranslator();
+  const isConfirmed = options.weights !== undefined;
+  if (!isConfirmed && !hasError(planned, 'implausibleTotal', 'implausibleRemaining')) return null;
+  return (
+    <CheckBox
+      label={t('imports.confirmWeights')}
+      checked={isConfirmed}
+      onChange={(checked) => enabled && onChange({ ...options, weights: checked ? 'confirmed' : undefined })}
+    />
   );
 }

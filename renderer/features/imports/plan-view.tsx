@@ -16,7 +16,7 @@ import {
   toPreviewRows,
   formatFileError,
 } from './format-import.ts';
-import { ColumnMapping, QuestionField, SheetField } from './column-mapping.tsx';
+import { ColumnMapping, QuestionField, SheetField, WeightsField } from './column-mapping.tsx';
 import type { SelectedFile } from './import-steps.ts';
 
 type PlanViewProps = Readonly<{
@@ -44,6 +44,7 @@ export function PlanView(props: PlanViewProps) {
       <QuestionField name="dateOrder" {...mapping} />
       <QuestionField name="decimal" {...mapping} />
       <QuestionField name="keep" {...mapping} />
+      <WeightsField {...mapping} />
       <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert size={16} />}
         {formatImportPlan(translator, planned)}

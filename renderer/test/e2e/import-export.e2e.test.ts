@@ -169,7 +169,7 @@ describe('CSV import', () => {
       },
       {
         name: 'Stock',
-        rows: [['Stock'], [], ['Material', 'Colour', 'Weight', 'Left'], ['PA', 'Jade', 1, 0.25]],
+        rows: [['Stock'], [], ['Material', 'Colour', 'Weight', 'Left'], ['PA', 'Jade', 1, 2.5]],
       },
     ];
     await selectFile(dialog, 'shop.xlsx', Buffer.from(await writeXlsx({ sheets })));
@@ -177,7 +177,9 @@ describe('CSV import', () => {
     await dialog.getByLabel('Sheet').selectOption('Machines');
     await expectText(dialog, /1 printer will be added/);
     await dialog.getByLabel('Sheet').selectOption('Stock');
-    await expectText(dialog, /PA Jade · 250 g of/, /Line 4/);
+    await expectText(dialog, /Line 4/, /really left/);
+    await dialog.getByLabel('These weights are right').check();
+    await expectText(dialog, /PA Jade/);
     await button(dialog, 'Import all').click();
     await expectText(dialog, /1 spool added/);
   });

@@ -23,6 +23,7 @@ export const imports: Translation<typeof english> = {
   partialHint: 'Die Datei noch einmal wählen, um zu sehen, was ausgelassen wurde und warum.',
   checkAgain: 'Erneut prüfen',
   done: 'Fertig',
+  confirmWeights: 'Diese Gewichte stimmen',
   sheet: 'Blatt',
   fileType: 'Dateityp',
   notRecognised: 'Nicht erkannt',
@@ -310,6 +311,9 @@ export const imports: Translation<typeof english> = {
     filamentImmutable: 'ist {{filament}} und nicht änderbar',
     totalImmutable: 'ist als Anfangsgewicht der Spule nicht änderbar',
     totalAssumed: 'fehlt: {{grams}} g werden angenommen',
+    implausibleTotal: 'hat eine volle Spule wirklich {{total}} g? Korrigieren oder die Gewichte bestätigen',
+    implausibleRemaining:
+      'sind auf einer Spule mit {{total}} g wirklich noch {{left}} g? Korrigieren oder die Gewichte bestätigen',
     noSpools: 'ausgelassen: die Anzahl ist 0',
     slotNeedsPrinter: 'erfordert einen Drucker',
     spoolLoaded: 'nicht möglich, solange die Spule in {{printer}} eingelegt ist',

@@ -21,6 +21,7 @@ export const imports = {
   partialHint: 'Choose the file again to see what was skipped and why.',
   checkAgain: 'Check again',
   done: 'Done',
+  confirmWeights: 'These weights are right',
   sheet: 'Sheet',
   fileType: 'File type',
   notRecognised: 'Not recognised',
@@ -308,6 +309,9 @@ export const imports = {
     filamentImmutable: 'is {{filament}} and cannot be changed',
     totalImmutable: 'cannot be changed: it is the spool’s initial weight',
     totalAssumed: 'is missing: {{grams}} g is assumed',
+    implausibleTotal: 'is a full spool really {{total}} g? Correct it, or confirm the weights',
+    implausibleRemaining:
+      'are {{left}} g really left on a spool of {{total}} g? Correct it, or confirm the weights',
     noSpools: 'skipped: the quantity is 0',
     slotNeedsPrinter: 'requires a printer',
     spoolLoaded: 'cannot be set while the spool is loaded in {{printer}}',

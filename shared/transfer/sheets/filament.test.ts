@@ -90,6 +90,6 @@ describe('filament CSV import', () => {
     expect(price('ID,Price\nF1,"19,9"\n')).toMatchObject({ priceCents: 1_990 });
     expect(price('ID;Density\nF1;1,240\n')).toMatchObject({ densityMgPerCm3: 1_240 });
     expect(price('ID,Density\nF1,"1,24"\n')).toMatchObject({ densityMgPerCm3: 1_240 });
-    expect(price('ID,Full spool (g)\nF1,"0,500"\n')).toMatchObject({ netMg: 500 });
+    expect(price('ID,Empty reel (g)\nF1,"0,500"\n')).toMatchObject({ emptyReelMg: 500 });
   });
 });

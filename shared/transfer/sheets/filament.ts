@@ -5,6 +5,7 @@ import type { Filament } from '../../domain/model.ts';
 import { planEdit } from './plan-edit.ts';
 import { HEX_LIST, normaliseProduct, VARIANT_COLUMNS, withColourName } from './product-row.ts';
 import { columnsFor, type RowIssue, inIdOrder, type RowPlan, type Sheet } from './sheet.ts';
+import { weightQuestion } from './weight-question.ts';
 
 /** The Spools and Created columns are export-only. */
 export const filamentSheet: Sheet = {
@@ -17,11 +18,13 @@ export const filamentSheet: Sheet = {
   // A retired filament may duplicate an active one, but it must be created and retired first.
   isFirst: ({ retired }) => retired === true,
   plan(given, { filaments }): RowPlan {
-    const { id, material, retired } = given as Partial<Filament>;
+    const { id, material, retired, netMg } = given as Partial<Filament>;
     const filament = id === undefined ? undefined : filaments.get(id);
+    const asked = netMg && netMg !== filament?.netMg ? weightQuestion(netMg) : undefined;
+    const question = asked && { ...asked, field: 'netMg' };
     if (filament === undefined) {
       const after = (id: string) => (retired === true ? [{ type: 'filament.retire', id } as const] : []);
-      return { issues: [], create: { ...withColourName(given), type: 'filament.create' }, after };
+      return { issues: [], question, create: { ...withColourName(given), type: 'filament.create' }, after };
     }
     const edit = planEdit('filament.edit', given, filament);
     const issues: RowIssue[] = [...edit.issues];
@@ -32,6 +35,7 @@ export const filamentSheet: Sheet = {
       });
     return {
       issues,
+      question,
       create: null,
       // Edit while the filament is retired, when its name cannot conflict.
       after: (id) => [

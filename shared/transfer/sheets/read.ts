@@ -28,6 +28,8 @@ export type Row = Readonly<{
   given: Fields;
   /** The cell that tells what the row held when it was exported. */
   exportCode?: string;
+  /** Whether the row has the creation time that only an export writes. */
+  wasExported?: boolean;
   positionOf: (field: string | null) => CsvPosition;
 }>;
 export type SheetItem =
@@ -88,6 +90,9 @@ export function* readSheet(
     yield PAUSE;
   }
   const codeAt = matched.findIndex((one) => one.header === EXPORT_CODE_HEADER);
+  const createdAt = matched.findIndex(
+    ({ header, column }) => column?.field === 'createdAt' && header === column.header,
+  );
   const isExported = ({ header }: Column) => matched.some((one) => one.header === header);
   yield {
     kind: 'columns',
@@ -95,10 +100,7 @@ export function* readSheet(
       ({ header }, i) =>
         header !== '' && i !== codeAt && !columns[i]?.computed && !isDiscarded(sheet, header),
     ),
-    isExport:
-      codeAt >= 0 ||
-      sheet.columns.every(isExported) ||
-      sheet.columns.some((column) => column.field === 'createdAt' && isExported(column)),
+    isExport: codeAt >= 0 || sheet.columns.every(isExported) || createdAt >= 0,
   };
   const errors = [...mappingErrors(sheet, options, header), ...headerErrors(sheet, columns, header)];
   yield* errors;
@@ -111,7 +113,10 @@ export function* readSheet(
       else
         for (const item of readRow(sheet, columns, formats, row)) {
           if (item.kind !== 'given') yield item;
-          else yield totals.isSum(row.cells, item.given) ? PAUSE : { ...item, exportCode: row.cells[codeAt] };
+          else
+            yield totals.isSum(row.cells, item.given)
+              ? PAUSE
+              : { ...item, exportCode: row.cells[codeAt], wasExported: Boolean(row.cells[createdAt]) };
         }
     }
 }
@@ -192,10 +197,11 @@ function* headerErrors(
 }
 
 /** Other programs write a dash or `n/a` for nothing. Our exports escape a dash that is real text. */
-function cellText(cell: string, { field, quantity }: Column): string {
+function cellText(cell: string, { field, quantity }: Column, { hasPersonalData }: TableLayout): string {
   const placeholder = quantity === undefined ? /^-$/ : /^(?:[-–—]+|n\/?a|none|null)$/i;
   const text = placeholder.test(cell.trim()) ? '' : unescapeFormula(cell).trim();
-  return field === 'note' ? text.replace(/[\r\n]+/g, ' ') : text;
+  // In an order, a line break parts a customer's name from the address, or one variation from the next.
+  return hasPersonalData === true && field !== 'note' ? text : text.replace(/[\t\r\n]+/g, ' ');
 }
 
 function readCell(
@@ -214,7 +220,7 @@ function readCell(
 const PERCENT = amount('percent');
 
 function* readRow(
-  { percentFields }: TableLayout,
+  sheet: TableLayout,
   columns: readonly (Column | undefined)[],
   formats: readonly CellFormat[],
   { line, cells, types, positionOf: cellPosition }: CsvRow,
@@ -233,12 +239,12 @@ function* readRow(
     const column = columns[i];
     const format = formats[i];
     if (column === undefined || format === undefined || column.computed) continue;
-    const percentField = cell.trimEnd().endsWith('%') ? percentFields?.[column.field] : undefined;
+    const percentField = cell.trimEnd().endsWith('%') ? sheet.percentFields?.[column.field] : undefined;
     const codec = percentField === undefined ? column : PERCENT;
     const read: CellResult<unknown> =
       cell.length > MAX_CELL
         ? { ok: false, ...fileMessage('cellTooLong', { actual: cell.length, max: MAX_CELL }) }
-        : readCell(codec, cellText(cell, column), format, types?.[i]);
+        : readCell(codec, cellText(cell, column, sheet), format, types?.[i]);
     if (read.ok) given[percentField ?? column.field] ??= read.value;
     else yield error(cellPosition(i), column.header, { message: read.message, reason: read.reason });
     hasErrors ||= !read.ok;

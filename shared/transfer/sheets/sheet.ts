@@ -19,6 +19,8 @@ export type RowPlan = Readonly<{
   skipReason?: RowIssue;
   /** Describes how the imported record differs from the row. */
   warning?: RowIssue;
+  /** An implausible weight, which a person must confirm. */
+  question?: RowIssue;
   /** Creates the record if it is new. `before` runs ahead of it, and `after` once the id is known. */
   create: UnvalidatedCommand | null;
   before?: readonly UnvalidatedCommand[];

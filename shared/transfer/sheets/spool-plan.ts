@@ -12,6 +12,7 @@ import { productName } from '../../contract/refusal-messages.ts';
 import { planEdit } from './plan-edit.ts';
 import { type ProductRow, withColourName } from './product-row.ts';
 import type { UnvalidatedCommand, Fields, RowIssue, RowPlan } from './sheet.ts';
+import { weightQuestion } from './weight-question.ts';
 
 /** A spool, its product, and other ways to state how much is left. */
 export type SpoolRow = Partial<Spool> &
@@ -159,6 +160,7 @@ function planNew(row: SpoolRow, shop: State): RowPlan {
   return {
     issues,
     warning,
+    question: totalMg === undefined ? undefined : weightQuestion(totalMg, remainingMg),
     before: restoreTemporarily ? [{ type: 'filament.restore', id: existing.id }] : [],
     create,
     after: (id) => [
@@ -192,15 +194,18 @@ function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPla
   // within its printer, so it stays loaded until then.
   const unloadFirst =
     moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
+  const isWeighed = remainingMg !== undefined && remainingMg !== spool.remainingMg;
+  const question = isWeighed ? weightQuestion(spool.totalMg, remainingMg) : undefined;
   return {
     issues,
+    // The total cannot be changed, so there is nothing to ask about it.
+    question: question?.field === 'remainingMg' ? question : undefined,
     create: null,
     after: (id) => {
       const commands: UnvalidatedCommand[] = [];
       if (retired === false && spool.retired) commands.push({ type: 'spool.restore', id });
       commands.push(...edit.commands);
-      if (remainingMg !== undefined && remainingMg !== spool.remainingMg)
-        commands.push({ type: 'spool.weigh', id, remainingMg });
+      if (isWeighed) commands.push({ type: 'spool.weigh', id, remainingMg });
       if (unloadFirst) commands.push({ type: 'spool.move', id, location: position.location });
       if (retired === true && !spool.retired) commands.push({ type: 'spool.retire', id });
       return commands;

@@ -52,7 +52,7 @@ describe('spool CSV import', () => {
   });
 
   it('assigns explicit ids before generating any', () => {
-    const csv = 'ID,Filament,Total (g)\n,F1,1\nS-0001,F1,2\n,F1,3\n';
+    const csv = 'ID,Filament,Total (g)\n,F1,100\nS-0001,F1,200\n,F1,300\n';
     expect(planCsv('spools', csv, shop())).toMatchObject({
       creates: [
         { line: 3, id: 'S-0001' },
@@ -106,5 +106,20 @@ describe('spool CSV import', () => {
   ])('rejects a row with %s', (_name, csv, expected) => {
     const [first] = errors('spools', csv);
     expect(first).toEqual(expected);
+  });
+});
+
+describe('an implausible weight', () => {
+  it.each([
+    ['spools', 'ID,Remaining (g)\nS3,9700\n', error(2, 'Remaining (g)', 'are 9,?700 g really left')],
+    ['spools', 'Filament,Total (g)\nF1,1\n', error(2, 'Total (g)', 'really 1 g')],
+    ['filament', 'ID,Full spool (g)\nF1,1\n', error(2, 'Full spool (g)', 'really 1 g')],
+  ] as const)('in %s is imported only once it is confirmed: %j', (name, csv, question) => {
+    expect(errors(name, csv)).toEqual([question]);
+    expect(planCsv(name, csv, shop(), { weights: 'confirmed' }).commands).toHaveLength(1);
+  });
+
+  it('is not a spool that was wound a little too full', () => {
+    expect(commands('spools', 'ID,Remaining (g)\nS3,1060\n')).toHaveLength(1);
   });
 });
