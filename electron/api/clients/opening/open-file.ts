@@ -1,4 +1,4 @@
-/** Turns the bytes of a file into what an import reads: a text, or a sheet of a workbook. */
+/** Turns the bytes of a file into what an import reads: a text or a worksheet. That cannot yield, so it runs in a thread. */
 import { type FileMessage, fileMessage, issueMessage } from '#shared/contract/file-issues.ts';
 import { convertFilamentManager } from '#shared/transfer/filament-manager.ts';
 import type { FileContent } from '#shared/transfer/table.ts';
@@ -10,8 +10,7 @@ import type { ReadRequest } from './worker.ts';
 export type OpenedFile = Readonly<{ sheets?: readonly string[] }> &
   (Readonly<{ content: FileContent }> | Readonly<{ error: Required<FileMessage> }>);
 
-/** Decoding cannot yield, so a longer text gets its own thread, as every workbook does. */
-const MAX_INLINE_BYTES = 256 * 1024;
+const SHORT_TEXT_BYTES = 256 * 1024;
 const TIMEOUT_SECONDS = 30;
 
 const ZIP = [0x50, 0x4b, 3, 4];
@@ -32,15 +31,18 @@ export async function openFile(
   if (startsWith(OLE)) return { error: fileMessage('notWorkbook') };
   const converted = convertFilamentManager(bytes);
   if (converted !== null) return { content: converted };
+  const { WORKER_SCRIPT, readShortText } = await import('./worker-script.ts');
+  const inWorker = <T>(request: ReadRequest) =>
+    runWorker<T>(WORKER_SCRIPT, request, TIMEOUT_SECONDS * 1_000, signal);
   try {
     if (startsWith(ZIP)) {
-      const read = await inWorker<WorkbookResult>({ as: 'workbook', bytes, sheet }, signal);
+      const read = await inWorker<WorkbookResult>({ as: 'workbook', bytes, sheet });
       return 'issue' in read ? { sheets: read.sheets, error: issueMessage(read.issue) } : read;
     }
     const content =
-      bytes.length > MAX_INLINE_BYTES
-        ? await inWorker<string | null>({ as: 'text', bytes }, signal)
-        : (await import('./text.ts')).readText(bytes);
+      readShortText !== undefined && bytes.length <= SHORT_TEXT_BYTES
+        ? readShortText(bytes)
+        : await inWorker<string | null>({ as: 'text', bytes });
     return content === null ? { error: fileMessage('notText') } : { content };
   } catch (cause) {
     signal.throwIfAborted();
@@ -48,9 +50,4 @@ export async function openFile(
       return { error: fileMessage('tooSlow', { seconds: TIMEOUT_SECONDS }) };
     throw cause;
   }
-}
-
-async function inWorker<T>(request: ReadRequest, signal: AbortSignal): Promise<T> {
-  const { WORKER_SCRIPT } = await import('./worker-script.ts');
-  return await runWorker<T>(WORKER_SCRIPT, request, TIMEOUT_SECONDS * 1_000, signal);
 }

@@ -1,2 +1,7 @@
+import { readText } from './text.ts';
+
 /** The script of `worker.ts`, for tests and tools that run the sources. The build inlines it (build/config/vite.ts). */
 export const WORKER_SCRIPT = `import(${JSON.stringify(new URL('worker.ts', import.meta.url))});`;
+
+/** Spares those that run the sources a thread for each short text. A build has only the script. */
+export const readShortText: typeof readText | undefined = readText;

@@ -1,4 +1,4 @@
-/** The thread that reads one workbook, or one large text file. */
+/** The thread that reads one workbook or text file. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { readText } from './text.ts';
 import { readWorkbook } from './workbook.ts';
