@@ -70,10 +70,10 @@ describe('a data directory of the first release', () => {
   it('is converted, which runs every frozen reader in Electron', async () => {
     const data = await createTempDir();
     extract(fixturePaths(8, 'folder').path, data);
-    // The shop has people, so its window would ask who is there.
-    const app = await startApp(['--data', data, '--no-auth']);
+    const app = await startApp(['--data', data]);
     expect(formatOf(data), app.stderr).toBe(FORMAT);
-    await waitForShopUi(app);
+    const page = await connectToPage(app);
+    await page.getByRole('heading', { level: 1, name: 'Sign in to PrintRaft' }).waitFor();
   });
 });
 
