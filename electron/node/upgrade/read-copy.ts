@@ -1,5 +1,5 @@
 /** Reads an earlier release's records. The reader gets a copy, because opening storage repairs it. */
-import { constants, copyFile } from 'node:fs/promises';
+import { constants, copyFile, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { type ErrorDetail, SystemError } from '#shared/contract/system-errors.ts';
 import { storagePaths } from '../../cluster/storage/paths.ts';
@@ -51,6 +51,9 @@ async function copyStorage(directory: string, copy: string): Promise<void> {
     await makeDirectory(copyOf(folder));
     for (const name of await listDirectory(folder)) files.push(join(folder, name));
   }
+  // Storage has no subfolders, but a file server may add its own, such as `.AppleDouble`.
   for (const file of files)
-    await retryWhileLocked(() => copyFile(file, copyOf(file), constants.COPYFILE_FICLONE));
+    await retryWhileLocked(async () => {
+      if ((await stat(file)).isFile()) await copyFile(file, copyOf(file), constants.COPYFILE_FICLONE);
+    });
 }

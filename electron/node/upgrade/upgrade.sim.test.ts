@@ -1,7 +1,7 @@
 /** What a conversion keeps and survives. `electron/test/released` compares the records themselves. */
 import { cpSync, existsSync } from 'node:fs';
 import type * as Fs from 'node:fs/promises';
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { FORMAT } from '#shared/contract/format.ts';
@@ -120,6 +120,13 @@ it('is untouched, or converted and refused by the old build, after a crash at an
     await finishUpgrade(crashed);
     expect(await filesIn(crashed), step).toEqual(n < commit ? before : after);
   }
+});
+
+it('ignores a folder that another program has put among the records', async () => {
+  const directory = await oldFolder(8);
+  await mkdir(join(storagePaths(recordsDir(directory)).log, '.AppleDouble'));
+  await upgrade(directory);
+  expect(formatOf(directory)).toBe(FORMAT);
 });
 
 describe('a full disk', () => {
