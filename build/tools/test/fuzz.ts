@@ -2,7 +2,8 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
-import { createProgram, integerParser } from '#electron/platform/flags.ts';
+import { Command } from 'commander';
+import { z } from 'zod';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { runSuite } from './run-suite.ts';
 import { listSuiteFiles } from './suite-files.ts';
@@ -10,12 +11,16 @@ import { listSuiteFiles } from './suite-files.ts';
 /** The soak needs this many prints, and most of an hour, to tell a leak from the growth of history. */
 const LONG_SOAK = { minutes: 180, prints: 2_000 };
 
-const program = createProgram('npm run fuzz --')
+const Minutes = z.coerce.number().int().min(1).max(10_000);
+
+const program: Command = new Command('npm run fuzz --')
   .description('Search for bugs with fresh seeds: property tests, simulations and the soak test.')
   .argument('[filters...]', 'run only the files whose path contains one of these')
-  .option('--minutes <n>', 'how long to search', integerParser('--minutes', 1, 10_000), 30)
+  .option('--minutes <n>', 'how long to search', '30')
   .parse();
-const { minutes } = program.opts<{ minutes: number }>();
+const minutes =
+  Minutes.safeParse(program.opts().minutes).data ??
+  program.error('--minutes must be a whole number from 1 to 10000.');
 const filters = program.args;
 
 const isWanted = (file: string) => filters.length === 0 || filters.some((filter) => file.includes(filter));
@@ -42,7 +47,7 @@ for (;;) {
   const [suite] = suites.sort((one, other) => one.spentMs - other.spentMs);
   const file = suite?.files[suite.turn++ % suite.files.length];
   if (suite === undefined || file === undefined)
-    throw new Error(`No randomised test matches ${filters.join(' or ')}.`);
+    program.error(`No randomised test matches ${filters.join(' or ')}.`);
   const env = { ...soakEnv, PRINTRAFT_SEED: String(randomInt(1e9)) };
   const variables = Object.entries(env).map((pair) => pair.join('='));
   const command = `${variables.join(' ')} npm test -- --project ${suite.name} ${file}`;

@@ -4,16 +4,16 @@ import { Command } from 'commander';
 import { printSummary, readReports, reportOf } from './reports.ts';
 import { runSuite } from './run-suite.ts';
 
+const SUITES = ['unit', 'sim', 'system', 'real', 'boringssl', 'e2e', 'browser', 'desktop'];
+
 const program = new Command('npm test --')
   .argument('[vitest arguments...]', 'file filters and Vitest options')
-  .option(
-    '--project <suites>',
-    'suites to run, separated by commas: unit, sim, system, real, boringssl, e2e, browser or desktop',
-    'unit',
-  )
+  .option('--project <suites>', `suites to run, separated by commas: ${SUITES.join(', ')}`, 'unit')
   .allowUnknownOption()
   .parse();
 const suites = program.opts<{ project: string }>().project.split(',');
+const unknown = suites.find((suite) => !SUITES.includes(suite));
+if (unknown !== undefined) program.error(`There is no suite "${unknown}". Choose from ${SUITES.join(', ')}.`);
 
 for (const suite of suites) {
   rmSync(reportOf(suite), { force: true });
