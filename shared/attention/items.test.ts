@@ -272,6 +272,17 @@ it("lists the shop's own trouble", () => {
     'Shed: Disk full',
     'Notifications failing',
   ]);
+
+  const headlines = (change: Partial<Health>) =>
+    list(idleShop(), {}, { health: { ...health, ...change } }).map((item) => formatHeadline(ENGLISH, item));
+  const updating: Partial<Health> = {
+    members: [member('Desk', true), { ...member('Server', false), otherVersion: 'older' }],
+    warnings: [{ code: 'peerOutdated', names: ['Server'] }],
+  };
+  expect(headlines({ ...updating, mode: 'degraded', waitingFor: null })).toEqual(['Server: Update needed']);
+  expect(headlines({ ...updating, waitingFor: { count: 1, names: ['Server'], update: true } })).toEqual([
+    'Changes cannot be saved',
+  ]);
 });
 
 describe('orders', () => {

@@ -1,6 +1,6 @@
 /** The shop's own trouble. */
 import { isOffline, isSerious, unwrapWarning } from '../contract/health-messages.ts';
-import type { Health } from '../contract/health.ts';
+import type { Health, Member } from '../contract/health.ts';
 import { about, type AttentionItem, SHOP } from './item.ts';
 
 export function workstationItems({
@@ -29,6 +29,12 @@ export function workstationItems({
       items.push({ ...about('warning', 'task', SHOP), id, action: 'openSettings', warning });
       continue;
     }
+    // A shop that is read-only until an update already says which workstation needs it.
+    if (waitingFor?.update && (warning.code === 'outdated' || warning.code === 'peerOutdated')) continue;
+    if (warning.code === 'peerOutdated') {
+      items.push(...members.filter(({ otherVersion }) => otherVersion === 'older').map(outdatedItem));
+      continue;
+    }
     const key = 'id' in warning ? warning.id : 'name' in warning ? warning.name : '';
     items.push({
       ...about('warning', isSerious(warning) ? 'trouble' : 'task', subject),
@@ -41,3 +47,10 @@ export function workstationItems({
     items.push({ ...about('joinRequest', 'task', { type: 'workstation', id, name }), action: 'admit' });
   return items;
 }
+
+const outdatedItem = ({ id, name }: Member): AttentionItem => ({
+  ...about('warning', 'task', { type: 'workstation', id, name }),
+  id: `warning/${id}/peerOutdated`,
+  action: 'openShop',
+  warning: { code: 'peerOutdated', names: [name] },
+});
