@@ -75,6 +75,8 @@ export type ReplicaOptions = Readonly<{
   timeZone?: () => string;
   /** Whether the disk is known to be full, even if no write of the log has failed yet. */
   isDiskFull?: () => boolean;
+  /** Whether a member runs another version. It only explains a refusal. */
+  hasOtherVersions?: () => boolean;
   random?: () => number;
   /** Defaults to no metrics. */
   metrics?: ReplicaMetrics;

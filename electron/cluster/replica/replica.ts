@@ -278,7 +278,8 @@ export class Replica {
     if (this.#components.isFull()) return FULL_MESSAGE;
     if (this.#components.isStalled()) return STALLED_MESSAGE;
     if (this.#isQuorumStalled()) return PEER_STALLED_MESSAGE;
-    return split ? SPLIT_MESSAGE : unavailableReason(this.#quorum(), this.#leadership.leader);
+    if (split) return SPLIT_MESSAGE;
+    return unavailableReason(this.#quorum(), this.#leadership.leader, this.#options.hasOtherVersions?.());
   }
 
   #receive(from: NodeId, message: WireMessage): void {

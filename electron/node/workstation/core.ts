@@ -169,6 +169,7 @@ function createReplica(
     timestamp,
     timeZone: systemTimeZone,
     isDiskFull: options.isDiskFull,
+    hasOtherVersions: () => transport.otherVersions().size > 0,
     metrics: options.metrics,
     on: {
       changes: (batch) => services.emit('changed', batch),

@@ -9,6 +9,17 @@ it('distinguishes a missing quorum from a missing leader', () => {
   expect(unavailableReason(all, null)).toMatch(/^no leader found yet/);
 });
 
+it('words the missing quorum of a shop with one voter', () => {
+  expect(unavailableReason({ reachableVoters: 0, majority: 1 }, null)).toBe(
+    'no majority: the voting workstation cannot be reached',
+  );
+});
+
+it('blames the update for a missing quorum while a member runs another version', () => {
+  expect(unavailableReason({ reachableVoters: 1, majority: 2 }, null, true)).toMatch(/which to update$/);
+  expect(unavailableReason(all, 'workstation-1', true)).toMatch(/catching up/);
+});
+
 it('reports catching up if a leader is known', () => {
   expect(unavailableReason(all, 'workstation-1')).toMatch(/catching up/);
 });

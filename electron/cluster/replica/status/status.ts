@@ -102,12 +102,17 @@ export const PEER_STALLED_MESSAGE =
 /**
  * Explains to the user, as a sentence fragment, why reads and writes are unavailable.
  * @param leader the leader known to this node
+ * @param hasOtherVersions whether a member runs a version that this one cannot work with
  */
 export function unavailableReason(
   { reachableVoters, majority }: QuorumStatus,
   leader: NodeId | null,
+  hasOtherVersions = false,
 ): string {
   if (reachableVoters < majority) {
+    if (hasOtherVersions)
+      return 'no majority: the workstations run different versions of PrintRaft; "printraft status" and the Computers page say which to update';
+    if (majority === 1) return 'no majority: the voting workstation cannot be reached';
     return `no majority: only ${reachableVoters} of the voting workstations can be reached, but ${majority} are needed`;
   }
   if (leader === null) return 'no leader found yet; try again in a moment';
