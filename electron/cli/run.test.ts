@@ -59,6 +59,7 @@ describe('arguments', () => {
     const { code, stdout, stderr } = await cli(line, '--help');
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     for (const part of [`Usage: printraft ${line}`, '--http', 'Exit codes:']) expect(stdout).toContain(part);
+    expect(stdout).not.toContain('npm run');
     expect(stdout.includes('--key')).toBe(line === 'jobs add');
   });
 

@@ -73,7 +73,7 @@ Exit codes:
   3  workstation unreachable or shop read-only; nothing was changed
   4  outcome unknown; the error message explains how to check or retry
 
-In scripts, add --json. From source: npm run --silent printraft -- <command>`;
+In scripts, add --json.`;
 
 /** Runs one command and prints its result or error. Resolves with the exit code. */
 export async function run(environment: CliEnvironment): Promise<number> {
