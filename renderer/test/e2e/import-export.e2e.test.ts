@@ -80,7 +80,7 @@ describe('CSV import', () => {
       'ID;Maker;Model;Note\nMK4S-1;Prusa;MK4S;In the corner\nV-24;Voron;2.4;\n',
     );
     await expectText(dialog, /mine\.csv/, /1 printer will be added, 1 printer will be updated\./);
-    await expectText(dialog, /V-24/, /Voron 2\.4/, /MK4S-1/, /Note: none → In the corner/);
+    await expectText(dialog, /V-24/, /Voron 2\.4/, /MK4S-1/, /Note: By the door → In the corner/);
     expect(await dialog.getByLabel('File type').inputValue()).toBe('printers');
     expect(await printerOf(page, 'V-24').count()).toBe(0);
     await button(dialog, 'Import all').click();
