@@ -143,7 +143,7 @@ export function authorize(
     },
     ledger(spool) {
       demand('shop.view');
-      return readLedger(workstation.shop, spool, Date.now());
+      return readLedger(workstation.shop, spool);
     },
     journal(printer, limit) {
       demand('shop.view');

@@ -52,7 +52,7 @@ const CONNECT_BATCH_MS = 200;
 
 export type ServicePorts = Omit<
   ConnectionPorts,
-  'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs' | 'shopTime'
+  'submit' | 'lastReport' | 'mustWaitForHost' | 'unobservedMs' | 'mayOweGap' | 'shopTime'
 > &
   Pick<PrintFilePorts, 'library'> &
   Pick<PicturePorts, 'photos' | 'findPrint'> &
@@ -354,6 +354,7 @@ export class PrinterService implements Printers {
       ...this.#ports,
       lastReport: this.#store.statuses.get(id),
       unobservedMs: () => this.#observer.unobservedMs(id),
+      mayOweGap: () => this.#gaps.mayOweGap(id),
       shopTime: () => this.#ports.clock.now(),
       onShareLeft: (...args) => this.#pictures.follow(...args),
       mustWaitForHost: () => {

@@ -1,5 +1,6 @@
 /** Formats field names and values for the activity log. */
 import { formatMadeOf, formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
@@ -86,6 +87,8 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'printer') return translator.printerName(value);
   if (field === 'part' || field === 'mergedInto') return partName(value);
   if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
+  const usageFrom = field === 'usageFrom' && USAGE_FROM.find((one) => one === value);
+  if (usageFrom) return t(`forms.printer.usageFrom.${usageFrom}`);
   if (field === 'spool') return filamentOn(value);
   if (field === 'filament') return filamentName(value);
   if (field === 'job') return jobName(value);

@@ -25,7 +25,7 @@ const setUp = () =>
     printer: 'P',
     slot: 1,
   });
-const ledgerOf = (shop: ShopFixture, id: string) => readLedger(shop, id, shop.now)!;
+const ledgerOf = (shop: ShopFixture, id: string) => readLedger(shop, id)!;
 const amounts = (shop: ShopFixture, id: string) =>
   ledgerOf(shop, id).lines.map(({ row, print, changeMg, balanceMg }) => [
     print?.name ?? row.kind,
@@ -36,7 +36,7 @@ const amounts = (shop: ShopFixture, id: string) =>
 it('has only an opening balance for an unused spool, and nothing for an unknown record', () => {
   const shop = setUp();
   expect(ledgerOf(shop, 'B')).toEqual({ openingMg: 1_000_000, lines: [], unwatchedSeconds: 0 });
-  expect([readLedger(shop, 'X', 0), readJournal(shop, 'X')]).toEqual([null, null]);
+  expect([readLedger(shop, 'X'), readJournal(shop, 'X')]).toEqual([null, null]);
 });
 
 it('charges only the rest of a print after a weighing in the middle of it', () => {
@@ -96,7 +96,8 @@ it('counts the part of a gap that came after the last weighing', () => {
   const gap = {
     kind: 'gap',
     id: 'gap',
-    position: at,
+    position: (ledger.rows.at(-1)?.position ?? 0) + 0.5,
+    from: 0,
     at,
     printer: null,
     spool: 'A',

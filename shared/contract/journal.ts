@@ -15,7 +15,7 @@ const JournalLine = z.object({
   row: Row.meta({
     id: 'JournalRow',
     description:
-      'A `run` has the id of its print, and in a ledger the `mg` that it took from the spool. `use` is what a Spoolman client has reported and no print accounts for. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the dating of a load.',
+      'A `run` has the id of its print, and in a ledger the `mg` that it took from the spool. `use` is what a Spoolman client has deducted. A `doubt` marks the spool. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the dating of a load.',
   }),
   print: Print.nullable().meta({ description: 'The print of a `run`.' }),
   earlierPrints: z.array(Print.pick({ id: true, name: true, endedAt: true })).meta({
@@ -55,14 +55,11 @@ export function presentPrint(shop: State, print: PrintRecord): z.output<typeof P
   return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
 }
 
-/**
- * Null if there is no such spool.
- * @param now epoch ms
- */
-export function readLedger(shop: State, id: string, now: number): SpoolLedger | null {
+/** Null if there is no such spool. */
+export function readLedger(shop: State, id: string): SpoolLedger | null {
   const spool = shop.spools.get(id);
   if (spool === undefined) return null;
-  const ledger = shop.ledgers.get(id) ?? openingLedger(spool, now);
+  const ledger = shop.ledgers.get(id) ?? openingLedger(spool);
   const { lines, weighing } = statementOf(ledger);
   const gaps = ledger.rows.map((row) => {
     if (row.kind !== 'gap' || row.position < (weighing?.position ?? -Infinity)) return 0;
@@ -73,7 +70,7 @@ export function readLedger(shop: State, id: string, now: number): SpoolLedger | 
   return {
     openingMg: ledger.openingMg,
     lines: lines
-      .filter(({ row }) => (row.kind !== 'run' && row.kind !== 'use') || row.mg !== 0)
+      .filter(({ row }) => (row.kind !== 'run' && row.kind !== 'use') || row.mg !== 0 || row.doubt)
       .map((line) => ({ ...line, ...join(line.row) })),
     unwatchedSeconds: sum(gaps),
   };

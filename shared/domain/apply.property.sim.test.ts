@@ -531,7 +531,9 @@ function withoutJournals(shop: Tables): Tables {
   const copy = copyOf(shop);
   copy.journals.clear();
   copy.ledgers.clear();
-  for (const id of ['position', 'positionLead']) copy.counters.delete(id);
+  copy.counters.delete('position');
+  for (const print of shop.prints.values())
+    copy.commit([{ table: 'prints', id: print.id, entity: { ...print, span: null } }]);
   return copy;
 }
 

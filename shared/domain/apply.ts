@@ -33,8 +33,6 @@ import { changedParts } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
-import { reviewWeighed } from './prints/weighed.ts';
-import { matchReports } from './spoolman/matching.ts';
 import { trimJournals } from './journal/rows.ts';
 import { settle } from './orders/settle.ts';
 import { excludeOtherColours } from './orders/stock.ts';
@@ -125,8 +123,6 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   // The features react to what the command has changed, so that its handler need not know them.
   reviewSlots(draft);
   postPrints(draft);
-  matchReports(draft);
-  reviewWeighed(draft);
   reviewOutput(draft);
   applyShopColours(draft);
   followPrinterControl(draft);

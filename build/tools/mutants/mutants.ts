@@ -270,5 +270,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...CORE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'core' })),
   ...SHOP_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'shop' })),
   ...UPDATE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'update' })),
-  ...PRINTER_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'printers' })),
+  ...PRINTER_MUTANTS.map((mutant): Mutant => ({ level: 'printers', ...mutant })),
 ];

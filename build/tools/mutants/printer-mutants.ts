@@ -4,7 +4,13 @@ import type { Mutant } from './types.ts';
 /** One workstation, and one long outage. */
 const SHORT_RUN = { foundAt: 2, steps: 120 };
 
-export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
+/** One workstation, and people who weigh after most prints, so that many weights are unmarked. */
+const TIDY_RUN = { foundAt: 10, steps: 120 };
+
+/** Without faults, most weights are unmarked. */
+const CALM_RUN = { level: 'calm', foundAt: 6, steps: 120 } as const;
+
+export const PRINTER_MUTANTS: readonly (Omit<Mutant, 'level'> & Partial<Mutant>)[] = [
   {
     name: 'start-sent-again',
     rule: 'only the process that committed `starting` sends the start, once',
@@ -52,7 +58,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'complaint-clears-plate',
     rule: 'an ejection that the printer complains about does not confirm the plate',
     caughtBy: /^(part on the plate|no person after a complaint)/,
-    foundAt: 1,
+    foundAt: 2,
     steps: 120,
     file: '../shared/domain/ejection/handlers.ts',
     find: "  if (ended.failureReason !== '') return 'complaint';\n",
@@ -89,11 +95,12 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'later-figure-added',
     rule: 'a print is deducted once, however many times its figures are reported',
-    caughtBy: /^double deduction/,
+    caughtBy: /^wrong weight/,
     ...SHORT_RUN,
+    foundAt: 11,
     file: '../shared/domain/prints/posting.ts',
-    find: 'const row = rowOf(print, mg);',
-    replace: 'const row = rowOf(print, mg + (old?.mg ?? 0));',
+    find: '  putRow(draft, row);',
+    replace: '  putRow(draft, { ...row, mg: mg + (old?.mg ?? 0) });',
   },
   {
     name: 'any-material-fits',
@@ -161,8 +168,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'plan-booked',
     rule: 'a stopped print is charged as far as it got',
-    caughtBy: /^wrong usage/,
-    ...SHORT_RUN,
+    caughtBy: /^wrong weight/,
+    ...TIDY_RUN,
     file: 'printers/usage/ending.ts',
     find: "if (end?.kind === 'done') return { place: 1,",
     replace: 'if (end !== null) return { place: 1,',
@@ -170,9 +177,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'skipped-object-charged',
     rule: 'a skipped object takes no filament',
-    caughtBy: /^wrong usage/,
-    ...SHORT_RUN,
-    foundAt: 3,
+    caughtBy: /^wrong weight/,
+    ...CALM_RUN,
     file: 'printers/usage/plan.ts',
     find: 'extrudedMm(profile, from, to, skipped)',
     replace: 'extrudedMm(profile, from, to, [])',
@@ -180,8 +186,9 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'flow-ignored',
     rule: 'the flow that a person sets changes the usage',
-    caughtBy: /^wrong usage/,
-    ...SHORT_RUN,
+    caughtBy: /^wrong weight/,
+    ...CALM_RUN,
+    foundAt: 8,
     file: 'printers/usage/reading.ts',
     find: '[tool, mm * flow]',
     replace: '[tool, mm]',
@@ -207,22 +214,20 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'report-and-reading-added',
     rule: 'a Spoolman report and a reading never both count',
-    caughtBy: /^double deduction/,
-    ...SHORT_RUN,
-    file: '../shared/domain/spoolman/matching.ts',
-    find: 'mg: leftMg,',
-    replace: '',
+    caughtBy: /^wrong weight/,
+    ...CALM_RUN,
+    file: '../shared/domain/spoolman/use.ts',
+    find: 'nameSpool(draft, printer, spool);',
+    replace: 'addUse(draft, id, usedMg);',
   },
   {
-    name: 'unknown-booked-as-zero',
-    rule: 'a print whose end nobody saw gets an estimate, and asks',
-    caughtBy: /^wrong usage/,
-    ...SHORT_RUN,
-    foundAt: 7,
-    file: '../shared/domain/prints/checkpoint.ts',
-    find: 'if (reading === null || !isDone) return reading;',
-    replace:
-      "if (reading === null) return null; if (!isDone) return { ...reading, usage: reading.usage.map((one) => ({ ...one, usedMg: 0, source: 'computed' })) };",
+    name: 'mark-dropped',
+    rule: 'a gap marks the spools that were in the printer',
+    caughtBy: /^wrong weight/,
+    ...TIDY_RUN,
+    file: '../shared/domain/journal/statement.ts',
+    find: "return ['unwatched', ...order];",
+    replace: 'return order;',
   },
   {
     name: 'wall-clock-as-duration',

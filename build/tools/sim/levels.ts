@@ -1,6 +1,6 @@
 /**
  * What `npm run sim` simulates: the core alone, the whole shop, a shop that is being updated,
- * a shop with connected printers, or a printer left alone.
+ * a shop with connected printers, or a printer left alone. Only mutants use `calm`, the printers without faults.
  */
 import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
 import { runSeed } from '#electron/cluster/raft/testing/swarm.ts';
@@ -8,7 +8,7 @@ import { DEFAULT_STEPS, runNight, runPrinters } from '#electron/test/simulation/
 import { runShop, runUpdate, type ShopRunResult } from '#electron/test/simulation/run.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 
-export type LevelName = 'core' | 'shop' | 'update' | 'printers' | 'night';
+export type LevelName = 'core' | 'shop' | 'update' | 'printers' | 'calm' | 'night';
 
 /** Event counts by kind. */
 export type RunStats = Readonly<Record<string, number>>;
@@ -33,6 +33,11 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
   shop: { seeds: 100, steps: 200, run: (seed, options) => runShop(seed, options).then(shopStats) },
   update: { seeds: 100, steps: 120, run: (seed, options) => runUpdate(seed, options).then(shopStats) },
   printers: { seeds: 10, steps: DEFAULT_STEPS, run: runPrinters },
+  calm: {
+    seeds: 4,
+    steps: DEFAULT_STEPS,
+    run: (seed, options) => runPrinters(seed, { ...options, calm: true }),
+  },
   night: { seeds: 6, steps: 1, run: runNight },
 };
 

@@ -117,7 +117,10 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
       printList('spools', rows, {
         ID: 'id',
         FILAMENT: productName,
-        REMAINING: 'remainingMg',
+        REMAINING: {
+          right: ({ remainingMg, weightDoubts }) =>
+            `${weightDoubts.length > 0 ? 'about ' : ''}${formatGrams(remainingMg)}`,
+        },
         RESERVED: 'reservedMg',
         STATE: 'state',
         LOCATION: (spool) =>

@@ -4,11 +4,12 @@
  * Add a step for each change to the stored form, and test it in `migrate.test.ts`. A new table needs none, nor does a new
  * field whose default suits the existing records. A release freezes the steps with its reader: delete them then.
  */
+import { migrateBooks } from './migrate-books.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
 /** In the order in which they run. */
-const STEPS: readonly ((shop: OldShop) => void)[] = [dropRulesVersion, renameStoreFields];
+const STEPS: readonly ((shop: OldShop) => void)[] = [dropRulesVersion, renameStoreFields, migrateBooks];
 
 function dropRulesVersion({ header }: OldShop): void {
   delete header['v'];

@@ -95,7 +95,8 @@ async function setUp(kind: DriverKind, nodes = ['a'], status: Partial<PrinterSta
   restart(0);
   await run(2 * MINUTE_MS);
   const kill = (node: string) => watches.delete(node);
-  return { shop, world, boot, kill, assign, generation, sleep, run, restart, show, gaps };
+  const mayOweGap = (node: string) => watches.get(node)?.mayOweGap('P');
+  return { shop, mayOweGap, world, boot, kill, assign, generation, sleep, run, restart, show, gaps };
 }
 
 it.each([
@@ -196,6 +197,31 @@ it.each([
   show({});
   await run();
   expect(gaps()).toEqual(expected);
+});
+
+it('may owe a gap from losing contact until that is committed', async () => {
+  const { world, mayOweGap, run, show } = await setUp('prusalink');
+  const owed = [mayOweGap('a')];
+  show({ stale: true });
+  await run(15 * MINUTE_MS);
+  owed.push(mayOweGap('a'));
+  show({});
+  for (const hasMajority of [false, true]) {
+    world.hasMajority = hasMajority;
+    await run();
+    owed.push(mayOweGap('a'));
+  }
+  expect(owed).toEqual([false, true, true, false]);
+});
+
+it('has a gap if the clock has gone back during a restart', async () => {
+  const { shop, world, restart, run } = await setUp('prusalink');
+  shop.advance(DAY_MS);
+  await run(2 * MINUTE_MS);
+  restart(14 * HOUR_MS);
+  shop.advance(-DAY_MS);
+  await run();
+  expect(world.commands).toBe(1);
 });
 
 it('has no gap after a failover', async () => {

@@ -4,7 +4,6 @@
 import { z } from 'zod';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { isObserved } from '#shared/dispatch/planner.ts';
-import { MIN_GAP_MS } from '#shared/domain/journal/gaps.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
 import { isSeenOff, shutdownOf } from '#shared/domain/machines/power.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
@@ -14,11 +13,16 @@ import { definePrinterRequest } from '../ownership/peer-requests.ts';
 import { isInProgress } from '../print-loop/runs.ts';
 import { commit, type ShopAccess } from './outbox.ts';
 
+/** A shorter time is taken to hide no print. */
+const MIN_GAP_MS = 10 * MINUTE_MS;
 /** After a sleep, the statuses from before it take a few seconds to become stale. */
 const WAKING_MS = 10_000;
 
 const Span = z.object({ from: z.number(), to: z.number() });
 type Span = z.output<typeof Span>;
+
+/** A workstation's latest gap, and the time on its clock. */
+const Answer = z.object({ span: Span.nullable(), now: z.number() });
 
 /** When this workstation last knew what a printer was doing, from its own connection or another's. In epoch ms. */
 export const Contact = z.object({
@@ -45,7 +49,7 @@ export type ContactFile = Readonly<{
 export type GapPorts = ShopAccess &
   Readonly<{
     self: string;
-    channel: Channel;
+    channel: Pick<Channel, 'defineRequest'>;
     contacts?: ContactFile;
     drivers: ReadonlyMap<string, Readonly<{ manifest: Manifest }>>;
     statuses: ReadonlyMap<string, PrinterStatus>;
@@ -61,7 +65,9 @@ const listsEveryRun = (manifest: Manifest | undefined) =>
 
 export class GapWatch {
   readonly #ports: GapPorts;
-  readonly #askPeer: (node: string, printer: string, params: null) => Promise<Span | null>;
+  readonly #askPeer: (node: string, printer: string, params: null) => Promise<z.output<typeof Answer>>;
+  readonly #askOwner: (node: string, printer: string, params: null) => Promise<boolean>;
+  readonly #minGapMs: number;
   readonly #contacts: Map<string, Contact>;
   /** The uptime at each contact that this process has had. Unlike the clock, it cannot jump. */
   readonly #uptimes = new WeakMap<Contact, number>();
@@ -71,14 +77,28 @@ export class GapWatch {
   #wokeAt = -Infinity;
   #saveAt = -Infinity;
 
-  constructor(ports: GapPorts) {
+  constructor(ports: GapPorts, minGapMs = MIN_GAP_MS) {
+    this.#minGapMs = minGapMs;
     this.#ports = ports;
     this.#contacts = new Map(ports.contacts?.stored.map((contact) => [contact.printer, contact]));
-    this.#askPeer = definePrinterRequest(ports.channel, 'gap', z.null(), Span.nullable(), (id) => {
+    this.#askPeer = definePrinterRequest(ports.channel, 'gap', z.null(), Answer, (id) => {
       const { at = 0, gap = null } = this.#contacts.get(id) ?? {};
       const now = ports.clock.now();
-      return Promise.resolve(now - at < MIN_GAP_MS ? gap : { from: at, to: now });
+      return Promise.resolve({ span: now - at < minGapMs ? gap : { from: at, to: now }, now });
     });
+    this.#askOwner = definePrinterRequest(ports.channel, 'owesGap', z.null(), z.boolean(), (id) =>
+      Promise.resolve(this.mayOweGap(id)),
+    );
+  }
+
+  /** Whether the printer may have had a gap that is not committed yet. Its journal must not count as read until it is. */
+  mayOweGap(id: string): boolean {
+    const { shop, drivers, uptime } = this.#ports;
+    const printer = shop().printers.get(id);
+    if (!isConnected(printer) || listsEveryRun(drivers.get(printer.connection.kind)?.manifest)) return false;
+    const contact = this.#contacts.get(id);
+    const isInContact = contact !== undefined && this.#uptimes.get(contact) === this.#tickedAt;
+    return !isInContact || contact.isOpen || uptime() - this.#tickedAt >= this.#minGapMs;
   }
 
   /** Call about once a second, on every workstation. */
@@ -87,7 +107,7 @@ export class GapWatch {
     // A guessed time leaves out how long the computer was off.
     if (this.#tickedAt === Infinity && !clock.isPlausible) return;
     const uptime = this.#ports.uptime();
-    if (uptime - this.#tickedAt >= MIN_GAP_MS) this.#wokeAt = uptime;
+    if (uptime - this.#tickedAt >= this.#minGapMs) this.#wokeAt = uptime;
     this.#tickedAt = uptime;
     if (uptime - this.#wokeAt < WAKING_MS) return;
     const { printers } = shop();
@@ -101,7 +121,9 @@ export class GapWatch {
       // Nothing tells when a person pressed the plug's button.
       const off = shutdownOf(printer)?.by === 'plug' ? null : 'off';
       if (isSeenOff(printer, status)) this.#note(printer.id, { at: now, activity: off, dueAt: null });
-      else if (isObserved(status)) this.#note(printer.id, { at: now, ...runOf(status, now) });
+      // Another machine may be answering at the printer's address.
+      else if (isObserved(status) && !printer.connection.identityInDoubt)
+        this.#note(printer.id, { at: now, ...runOf(status, now) });
       else continue;
       hasChanged = true;
     }
@@ -113,12 +135,16 @@ export class GapWatch {
   #note(printer: string, seen: Pick<Contact, 'at' | 'activity' | 'dueAt'>): void {
     const last = this.#contacts.get(printer);
     const contact = { printer, gap: null, isOpen: false, ...last, ...seen };
-    const awayMs = this.#tickedAt - ((last && this.#uptimes.get(last)) ?? -Infinity);
     const from = last?.at ?? 0;
+    const notedAt = last && this.#uptimes.get(last);
+    // After a restart only the clock tells, and one that has gone back tells nothing.
+    const byClock = seen.at < from ? Infinity : seen.at - from;
+    const awayMs = notedAt === undefined ? byClock : this.#tickedAt - notedAt;
     const isSame = seen.activity !== null && seen.activity === last?.activity;
-    const isCovered = isSame && seen.at < (last.dueAt ?? Infinity) + MIN_GAP_MS;
-    if (Math.min(awayMs, seen.at - from) >= MIN_GAP_MS && !isCovered) {
-      contact.gap = { from: last?.isOpen && last.gap ? last.gap.from : from, to: seen.at };
+    const isCovered = isSame && seen.at < (last.dueAt ?? Infinity) + this.#minGapMs;
+    if (awayMs >= this.#minGapMs && !isCovered) {
+      const began = Math.min(from, seen.at - Math.min(awayMs, this.#minGapMs));
+      contact.gap = { from: Math.min(began, last?.isOpen && last.gap ? last.gap.from : began), to: seen.at };
       contact.isOpen = true;
       this.#saveAt = -Infinity;
     }
@@ -131,22 +157,29 @@ export class GapWatch {
       .then(() => this.#committing.delete(printer));
   }
 
-  /** The owner commits the part of its gap that the other workstations have missed too. */
+  /** The owner commits the part of its gap that the other workstations have missed too. They keep theirs until it has. */
   async #commit(printer: string, gap: Span): Promise<void> {
-    const { self, shop, barrier, available } = this.#ports;
+    const { self, shop, barrier, available, clock } = this.#ports;
     await barrier();
     const connection = shop().printers.get(printer)?.connection;
     if (!connection?.owner || !available().includes(connection.owner)) return;
     if (connection.owner === self) {
-      const ask = (node: string) =>
-        node === self ? gap : this.#askPeer(node, printer, null).catch(() => gap);
-      const spans = await Promise.all(available().map(async (node) => ask(node)));
+      const ask = async (node: string) => {
+        const { span, now } = await this.#askPeer(node, printer, null);
+        if (span === null) return null;
+        const aheadMs = now - clock.now();
+        const theirs = { from: span.from && span.from - aheadMs, to: span.to - aheadMs };
+        // A workstation remembers only its latest gap, and may have had this one too.
+        return theirs.from > gap.to - this.#minGapMs ? gap : theirs;
+      };
+      const peers = available().filter((node) => node !== self);
+      const spans = await Promise.all(peers.map((node) => ask(node).catch(() => gap)));
       const from = Math.max(gap.from, ...spans.map((span) => span?.from ?? gap.to));
       const to = Math.min(gap.to, ...spans.map((span) => span?.to ?? gap.to));
       const { generation } = connection;
-      if (from > 0 && to - from >= MIN_GAP_MS)
+      if (from > 0 && to - from >= this.#minGapMs)
         await commit(this.#ports, { type: 'printer.gap', printer, generation, from, to });
-    }
+    } else if (await this.#askOwner(connection.owner, printer, null)) return;
     const contact = this.#contacts.get(printer);
     if (contact?.gap === gap) contact.isOpen = false;
     this.#saveAt = -Infinity;

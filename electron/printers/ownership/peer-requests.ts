@@ -14,7 +14,7 @@ const PROBLEM_CODES = { busy: 'busy', failed: 'badResponse', unanswered: 'timeou
 
 /** Like `Channel.defineRequest`, but the request rejects with DriverError, including the handler's own. */
 export function definePrinterRequest<P, R>(
-  channel: Channel,
+  channel: Pick<Channel, 'defineRequest'>,
   name: string,
   Params: z.ZodType<P>,
   Result: z.ZodType<R>,

@@ -19,6 +19,8 @@ export type LoopPorts = ShopAccess &
     mustWaitForHost?: () => boolean;
     /** See `Observer.unobservedMs`. */
     unobservedMs?: () => number;
+    /** See `GapWatch.mayOweGap`. */
+    mayOweGap?: () => boolean;
     /** Whether a recovered shop has replaced this one, and may be using this printer. */
     isSuperseded?: () => boolean;
     /** Monotonic ms. */

@@ -25,6 +25,7 @@ import { Task, type TaskPorts } from './task.ts';
 import { NEW_TRACK } from './track.ts';
 import { reportedMachine } from '#shared/domain/machines/status.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { isInProgress } from '../print-loop/runs.ts';
 
 const RETRY_MS = 15_000;
@@ -37,7 +38,8 @@ type Ports = TaskPorts &
     shopTime: () => number;
     /** Reads the printer's status, and passes it to the loop. */
     refresh: () => Promise<void>;
-  }>;
+  }> &
+  Pick<LoopPorts, 'mayOweGap'>;
 
 /** `mayRecord` says whether the log accounts for everything that the printer has reported. */
 export type HistoryContext = Readonly<{
@@ -126,7 +128,8 @@ export class HistoryReader {
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
     else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
-    else if (mayRecord && this.#unreadUpTo(printer) !== null) this.#task.run(() => this.#markRead(context));
+    else if (mayRecord && this.#unreadUpTo(printer) !== null && !this.#ports.mayOweGap?.())
+      this.#task.run(() => this.#markRead(context));
     else if (mayRecord && printer.connection.history.importSince !== null)
       this.#task.run(() => this.#import(context));
   }
@@ -137,7 +140,7 @@ export class HistoryReader {
 
   /**
    * Commits that the latest loads and weighings precede all further runs. That is known once the history has been read
-   * after them, and has no run left to record.
+   * after them, and has no run or gap left to record.
    */
   async #markRead(context: HistoryContext): Promise<void> {
     const { id: printer, connection } = context.printer;
@@ -270,7 +273,6 @@ export class HistoryReader {
       ...figures,
       newest: entry === this.#unrecorded.at(-1),
       next: next && identityOf(next),
-      isTimed,
       successes: entry.successes,
       skipped: this.#unrecorded.slice(0, index).map(({ key }) => key),
     });

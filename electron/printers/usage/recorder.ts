@@ -5,7 +5,6 @@
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
 import { isShown, runsIn } from '#shared/domain/journal/align.ts';
-import { openShares } from '#shared/domain/journal/statement.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { reportedMachine } from '#shared/domain/machines/status.ts';
@@ -47,7 +46,7 @@ type Ports = TaskPorts &
     shopTime: () => number;
     refresh: () => Promise<void>;
   }> &
-  Pick<LoopPorts, 'self' | 'onShareLeft'>;
+  Pick<LoopPorts, 'self' | 'onShareLeft' | 'mayOweGap'>;
 
 export type Observation = Readonly<{
   printer: ConnectedPrinter;
@@ -449,9 +448,7 @@ export class UsageRecorder {
     const { weights } = detailsOf(this.#plans.get(subject).plan, null);
     const hasDetails =
       print.outside !== null && sumBy(weights, 'weightMg') !== sumBy(print.materials, 'weightMg');
-    const isWeighed =
-      meter.isContinuous && openShares(this.#ports.shop().journals.get(printer.id), print.id).length > 0;
-    const isDue = isWeighed || isCheckpointDue(meter.track, stored, isBehind || hasDetails);
+    const isDue = isCheckpointDue(meter.track, stored, isBehind || hasDetails);
     this.#checked = isDue ? null : meter.track;
     if (this.#checked !== null) return;
     this.#checkpoints.run(async () => {

@@ -60,20 +60,27 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     expect(farm.shop.printer('P').printedSeconds).toBeCloseTo(100, -1);
   });
 
-  it.each(kinds)('takes only its rest from a spool that is weighed in mid-print on %s', async (kind) => {
-    for (const [seconds, foundGrams] of [
-      [60, 980],
-      [66, 500],
-    ] as const) {
-      const farm = await begin(new UsageFixture(kind), origin);
-      await farm.wait(seconds);
-      const restGrams = 100 - (100 * (farm.machine.run?.filamentUsedMm ?? NaN)) / FILE_MM;
-      farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: foundGrams * 1_000 });
-      await farm.wait(60);
-      expect(farm.shop.spool('S').remainingMg / 1_000).toBeCloseTo(foundGrams - restGrams, -0.6);
-      expect([farm.prints[0]?.usedMg, farm.questions]).toEqual([100_000, []]);
-    }
-  });
+  it.each(kinds)(
+    'takes about its rest from a spool that is weighed in mid-print, and marks it, on %s',
+    async (kind) => {
+      for (const [seconds, foundGrams] of [
+        [60, 980],
+        [66, 500],
+      ] as const) {
+        const farm = await begin(new UsageFixture(kind), origin);
+        await farm.wait(seconds);
+        const restGrams = 100 - (100 * (farm.machine.run?.filamentUsedMm ?? NaN)) / FILE_MM;
+        farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: foundGrams * 1_000 });
+        await farm.wait(60);
+        const { remainingMg, weightDoubts } = farm.shop.spool('S');
+        // The guess may be a checkpoint behind. Without the file, there are no grams to go by until the end.
+        const slackGrams = kind === 'elegoo-sdcp' && origin === 'outside' ? 100 : 15;
+        expect(Math.abs(remainingMg / 1_000 - (foundGrams - restGrams))).toBeLessThan(slackGrams);
+        expect(weightDoubts).toContain('order');
+        expect([farm.prints[0]?.usedMg, farm.questions]).toEqual([100_000, []]);
+      }
+    },
+  );
 
   it('leaves out a skipped object, and remembers that through a failover', async () => {
     const farm = await begin(new UsageFixture('moonraker'), origin);
@@ -285,10 +292,11 @@ describe("a job's print", () => {
 
     it('is not deducted again by a late Spoolman report', async () => {
       const farm = await cutPower('moonraker');
+      const [grams] = farm.grams;
       farm.shop.do({ type: 'spoolman.use', id: 'S', mg: 62_000, isLength: true });
-      expect(farm.grams[0]).toBe(62);
+      expect(farm.grams[0]).toBe(grams);
       farm.shop.do({ type: 'job.fail', id: 'J' });
-      expect(farm.grams[0]).toBe(62);
+      expect(farm.shop.spool('S').weightDoubts).toEqual(['unwatched']);
     });
   });
 
@@ -598,7 +606,7 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     expect([farm.prints.length, farm.grams[0], farm.questions]).toEqual([2, 220, []]);
   });
 
-  it('charges a run that a stopped clock dates before a weighing, if that found its filament on the spool', async () => {
+  it('marks the spool of a run that a stopped clock dates before a weighing', async () => {
     const farm = new UsageFixture(kind);
     await farm.wait(3);
     farm.isReachable = false;
@@ -610,7 +618,8 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
       farm.shop.advance(-300_000);
       farm.isReachable = true;
     });
-    expect([farm.prints.length, farm.grams[0]]).toEqual([1, 100]);
+    expect(farm.prints).toHaveLength(1);
+    expect(farm.shop.spool('S').weightDoubts).toContain('order');
   });
 
   it('asks about a spool that was loaded in the same gap, since its clock may be behind', async () => {

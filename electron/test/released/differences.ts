@@ -118,7 +118,32 @@ function after8({ stored, at }: Fixture): Differences {
   };
 }
 
+/** Positions no longer follow the clock, so their counter goes on above every time. */
+const newPositions: Difference = {
+  paths: [],
+  apply: (counters) =>
+    [
+      ...(counters as Fields[]).filter(({ id }) => !String(id).startsWith('position')),
+      { id: 'position', next: 1e13 },
+    ].sort((a, b) => String(a.id).localeCompare(String(b.id))),
+};
+
+/** Weights, and the rows' order and amounts, are compared. `migrate-books.test.ts` checks the shares and the marks. */
+const ROWS = [
+  ...['latest', 'report'].map((field) => dropped(`rows.${field}`)),
+  ...['from', 'includes', 'doubt'].map((field) => unchecked(`rows.${field}`)),
+];
+
 const AFTER_12: Differences = {
+  counters: [newPositions],
+  // A created printer is logged with all its fields.
+  activity: [unchecked('changes.after.usageFrom')],
+  journals: ROWS,
+  ledgers: [...ROWS, set('openingDoubts', []), unchecked('openingWeighing.includes'), andMore],
+  spools: [unchecked('weightDoubts')],
+  printers: [set('usageFrom', 'auto')],
+  prints: [dropped('reports'), set('span', null), set('reportedSpools', []), set('chargedByReports', false)],
+  '/prints': [unchecked('span')],
   stores: [renamed('earlier', 'preexistingOrderRefs'), renamed('chosen', 'orderRefsToImport')],
   orders: [renamed('source.told', 'readyWrittenBack')],
 };

@@ -62,9 +62,10 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
 
   it.runIf(stored)('keeps every record, field by field', () => {
     const before = withArchives(stored?.records ?? {});
-    const expected = Object.entries(before).map(([table, list]) => [table, expectedOf(fixture, table, list)]);
-    const empty = Object.fromEntries(Object.keys(withArchives(shop.records)).map((table) => [table, []]));
-    expect(compare({ ...empty, ...Object.fromEntries(expected) }, withArchives(shop.records))).toEqual([]);
+    const after = withArchives(shop.records);
+    const tables = Object.keys({ ...before, ...after });
+    const expected = tables.map((table) => [table, expectedOf(fixture, table, before[table] ?? [])]);
+    expect(compare(Object.fromEntries(expected), after)).toEqual([]);
   });
 
   it.runIf(stored)('keeps each archive in its order', () => {

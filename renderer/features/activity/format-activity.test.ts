@@ -171,9 +171,9 @@ describe('formatActivity', () => {
     ];
     expect(commands.map(describe)).toEqual([
       'Ada confirmed the filament and time of print P-0001',
-      'Ada weighed spool S1: 900 g → 890 g (applied to print P-0001)',
+      'Ada weighed spool S1: 900 g → 890 g',
       'Ada weighed spool S1: no change',
-      'Ada corrected print P-0001: filament changed from 110 g from S1 to 110 g from S2, print time changed from 1 h 00 min to 10 min',
+      'Ada corrected print P-0001: filament changed from 100 g from S1 to 100 g from S2, print time changed from 1 h 00 min to 10 min',
       'Ada assigned print P-0001 to job J',
       'Ada removed print P-0001 from job J',
     ]);

@@ -202,6 +202,7 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
     change?.after?.remainingMg === undefined
       ? translator.t('usage.phrases.sameWeight', { id })
       : translator.t('activity.phrases.weighed', { id, was, is });
+  // In earlier releases, a weighing could change a print's grams.
   return after(activity, 'prints', 'usage') === undefined
     ? message
     : translator.t('usage.phrases.settled', { phrase: message, id: printName(idOf(activity, 'prints')) });

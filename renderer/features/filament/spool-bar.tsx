@@ -3,10 +3,12 @@ import type { Spool } from '#shared/domain/model.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { freeMg, getSpoolWarning } from './selectors.ts';
+import { formatWeightDoubts, formatWeightLeft } from './spool-weight.tsx';
 
 /** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
-  const { t, roundedWeight: roughly } = useTranslator();
+  const translator = useTranslator();
+  const { t, roundedWeight: roughly } = translator;
   const mark = getSpoolWarning(spool);
   const share = (mg: number) => `${(100 * clamp(mg / spool.totalMg, 0, 1)).toFixed(1)}%`;
   const Icon = mark === 'low' ? TriangleAlert : CircleAlert;
@@ -23,9 +25,9 @@ export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
         </span>
       </div>
       {mark !== 'unweighed' && (
-        <span className="spool-amount">
+        <span className="spool-amount" title={formatWeightDoubts(translator, spool) || undefined}>
           {t('filament.spool.of', {
-            remaining: roughly(spool.remainingMg),
+            remaining: formatWeightLeft(translator, spool),
             total: roughly(spool.totalMg),
           })}
         </span>

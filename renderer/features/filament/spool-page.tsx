@@ -1,4 +1,4 @@
-import { ArrowLeft, EyeOff, SearchX } from 'lucide-react';
+import { ArrowLeft, SearchX } from 'lucide-react';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
@@ -8,10 +8,12 @@ import { useRecord } from '../../store/replica/replica-store.ts';
 import { Journal } from '../history/journal.tsx';
 import { useJournal } from '../history/use-journal.ts';
 import { SpoolActions } from './spool-actions.tsx';
+import { formatWeightLeft, WeightDoubts } from './spool-weight.tsx';
 
 /** A spool and how it came to its weight. */
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
-  const { t, roundedWeight } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const spool = useRecord('spools', id);
   const filament = useRecord('filaments', spool?.filament);
   const title = t('history.spool.title', { id });
@@ -27,11 +29,12 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
             title={title}
             summary={t('history.spool.left', {
               product: productName(filament),
-              weight: roundedWeight(spool.remainingMg),
+              weight: formatWeightLeft(translator, spool),
             })}
           >
             <SpoolActions spool={spool} />
           </ScreenHeader>
+          <WeightDoubts spool={spool} />
           <Ledger key={id} id={id} />
         </>
       ) : (
@@ -44,16 +47,10 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
 }
 
 function Ledger({ id }: Readonly<{ id: string }>) {
-  const { t, printTime } = useTranslator();
+  const { t } = useTranslator();
   const { answer, failed } = useJournal('ledger', id);
   return (
     <>
-      {answer && answer.unwatchedSeconds > 0 && (
-        <p className="journal-gap muted">
-          <EyeOff aria-hidden size={15} />
-          {t('history.journal.gap', { time: printTime(answer.unwatchedSeconds * 1_000) })}
-        </p>
-      )}
       {(answer?.lines.at(-1)?.balanceMg ?? 0) < 0 && (
         <p className="journal-gap muted">{t('history.spool.overdrawn')}</p>
       )}

@@ -106,6 +106,7 @@ function Facts({ line }: Pick<Props, 'line'>) {
       row.recorded.position > row.position &&
       t('history.journal.backdated', { time: timestamp(row.recorded.at, now) }),
     row.kind === 'weigh' && row.isVoid && t('activity.undone'),
+    'doubt' in row && row.doubt && t(`filament.about.${row.doubt}`),
     isLedger && figures.length > 0 && t(`history.sources.${worstSource(figures)}`),
     !isLedger && print?.duration && formatPrintTime(translator, print.duration),
     !isLedger && print?.operator && t('printers.page.by', { operator: print.operator }),

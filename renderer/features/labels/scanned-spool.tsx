@@ -4,12 +4,14 @@ import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog, openDialog } from '../../store/ui-store.ts';
+import { formatWeightLeft } from '../filament/spool-weight.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { findSpool } from './codes.ts';
 
 /** Shows the spool of a scanned code, and offers to load or weigh it. */
 export function ScannedSpool({ code }: Readonly<{ code: string }>) {
-  const { t, roundedWeight, printerName } = useTranslator();
+  const translator = useTranslator();
+  const { t, roundedWeight, printerName } = translator;
   const spool = findSpool(useTable('spools'), code);
   if (spool === undefined)
     return (
@@ -37,7 +39,7 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
           {spool.spoolman.weightUnknown
             ? t('filament.spool.unweighed')
             : t('labels.scan.left', {
-                left: roundedWeight(spool.remainingMg),
+                left: formatWeightLeft(translator, spool),
                 total: roundedWeight(spool.totalMg),
               })}
         </p>

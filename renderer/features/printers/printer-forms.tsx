@@ -1,6 +1,7 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import type { PrinterInfo } from '#shared/contract/printer-status.ts';
+import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { PLATES } from '#shared/domain/machines/plates.ts';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
@@ -9,7 +10,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { printerDefaults } from '../../components/forms/schemas/defaults.ts';
-import { SuggestField, TextField } from '../../components/forms/fields.tsx';
+import { SelectField, SuggestField, TextField } from '../../components/forms/fields.tsx';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { formatNumberListInput } from '../../components/forms/format-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
@@ -119,7 +120,17 @@ export function EditPrinter({ printer, expanded }: Readonly<{ printer: Printer; 
       <ModelFields />
       <TextField name="name" label={t('forms.fields.name')} hint={t('forms.printer.nameHint')} />
       <TextField name="note" label={t('forms.fields.note')} />
-      <CapabilityFields startsOpen={expanded} />
+      <CapabilityFields startsOpen={expanded} names={['usageFrom']}>
+        {printer.connection === null && (
+          <SelectField name="usageFrom" label={t('forms.fields.usageFrom')}>
+            {USAGE_FROM.map((value) => (
+              <option key={value} value={value}>
+                {t(`forms.printer.usageFrom.${value}`)}
+              </option>
+            ))}
+          </SelectField>
+        )}
+      </CapabilityFields>
     </CommandForm>
   );
 }

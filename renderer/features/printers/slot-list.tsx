@@ -1,4 +1,5 @@
 import { ArrowUpFromLine, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { formatWeightLeft } from '../filament/spool-weight.tsx';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
@@ -156,7 +157,8 @@ function LoadedSpool({
   slot,
   spool: id,
 }: Readonly<{ printer: Printer; slot: number; spool: string }>) {
-  const { t, roundedWeight: roughly } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const spool = useRecord('spools', id);
   const filament = useRecord('filaments', spool?.filament);
   const runCommand = useRunCommand();
@@ -175,7 +177,7 @@ function LoadedSpool({
         href={routeHref('filament', id)}
         title={t('history.spool.title', { id: filamentOn(id) })}
       >
-        {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
+        {spool && (spool.spoolman.weightUnknown ? '?' : formatWeightLeft(translator, spool))}
       </a>
       <Allowed needs="printer.changeSpool">
         <SlotButton

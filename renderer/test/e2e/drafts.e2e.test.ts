@@ -151,6 +151,7 @@ const INPUTS: Fields = {
   scope: 'all',
   hourlyRateCents: '1.25',
   powerWatts: '140',
+  usageFrom: 'prints',
   electricityCentsPerMwh: '0.31',
   markupPercent: '80',
   staggerSeconds: '45',

@@ -234,7 +234,7 @@ it("confines an integration's token to the commands of its API, also in a batch"
   expect(starts(fixture)).toBe(true);
 });
 
-it('starts nothing from a spool that a report for another has given its filament back', () => {
+it('gives a spool nothing back for a report that names another', () => {
   const fixture = shop().do(weigh('S1', 150));
   const usage = [{ tool: 0, slot: 1, spool: 'S1', usedMg: 100 * G, source: 'measured' as const }];
   const reading = { usage, duration: null, skippedParts: 0 };
@@ -244,5 +244,5 @@ it('starts nothing from a spool that a report for another has given its filament
   );
   expect(starts(fixture)).toBe(false);
   fixture.as(OF_P1).do({ type: 'spoolman.use', id: 'Shelf', mg: 100 * G, isLength: true });
-  expect([fixture.spool('S1').remainingMg, starts(fixture)]).toEqual([150 * G, false]);
+  expect([fixture.spool('S1').remainingMg, starts(fixture)]).toEqual([50 * G, false]);
 });

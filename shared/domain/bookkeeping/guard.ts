@@ -25,7 +25,7 @@ export const isBookkeeping = ({ type }: AnyCommand, meta: Meta): boolean =>
 
 /** The commands and fields that a printer's token may send. Anyone who can open its Mainsail can read the token. */
 const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly string[]>>> = {
-  'spoolman.use': ['id', 'mg', 'ng', 'isLength', 'held'],
+  'spoolman.use': ['id', 'mg', 'ng', 'isLength'],
   'spoolman.saveField': ['field'],
   'spoolman.updateSpool': ['id', 'extra', 'location'],
   'spoolman.updateFilament': ['id', 'extra'],
@@ -51,7 +51,7 @@ export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta)
  */
 export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
   // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
-  if (command.type === 'spoolman.use' && command.mg >= 0) return doubtRefunds(draft, meta);
+  if (command.type === 'spoolman.use' && command.mg >= 0) return null;
   const touched = draft.touched();
   const edited: Id[] = [];
   for (const change of touched) {
@@ -75,22 +75,6 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
   if (!touched.some(({ table }) => STOCK.includes(table))) return null;
   const start = newStart(draft, meta.at);
   return start && refuse({ code: 'wouldStart', params: start });
-}
-
-/**
- * Puts refunded spools in doubt. A report can move a print to another spool, and what the first spool gets back must
- * not start a job unchecked.
- */
-function doubtRefunds(draft: Draft, { at }: Meta): null {
-  const refunded = draft.touched().filter((change) => {
-    if (change.table !== 'spools' || change.before === undefined) return false;
-    const { remainingMg, printer } = draft.get('spools', change.id) ?? change.before;
-    return remainingMg > change.before.remainingMg && isConnected(draft.get('printers', printer));
-  });
-  if (refunded.length === 0 || newStart(draft, at) === null) return null;
-  for (const { id } of refunded) edit(draft, 'spools', id, { doubt: 'edited' });
-  draft.event = null;
-  return null;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../lib/time.ts';
+import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { connect } from '../testing/connected.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import type { Row } from './schema.ts';
@@ -47,45 +47,30 @@ it('adds up consecutive gaps, until something comes between them', () => {
   expect(ledger('S')).toEqual(journal());
 });
 
-it('follows a weighing with the rest of the gap', () => {
-  const { shop, from, gap, journal, ledger, pass } = setUp();
-  pass(10).do({ type: 'spool.weigh', id: 'S', remainingMg: 900_000 });
-  pass(4);
-  shop.do(gap(from));
-  expect(journal()).toEqual(['load', 'weigh', '14 h']);
-  expect(ledger('S')).toEqual(['load', 'weigh', '4 h']);
-});
-
-it('gives each spool the time that it spent in the printer', () => {
-  const { shop, from, gap, ledger, pass } = setUp();
-  pass(10).do(
-    { type: 'spool.move', id: 'S', location: 'Shelf' },
-    { type: 'spool.weigh', id: 'S', remainingMg: 900_000 },
-    { type: 'spool.move', id: 'T', printer: 'P' },
-  );
-  pass(4);
-  shop.do(gap(from), gap(from));
-  expect(ledger('S')).toEqual(['load', '10 h', 'unload', 'weigh']);
-  expect(ledger('T')).toEqual(['load', '4 h']);
-});
-
-it('puts a gap that is committed late before what followed it', () => {
-  const { shop, from, gap, ledger, pass } = setUp();
+it('marks a spool that was weighed since the printer was read, whatever the clock says', () => {
+  const { shop, from, gap, pass } = setUp();
   pass(14);
   const command = gap(from);
-  pass(1).do(
-    { type: 'spool.weigh', id: 'S', remainingMg: 900_000 },
-    { type: 'spool.move', id: 'S', location: 'Shelf' },
-    { type: 'spool.move', id: 'T', printer: 'P' },
-  );
-  shop.do(command);
-  expect([ledger('S'), ledger('T')]).toEqual([['load', '14 h', 'weigh', 'unload'], ['load']]);
+  pass(1).do({ type: 'spool.weigh', id: 'S', remainingMg: 900_000 }, command);
+  expect(shop.spool('S').weightDoubts).toEqual(['unwatched', 'order']);
+  expect(shop.do({ type: 'spool.weigh', id: 'S', remainingMg: 900_000 }).spool('S').weightDoubts).toEqual([]);
 });
 
-it('ignores a short or reversed gap, and limits one to the life of the printer and to a year', () => {
+it.each([
+  [false, [['unwatched'], ['unwatched']]],
+  [true, [[], ['unwatched']]],
+])('marks every spool that was in the printer since it was read (after the swap: %s)', (isRead, expected) => {
+  const { shop, from, gap, pass } = setUp();
+  pass(10).do({ type: 'spool.move', id: 'T', printer: 'P', slot: 1, replace: true });
+  const { generation } = gap(from);
+  const readUpTo = shop.journals.get('P')?.rows.at(-1)?.position;
+  if (isRead) shop.do({ type: 'printer.markHistory', printer: 'P', generation, readUpTo });
+  pass(4).do(gap(from));
+  expect(['S', 'T'].map((id) => shop.spool(id).weightDoubts)).toEqual(expected);
+});
+
+it('limits the time that it shows to the life of the printer and to a year', () => {
   const { shop, gap, journal } = setUp();
-  shop.do(gap(shop.now - 9 * MINUTE_MS), gap(shop.now, 0), gap(shop.now + DAY_MS, shop.now + 2 * DAY_MS));
-  expect(journal()).toEqual(['load']);
   shop.do(gap(-1e300, 1e300));
   expect(journal()).toEqual(['load', '1 h']);
   shop.advance(3_650 * DAY_MS).do(gap(0));

@@ -5,6 +5,7 @@ import { sum } from '../../lib/arrays.ts';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput, InternalCommand } from '../commands.ts';
+import type { Figure } from '../prints/usage-schema.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { MAX_ROWS } from './schema.ts';
@@ -12,6 +13,7 @@ import { MAX_ROWS } from './schema.ts';
 const G = 1_000;
 
 const left = (shop: ShopFixture, ...ids: string[]) => ids.map((id) => shop.spool(id).remainingMg / G);
+const doubts = (shop: ShopFixture, ...ids: string[]) => ids.map((id) => shop.spool(id).weightDoubts.join());
 const lastActivity = (shop: ShopFixture) => String(shop.archive.activity.length);
 const undo = (id: string) => ({ type: 'activity.undo', id }) as const;
 const weigh = (id: string, grams: number) => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
@@ -62,23 +64,13 @@ const listed = (
 });
 
 describe('a weighing', () => {
-  it('includes a run that ended before it, and is found afterwards', () => {
+  it('is taken to include a run that is dated before it and found afterwards, but marks the spool', () => {
     const shop = connected().advance(2 * HOUR_MS);
     const endedAt = shop.now - HOUR_MS;
     shop.do(weigh('S1', 900)).advance(2 * HOUR_MS);
     shop.do(listed(1, endedAt), listed(2, shop.now - HOUR_MS));
-    expect([left(shop, 'S1'), kindsOf(shop)]).toEqual([[800], ['load', 'run', 'weigh', 'run']]);
-  });
-
-  it.each([
-    ['came first if the spool had lost its filament', 900, 900],
-    ['came later if the spool had lost nothing', 1_010, 910],
-  ])('shows that a result without a time %s', (_, found, grams) => {
-    const shop = connected();
-    shop.do(reportsOf(shop, 'P1').run(false, { shows: 'nothing', file: null })).advance(HOUR_MS);
-    shop.do(weigh('S1', found)).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading: readingOf(100) }));
-    expect(left(shop, 'S1')).toEqual([grams]);
+    expect([left(shop, 'S1'), kindsOf(shop)]).toEqual([[800], ['load', 'weigh', 'run', 'run']]);
+    expect(doubts(shop, 'S1')).toEqual(['order']);
   });
 
   it('includes what a running print has fed, also if the record was wrong', () => {
@@ -86,25 +78,19 @@ describe('a weighing', () => {
     shop.do({ type: 'job.start', id: 'J', printer: 'P1' }).advance(6 * HOUR_MS);
     shop.do(weigh('A', 980), { type: 'job.finish', id: 'J' });
     expect(left(shop, 'A')[0]).toBeCloseTo(940, 1);
+    expect(doubts(shop, 'A')).toEqual(['order']);
+    expect(doubts(shop.do(weigh('A', 938)), 'A')).toEqual(['']);
   });
 
-  it('includes the whole of a print whose ending is reported a moment later', () => {
-    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000);
-    shop.do(weigh('S1', 900)).advance(1_000).do(reportsOf(shop, 'P1').end('done'));
-    expect(left(shop, 'S1')).toEqual([900]);
-  });
-
-  it('does not include the rest of a print whose owner has a slow clock', () => {
-    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    const { print, connection } = shop.printer('P1');
-    const { usage, duration } = readingOf(100);
-    const reading = { ...readingOf(0), ifDone: { usage, duration } };
-    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000).do(weigh('S1', 900));
-    shop.do({ type: 'print.meter', print: print ?? '', generation: connection?.generation ?? 0, reading });
-    shop.advance(HOUR_MS).do(reportsOf(shop, 'P1').end('done', { endedAt: shop.now - DAY_MS }));
-    expect(left(shop, 'S1')).toEqual([800]);
-  });
+  it.each([-DAY_MS, 0, DAY_MS])(
+    'marks its spool if the end of a print follows, dated %i ms from now',
+    (ms) => {
+      const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+      shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000).do(weigh('S1', 900));
+      shop.do(reportsOf(shop, 'P1').end('done', { endedAt: shop.now + ms, reading: readingOf(100) }));
+      expect(doubts(shop, 'S1')).toEqual(['order']);
+    },
+  );
 
   it('does not include a run that the history did not list just after it, whatever its date', () => {
     const shop = connected()
@@ -114,6 +100,7 @@ describe('a weighing', () => {
     const readUpTo = shop.journals.get('P1')?.rows.at(-1)?.position;
     shop.do({ type: 'printer.markHistory', printer: 'P1', generation, readUpTo });
     expect(left(shop.do(listed(1, shop.now - HOUR_MS)), 'S1')).toEqual([800]);
+    expect(doubts(shop, 'S1')).toEqual(['']);
   });
 
   it('does not include a run that had not begun when the printer was read, whatever its date', () => {
@@ -134,139 +121,19 @@ describe('a weighing', () => {
     expect(left(shop, 'S1')).toEqual([800]);
   });
 
-  it('includes a print that was still on record as running, and is moved to the spool afterwards', () => {
+  it('marks a spool that a print is moved to, if that was on record as running', () => {
     const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' }).advance(HOUR_MS);
     shop.do(weigh('B', 900)).advance(HOUR_MS).do({ type: 'job.finish', id: 'J' });
     shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ spool: 'B' }] });
-    expect(left(shop, 'A', 'B')).toEqual([1_000, 900]);
+    expect(doubts(shop, 'A', 'B')).toEqual(['', 'order']);
   });
 
-  it('includes nothing of a print that its spool joins only afterwards, however wrong the record was', () => {
-    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' }).advance(HOUR_MS);
-    shop.do(weigh('B', 700), load('B', 2)).advance(HOUR_MS).do({ type: 'job.finish', id: 'J' });
-    shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ spool: 'B' }] });
-    expect(left(shop, 'B')).toEqual([600]);
-  });
-
-  it('gives an uncertain print only what a run that is found later leaves', () => {
-    const shop = connected().advance(3 * HOUR_MS);
-    const guess = { ...readingOf(0), usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }] };
-    shop.do({ ...listed(1, shop.now - 2 * HOUR_MS), reading: guess }, weigh('S1', 930));
-    shop.do(listed(2, shop.now - HOUR_MS, 40));
-    expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 30 * G]);
-  });
-
-  it('includes a print that ends a moment later, once a mistyped weighing before it is undone', () => {
-    const shop = connected().do(weigh('S1', 90));
-    const mistake = lastActivity(shop);
-    shop.do(reportsOf(shop, 'P1').run(true, { reading: null })).advance(HOUR_MS);
-    shop.do(weigh('S1', 900)).advance(1_000);
-    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
-    expect(left(shop.do(undo(mistake)), 'S1')).toEqual([900]);
-  });
-
-  it('includes the beginning of a run that is first seen after it', () => {
-    const shop = connected().advance(2 * HOUR_MS);
-    const startedAt = shop.now - HOUR_MS;
-    shop.do(weigh('S1', 975)).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(true, { startedAt, reading: null })).advance(2 * HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
-    expect(left(shop, 'S1')[0]).toBeCloseTo(900, 1);
-  });
-
-  it.each([
-    ['before it if the spool had lost its filament', 800, 800],
-    ['after it if the spool had lost nothing', 900, 800],
-  ])('places a run that a stopped clock has dated too early %s', (_, found, grams) => {
-    const shop = connected().advance(DAY_MS);
-    shop.do(listed(1, shop.now - HOUR_MS)).advance(HOUR_MS);
-    shop.do(weigh('S1', found)).advance(HOUR_MS);
-    expect(left(shop.do(listed(2, shop.now - 10 * HOUR_MS)), 'S1')).toEqual([grams]);
-  });
-
-  it('includes a run that its witness saw before another, whatever its clock showed', () => {
-    const shop = connected().advance(DAY_MS);
-    shop.do(listed(2, shop.now - HOUR_MS), weigh('S1', 800)).advance(HOUR_MS);
-    const witnessed = {
-      ...listed(1, shop.now + DAY_MS),
-      historyKey: null,
-      next: { file: '2.gcode', runId: '2' },
-    };
-    expect(left(shop.do(witnessed), 'S1')).toEqual([800]);
-  });
-
-  it('gives way to the figure that the file of its print gives later', () => {
-    const shop = connected().advance(DAY_MS);
-    const guess = {
-      ...readingOf(0),
-      usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }],
-      provisional: true as const,
-    };
-    shop.do({ ...listed(1, shop.now - HOUR_MS), reading: guess }, weigh('S1', 930));
-    expect(shop.print('P-0001').usedMg).toBe(70 * G);
-    const generation = shop.printer('P1').connection?.generation ?? 0;
-    shop.do({ type: 'print.meter', print: 'P-0001', generation, reading: readingOf(40) });
-    expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 40 * G]);
-  });
-
-  it('includes as much of a running print as the weighing before it did', () => {
-    const shop = connected().do(reportsOf(connected(), 'P1').run(true, { reading: null }));
-    const { usage, duration } = readingOf(100);
-    const generation = shop.printer('P1').connection?.generation ?? 0;
-    shop.do({
-      type: 'print.meter',
-      print: 'P-0001',
-      generation,
-      reading: { ...readingOf(50), ifDone: { usage, duration } },
-    });
-    shop.advance(HOUR_MS).do(weigh('S1', 940), weigh('S1', 940)).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
-    expect(left(shop, 'S1')).toEqual([900]);
-  });
-
-  it('includes a run that it found missing, if the clock has been set back since', () => {
-    const shop = connected()
-      .advance(DAY_MS)
-      .do(weigh('S1', 900))
-      .advance(-5 * HOUR_MS);
-    expect(left(shop.do(listed(1, shop.now - HOUR_MS)), 'S1')).toEqual([900]);
-  });
-
-  it('includes a result of unknown weight that is found just after it', () => {
-    const shop = connected();
-    const reading = { ...readingOf(0), usage: [{ ...readingOf(0).usage[0]!, source: 'unknown' as const }] };
-    shop.do(reportsOf(shop, 'P1').run(false, { shows: 'nothing', file: null })).advance(HOUR_MS);
-    shop.do(weigh('S1', 900)).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading }));
-    const generation = shop.printer('P1').connection?.generation ?? 0;
-    shop.do({ type: 'print.meter', print: 'P-0001', generation, reading: readingOf(100) });
-    expect(left(shop, 'S1')).toEqual([900]);
-  });
-
-  it('still includes a print that a person finished, when a fast clock dates its entry in the history', () => {
-    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    shop.do(reportsOf(shop, 'P1').advance('starting'));
-    shop.do(reportsOf(shop, 'P1').advance('printing')).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').advance('unknown', { reason: { code: 'endUnseen', detail: '' } }));
-    shop.do({ type: 'job.finish', id: 'J' }).advance(HOUR_MS).do(weigh('S1', 900)).advance(DAY_MS);
-    shop.do({ ...listed(1, shop.now), file: shop.print('P-0001').attempt?.fileName ?? null });
-    expect([shop.prints.size, left(shop, 'S1')]).toEqual([1, [900]]);
-  });
-
-  it('includes what it found missing of a run that was lost from sight, and is given up later', () => {
-    const shop = connected();
-    shop.do(reportsOf(shop, 'P1').run(true, { reading: null })).advance(HOUR_MS);
-    shop.do(weigh('S1', 940)).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').run(false, { outcome: null, reading: readingOf(60) }));
-    expect(left(shop, 'S1')).toEqual([940]);
-  });
-
-  it('still includes a print whose finish is undone, and recorded again', () => {
+  it('marks its spool if an earlier finish is undone, and recorded again', () => {
     const shop = byHand();
     const { job: id } = shop.print(print(shop));
     const finish = lastActivity(shop);
     shop.do(weigh('A', 900), undo(finish), { type: 'job.finish', id: id ?? '' });
-    expect(left(shop, 'A')).toEqual([900]);
+    expect(doubts(shop, 'A')).toEqual(['order']);
   });
 
   it('can be undone after a print, and redone', () => {
@@ -304,6 +171,56 @@ describe('a weighing', () => {
     print(shop);
     shop.do({ type: 'print.correct', id, usage: [{ usedMg: 120 * G }] });
     expect(left(shop, 'A')).toEqual([780]);
+  });
+});
+
+describe('a spool is marked', () => {
+  /** P1 has S1 and S3, and has been read since. */
+  function watched() {
+    const shop = connected().do(spool('S3'), load('S3', 2));
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    const readUpTo = shop.journals.get('P1')?.rows.at(-1)?.position;
+    return shop.do({ type: 'printer.markHistory', printer: 'P1', generation, readUpTo }).advance(HOUR_MS);
+  }
+  const run = (shop: ShopFixture, figure: Partial<Figure>, more = {}) => {
+    const reading = { ...readingOf(100), usage: [{ ...readingOf(100).usage[0]!, ...figure }] };
+    return shop.do({ ...listed(1, shop.now), reading, ...more });
+  };
+
+  it.each<[string, Partial<Figure>, object]>([
+    ['', {}, {}],
+    ['estimated', { source: 'estimated' }, {}],
+    ['spool', { spool: null }, {}],
+    ['unwatched', {}, { outcome: null }],
+  ])('with "%s", like every other in its printer, until it is weighed', (doubt, figure, more) => {
+    const shop = run(watched(), figure, more);
+    expect(doubts(shop, 'S1', 'S3', 'S2')).toEqual([doubt, doubt, '']);
+    const { usage } = shop.print('P-0001');
+    expect(doubts(shop.do(weigh('S1', 880)), 'S1', 'S3')).toEqual(['', doubt]);
+    expect(shop.print('P-0001').usage).toEqual(usage);
+    expect(doubts(shop.do(undo(lastActivity(shop))), 'S1')).toEqual([doubt]);
+  });
+
+  it('until a person enters what an estimated print took, but not if they only accept it', () => {
+    const shop = run(watched(), { source: 'estimated' });
+    shop.do({ type: 'print.correct', id: 'P-0001', reviewed: true });
+    expect(doubts(shop, 'S1', 'S3')).toEqual(['estimated', 'estimated']);
+    shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ usedMg: 90 * G }] });
+    expect(doubts(shop, 'S1', 'S3')).toEqual(['', '']);
+  });
+
+  it('if it is the next in a slot whose last print was charged to no spool, unless it is new', () => {
+    const shop = run(watched().do(spool('Old')).advance(HOUR_MS), { spool: null, slot: null }).advance(
+      HOUR_MS,
+    );
+    expect(doubts(shop.do(spool('New'), load('Old'), load('New', 2)), 'Old', 'New')).toEqual(['spool', '']);
+  });
+
+  it('after its row has been folded into the opening balance', () => {
+    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.advance(HOUR_MS).do({ type: 'job.fail', id: 'J' });
+    for (let n = 0; n < MAX_ROWS + 5; n++) print(shop, 'A', 1);
+    expect([doubts(shop, 'A'), shop.ledgers.get('A')?.openingDoubts]).toEqual([['estimated'], ['estimated']]);
   });
 });
 
@@ -349,7 +266,7 @@ describe('a spool change that was recorded three prints late', () => {
     const since = print(shop);
     shop.do(mistake);
     shop.do(undo(lastActivity(shop)), load('B'));
-    expect(readLedger(shop, 'B', shop.now)?.lines.at(-1)?.earlierPrints).toMatchObject([{ id: since }]);
+    expect(readLedger(shop, 'B')?.lines.at(-1)?.earlierPrints).toMatchObject([{ id: since }]);
     expect(left(shop.do({ type: 'spool.backdate', id: 'B', since }), 'A', 'B')).toEqual([1_000, 900]);
   });
 
@@ -390,53 +307,6 @@ describe('after more rows than are kept', () => {
   it('a weighing still includes the prints before it', () => {
     const { shop, correct } = busy(weigh('A', 900));
     expect(left(shop.do(correct), 'A')).toEqual([795]);
-  });
-});
-
-describe('Spoolman reports of prints that are recorded by hand', () => {
-  const report = (grams: number) =>
-    ({ type: 'spoolman.use', id: 'A', mg: grams * G, isLength: true }) as const;
-
-  /** Prints 100 g. A person records the start after 60 g, and then the end. */
-  function startLate(shop: ShopFixture, ...beforeStart: CommandInput[]) {
-    const id = `J${lastActivity(shop)}`;
-    shop.do(report(60), ...beforeStart, job(id), { type: 'job.start', id, printer: 'P1', cleared: true });
-    shop.advance(HOUR_MS).do(report(40)).advance(HOUR_MS);
-    shop.do({ type: 'job.finish', id }).advance(3 * HOUR_MS);
-    return left(shop, 'A');
-  }
-
-  it('count once if every start is recorded late', () => {
-    const shop = byHand();
-    expect([startLate(shop), startLate(shop), startLate(shop)]).toEqual([[900], [800], [700]]);
-  });
-
-  it('count once if the spool was weighed before the start was recorded', () => {
-    expect(startLate(byHand(), weigh('A', 930))).toEqual([890]);
-  });
-
-  it('leave a print its figures when a correction from before them is undone', () => {
-    const shop = byHand();
-    const id = print(shop);
-    const correction = lastActivity(shop.do({ type: 'print.correct', id, usage: [{ spool: 'B' }] }));
-    shop.do(report(60), undo(correction)).advance(5_000).do(report(-60));
-    expect([left(shop, 'A', 'B'), shop.print(id).usedMg]).toEqual([[900, 1_000], 100 * G]);
-  });
-
-  it('count once if the start is undone and redone', () => {
-    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    const start = lastActivity(shop);
-    shop.do(report(30), undo(start)).do(undo(lastActivity(shop)));
-    expect(left(shop.do(report(70), { type: 'job.finish', id: 'J' }), 'A')).toEqual([900]);
-  });
-
-  it.each([1, 3])('count once if one is sent %i more times, also when they leave the journal', (repeats) => {
-    const shop = byHand().do(load('C', 2));
-    print(shop);
-    for (let n = 0; n <= repeats; n++) shop.advance(5_000).do(report(100));
-    shop.advance(HOUR_MS);
-    for (let n = 0; n < MAX_ROWS + 5; n++) print(shop, 'C', 1);
-    expect(left(shop, 'A')).toEqual([900]);
   });
 });
 

@@ -1,30 +1,19 @@
 /** Writes journals and ledgers. This is the only place that sets the weight of an existing spool. */
+import { distinct } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
+import { MINUTE_MS } from '../../lib/time.ts';
+import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { MAX_MG } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id, OptionalId } from '../text.ts';
-import { type Journal, type Ledger, MAX_ROWS, type Row, type RunRow } from './schema.ts';
+import { type Journal, type Ledger, MAX_ROWS, type Row, type RunRow, type WeightDoubt } from './schema.ts';
 import { openingLedger, statementOf } from './statement.ts';
 
-/** The counters with the next free position, and with how far positions have got ahead of the clock. */
-const NEXT = 'position';
-const LEAD = 'positionLead';
-
-/** A position after all others. Positions keep pace with the clock, also after that has been set back. */
-export function currentPosition(draft: Draft): number {
-  const position = Math.round(draft.at) + (draft.get('counters', LEAD)?.next ?? 0);
-  const behind = Math.max(0, (draft.get('counters', NEXT)?.next ?? 0) - position);
-  // How much time has passed since the last row is then unknown, and is taken to be as much as the clock has lost.
-  return position + 2 * behind;
-}
-
-/** Takes the current position, so that the next is later. */
+/** Takes a position after all others. */
 export function nextPosition(draft: Draft): number {
-  const position = currentPosition(draft);
-  const lead = position - Math.round(draft.at);
-  if (lead !== (draft.get('counters', LEAD)?.next ?? 0)) draft.put('counters', { id: LEAD, next: lead });
-  draft.put('counters', { id: NEXT, next: position + 1 });
+  const position = draft.get('counters', 'position')?.next ?? 1;
+  draft.put('counters', { id: 'position', next: position + 1 });
   return position;
 }
 
@@ -40,10 +29,20 @@ export const journalOf = (draft: Draft, id: Id): Journal =>
 /** Undefined if there is no such spool. */
 export function ledgerOf(draft: Draft, id: OptionalId): Ledger | undefined {
   const spool = draft.get('spools', id);
-  return draft.get('ledgers', id) ?? (spool && openingLedger(spool, draft.at));
+  return draft.get('ledgers', id) ?? (spool && openingLedger(spool));
 }
 
-export const isRunning = (row: Row): boolean => row.kind === 'run' && row.isRunning;
+/** The spools that were in a printer at any time between two positions. */
+export function spoolsBetween(draft: Draft, printer: Id, from: number, to = Infinity): Id[] {
+  const moves = journalOf(draft, printer).rows.filter((row) => 'slot' in row && row.position > from);
+  const spools = [...(draft.get('printers', printer)?.loaded ?? []), ...moves.map(({ spool }) => spool)];
+  return distinct(spools.flatMap((spool) => spool ?? [])).filter((id) => {
+    const first = moves.find(({ spool }) => spool === id);
+    return first?.kind !== 'load' || first.position < to;
+  });
+}
+
+const isRunning = (row: Row): boolean => row.kind === 'run' && row.isRunning;
 
 export const runIn = (rows: readonly Row[], print: Id): RunRow | undefined =>
   rows.find((row): row is RunRow => row.kind === 'run' && row.id === print);
@@ -66,18 +65,19 @@ export function putRow(draft: Draft, row: Row): void {
   if (ledger !== undefined) putLedger(draft, { ...ledger, rows: withRow(ledger.rows, row) });
 }
 
-/** Stores a ledger, and gives its spool the weight that follows from it. */
+/** Stores a ledger, and gives its spool the weight and the doubts that follow from it. */
 function putLedger(draft: Draft, ledger: Ledger): void {
   const spool = draft.get('spools', ledger.id);
   if (spool === undefined) return;
   draft.put('ledgers', ledger);
-  const { balanceMg, weighing } = statementOf(ledger);
+  const { balanceMg, weighing, doubts: weightDoubts } = statementOf(ledger);
   const remainingMg = spool.spoolman.weightUnknown ? 0 : clamp(balanceMg, 0, MAX_MG);
   const overdrawnMg = clamp(-balanceMg, 0, MAX_MG) || 0;
   const weighedAt = weighing?.at ?? null;
   const isSame = remainingMg === spool.remainingMg && overdrawnMg === spool.spoolman.overdrawnMg;
-  if (!isSame || weighedAt !== spool.weighedAt)
-    edit(draft, 'spools', spool.id, { remainingMg, weighedAt, spoolman: { ...spool.spoolman, overdrawnMg } });
+  const spoolman = { ...spool.spoolman, overdrawnMg };
+  if (!isSame || weighedAt !== spool.weighedAt || !isSameValue(weightDoubts, spool.weightDoubts))
+    edit(draft, 'spools', spool.id, { remainingMg, weighedAt, weightDoubts, spoolman });
 }
 
 /** Call after each command. It drops the oldest rows, and carries a ledger's into its opening balance. */
@@ -89,18 +89,32 @@ export function trimJournals(draft: Draft): void {
     const ledger = table === 'ledgers' ? draft.get(table, id) : undefined;
     if (ledger === undefined || ledger.rows.length <= MAX_ROWS) continue;
     const old = ledger.rows.slice(0, -MAX_ROWS).filter((row) => !isRunning(row));
-    const { balanceMg, weighing } = statementOf(ledger, old.length);
+    const { balanceMg, weighing, doubts } = statementOf(ledger, old.length);
     const rows = ledger.rows.slice(old.length);
-    draft.put('ledgers', { id, openingMg: balanceMg, openingWeighing: weighing, rows });
+    draft.put('ledgers', {
+      id,
+      openingMg: balanceMg,
+      openingDoubts: doubts,
+      openingWeighing: weighing,
+      rows,
+    });
   }
 }
 
-/** Deducts use that no print accounts for, or puts it back if `mg` is negative. */
-export function addUse(draft: Draft, spool: Id, mg: number): void {
-  if (mg === 0) return;
-  const last = ledgerOf(draft, spool)?.rows.findLast((row) => !isRunning(row));
-  if (last?.kind === 'use' && !last.report) putRow(draft, { ...last, mg: last.mg + mg });
-  else putRow(draft, { ...newRow(draft, null, spool), kind: 'use', mg });
+/** The last row that is not a running print's. */
+export const lastRow = (rows: readonly Row[] = []): Row | undefined =>
+  rows.findLast((row) => !isRunning(row));
+
+/** Reported use with shorter pauses shares a row. */
+export const PAUSE_MS = 10 * MINUTE_MS;
+
+/** Deducts reported use, or puts it back if `mg` is negative. With a `doubt`, it marks the spool. */
+export function addUse(draft: Draft, spool: Id, mg: number, doubt?: WeightDoubt): void {
+  if (mg === 0 && doubt === undefined) return;
+  const last = lastRow(ledgerOf(draft, spool)?.rows);
+  if (last?.kind === 'use' && last.doubt === doubt && (mg <= 0 || draft.at - last.at < PAUSE_MS))
+    putRow(draft, { ...last, at: draft.at, mg: last.mg + mg });
+  else putRow(draft, { ...newRow(draft, null, spool), kind: 'use', mg, ...(doubt && { doubt }) });
 }
 
 /** The id that the current command's entry in the activity log will get. */

@@ -1,5 +1,5 @@
 /**
- * What happened to a printer (its journal) and to a spool (its ledger), in physical order. A row that names both is in
+ * What happened to a printer (its journal) and to a spool (its ledger), in the order of the log. A row that names both is in
  * both. See docs/development/filament.md.
  */
 import { z } from 'zod';
@@ -12,7 +12,7 @@ export const MAX_ROWS = 100;
 
 const Base = z.strictObject({
   id: z.string(),
-  /** Orders the rows of the whole shop. It counts milliseconds like a clock, but never goes back. */
+  /** Orders the rows of the whole shop. It is a counter, so no clock has a say in it. */
   position: z.number(),
   /** Epoch ms. */
   at: z.number(),
@@ -22,15 +22,24 @@ const Base = z.strictObject({
   activity: z.string().optional(),
 });
 
-/** The print with this `id`, placed where it ended. It is last while it runs. A ledger's row has what it took from that spool. */
+/** Why a spool's weight is only "about" right. */
+export const WeightDoubt = z.enum(['unwatched', 'estimated', 'spool', 'reported', 'order']);
+export type WeightDoubt = z.output<typeof WeightDoubt>;
+
+/**
+ * The print with this `id`, at the entry that ended it. It is last while it runs. A ledger's row has what it took from
+ * that spool.
+ */
 const Run = Base.extend({
   kind: z.literal('run'),
   mg: Count,
   isRunning: z.boolean(),
-  /** The position at which it began. Only in a journal. */
+  /** A position after which it is known to have begun. */
+  from: z.number(),
+  /** Orders a printer's runs. Only in a journal. */
   start: z.number().optional(),
-  /** The position by which it is known to have been over. Only in a journal. */
-  latest: z.number().optional(),
+  /** Only in a ledger. */
+  doubt: WeightDoubt.optional(),
 });
 
 const Move = Base.extend({
@@ -42,17 +51,8 @@ const Move = Base.extend({
   recorded: Base.pick({ position: true, at: true }).optional(),
 });
 
-/** How much of a later row a weighing includes: `mg`, or this `fraction` of its final figure if that is more. */
-const Share = z.strictObject({
-  /** The id of a `run` or a `use`. */
-  print: z.string(),
-  mg: Count,
-  fraction: z.number(),
-  /** Nothing but the scale tells the order, so the weighing also includes as much as it found missing. */
-  byScale: z.literal(true).optional(),
-  /** The printer's owner has yet to say where the print was. */
-  isOpen: z.boolean(),
-});
+/** A guess at how much of a running print a weighing includes. */
+const Share = z.strictObject({ print: z.string(), mg: Count });
 export type Share = Readonly<z.output<typeof Share>>;
 
 const Weighing = Base.extend({
@@ -63,32 +63,16 @@ const Weighing = Base.extend({
   isVoid: z.boolean(),
 });
 
-/** The sum of a Spoolman client's consecutive reports about one spool of a printer. */
-const Report = z.strictObject({
-  mg: Count,
-  firstMg: Count,
-  /** From the first to the last. */
-  spanMs: Count,
-  /** They are from a printer, and may be any part of a print. */
-  isCount: z.boolean(),
-  /** The spool was retired when they came. */
-  isRetired: z.boolean(),
-  claims: z.array(z.strictObject({ print: z.string(), mg: Count })).readonly(),
-});
-export type Report = Readonly<z.output<typeof Report>>;
+/** `mg` is what Spoolman clients have deducted. It is negative if they have put some back, and 0 for a mere `doubt`. */
+const Use = Base.extend({ kind: z.literal('use'), mg: z.int(), doubt: WeightDoubt.optional() });
 
-/** `mg` is what Spoolman clients have deducted, and no print accounts for. It is negative if they have put some back. */
-const Use = Base.extend({ kind: z.literal('use'), mg: z.int(), report: Report.optional() });
-
-/** A time up to `at` in which the printer was not watched, and may have printed without a record. */
-const Gap = Base.extend({ kind: z.literal('gap'), seconds: Count });
+/** A time after the position `from` in which the printer was not watched, and may have printed without a record. */
+const Gap = Base.extend({ kind: z.literal('gap'), from: z.number(), seconds: Count });
 
 export const Row = z.discriminatedUnion('kind', [Run, Move, Weighing, Use, Gap]);
 export type Row = Readonly<z.output<typeof Row>>;
 export type RunRow = Readonly<z.output<typeof Run>>;
 export type MoveRow = Readonly<z.output<typeof Move>>;
-export type WeighingRow = Readonly<z.output<typeof Weighing>>;
-export type UseRow = Readonly<z.output<typeof Use>>;
 
 /** The most files whose count a journal keeps. */
 export const MAX_COUNTED_FILES = 200;
@@ -101,7 +85,7 @@ export type FileCount = Readonly<z.output<typeof FileCount>>;
 export const journalFields = {
   id: managed(z.string()),
   rows: managed(z.array(Row).readonly()),
-  /** The owner has recorded every run that ended before this position. */
+  /** The owner has recorded every run and gap that began before this position. */
   readUpTo: managed(z.number()),
   /** As of the recorded entries, newest first. Unless the list is full, any other file has a count of 0. */
   counts: managed(z.array(FileCount).readonly().nullable()),
@@ -111,8 +95,9 @@ export type Journal = RecordOf<typeof journalFields>;
 /** `id` is the spool's. A spool gets its ledger with its first row. */
 export const ledgerFields = {
   id: managed(z.string()),
-  /** The balance before the first row, and the last weighing that led to it. */
+  /** The balance before the first row, its doubts, and the last weighing that led to it. */
   openingMg: managed(z.int()),
+  openingDoubts: managed(z.array(WeightDoubt).readonly()),
   openingWeighing: managed(Weighing.pick({ position: true, at: true, includes: true }).nullable()),
   rows: managed(z.array(Row).readonly()),
 };

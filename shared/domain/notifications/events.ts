@@ -76,11 +76,7 @@ function endsAs(outcome: Print['outcome']) {
     print.outcome === outcome && hasJustEnded(print, before);
 }
 
-const isSpoolDisputed = (print: Print) => usageQuestions(print).includes('reportedSpool');
-
 function needsReview(print: Print, before: Print | undefined): boolean {
-  if (before === undefined || before.outcome === 'running')
-    return hasJustEnded(print, before) && usageQuestions(print).length > 0;
-  // A Spoolman client can report another spool long after the print has ended.
-  return isSpoolDisputed(print) && !isSpoolDisputed(before) && !before.reviewed;
+  const wasOpen = before === undefined || before.outcome === 'running';
+  return wasOpen && hasJustEnded(print, before) && usageQuestions(print).length > 0;
 }

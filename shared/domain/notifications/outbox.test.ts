@@ -176,11 +176,11 @@ it.each([
   expect(typesOf(find(20))).toHaveLength(count + 1);
 });
 
-it('asks once about a print for which a late report names another spool', () => {
+it('asks once about a print for which a report names another spool', () => {
   const shop = watched().do({ ...token('Voron', 'spoolman'), printer: 'P1' }, spool('S3'));
-  shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: MEASURED }));
-  shop.as({ kind: 'token', id: 'T-0001' });
+  shop.do(reportsOf(shop, 'P1').run(true, { reading: null })).as({ kind: 'token', id: 'T-0001' });
   for (const mg of [4_000, 1_000]) shop.do({ type: 'spoolman.use', id: 'S3', mg });
-  expect(typesOf(shop)).toEqual(['print.finished', 'print.review']);
+  shop.as().do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: MEASURED }));
+  expect(typesOf(shop)).toEqual(['print.started', 'print.finished', 'print.review']);
   expect(eventsOf(shop).at(-1)?.data.questions).toEqual(['reportedSpool']);
 });

@@ -9,11 +9,9 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { isConnected } from '../machines/connected.ts';
 import { linkSpool } from './slot-handlers.ts';
 import { load, mount, slotOf, unload } from '../slots/slots.ts';
 import { postPrints } from '../prints/posting.ts';
-import { reportedOn, materialsAsPlanned } from '../prints/reports.ts';
 import { ByPrint, runningPrint } from '../prints/handlers.ts';
 import { reservationsOf, type SpoolReservation } from '../prints/schema.ts';
 import { expectedUsageMg, summarise, countedMg } from '../prints/usage.ts';
@@ -91,19 +89,14 @@ type Continuation = Readonly<{
 export function continueMaterial(draft: Draft, print: Print, material: PrintMaterial, to: Continuation) {
   const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
-  const reportedMg = reportedOn(print, old.spool);
-  const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
-  // A connected printer's reports reach the log late.
-  const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
-  const usedMg = to.usedMg ?? (isReported ? Math.max(countedMg(old), reportedMg) : undefined);
+  const usedMg = to.usedMg ?? (print.chargedByReports ? countedMg(old) : undefined);
   // Negative if the operator reports less than is counted. The operator's figure wins.
-  const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - countedMg(old);
+  const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - countedMg(old);
   const isUnknown = old.spool === '';
-  const heldMg =
-    (draft.get('spools', old.spool)?.remainingMg ?? Infinity) + Math.max(0, reportedMg - countedMg(old));
+  const heldMg = draft.get('spools', old.spool)?.remainingMg ?? Infinity;
   const addedMg = Math.min(unrecordedMg, heldMg);
   const fromOldMg = countedMg(old) + addedMg;
-  const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(planned);
+  const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(old);
   const remainderMg = Math.max(0, expectedMg - fromOldMg);
   const freeMg = freeOn(draft.get('spools', to.spool) ?? { remainingMg: 0, reservedMg: 0 });
   const reservations = spread(draft, remainderMg, new Set([to.spool, ...old.next.map(({ spool }) => spool)]));

@@ -11,6 +11,8 @@ import { PrinterFault } from '../machines/schema.ts';
 /** `plate` means that the build plate must be cleared before the next print. */
 const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
 
+export const USAGE_FROM = ['auto', 'prints', 'reports'] as const;
+
 const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
 const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(distinct);
 const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(distinct);
@@ -60,6 +62,11 @@ export const printerFields = {
   powerWatts: input(Watts.nullable().default(null), {
     description: "Average power while printing. Null uses the shop's setting.",
     csv: ['Power (W)'],
+  }),
+  usageFrom: input(z.enum(USAGE_FROM).default('auto'), {
+    description:
+      "What is deducted from its spools while it has no connection: the `prints` that are recorded, or its Spoolman client's `reports`, never both. `auto` is `prints` until the first report, which changes it to `reports`.",
+    csv: ['Usage from'],
   }),
   ...printerEjectionFields,
 

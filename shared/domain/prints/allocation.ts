@@ -6,8 +6,7 @@ import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import type { Figure, Source } from './usage-schema.ts';
-import { countedMg, worstSource } from './usage.ts';
-import { mgOn } from './reports.ts';
+import { countedMg, mgOn, worstSource } from './usage.ts';
 
 /** Fills in the amounts of spool changes that nobody gave a figure for from the meter, if it saw each spool once. */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
@@ -28,13 +27,11 @@ export class Allocation {
   /** The mg that earlier materials have taken, by spool id. */
   readonly #takenMg = new Map<Id, number>();
 
-  constructor(draft: Draft, { printer, materials, reports }: Print) {
+  constructor(draft: Draft, { printer, materials }: Print) {
     this.#draft = draft;
     this.#printer = printer;
-    // The figures replace what has been counted or reported so far.
+    // The figures replace what has been counted so far.
     for (const material of materials) addTo(this.#takenMg, material.spool, -countedMg(material));
-    for (const { spool, usedMg } of reports.spools)
-      this.#takenMg.set(spool, Math.min(-usedMg, this.#takenMg.get(spool) ?? 0));
   }
 
   /**

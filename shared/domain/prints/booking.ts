@@ -9,14 +9,13 @@ import { slotsIn } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
 import { postPrints } from './posting.ts';
-import { type BookedFigure, type Figure, NO_REPORTS, type Reading, type Source } from './usage-schema.ts';
-import { isBetter, isUncertain, split, summarise, worstSource } from './usage.ts';
+import { type BookedFigure, type Figure, type Reading, type Source } from './usage-schema.ts';
+import { isBetter, split, summarise, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
-import { ownFigures, resolve } from './reports.ts';
+import { withReportedSpool } from './reports.ts';
 
 /**
  * Stores an ended print with `figures` in place of whatever it was charged so far.
- * A print that is ending is weighed against what Spoolman clients have reported.
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
  */
@@ -26,25 +25,7 @@ export function book(
   next: Print,
   figures: readonly Figure[],
 ): Print {
-  const isEnding = before === undefined || before.outcome === 'running';
-  return (isEnding ? bookWithReports : store)(draft, before, next, figures);
-}
-
-/** Books the print's own figures, or the amounts that Spoolman clients reported where those are more reliable. */
-export function bookWithReports(
-  draft: Draft,
-  before: Print | undefined,
-  print: Print,
-  figures: readonly Figure[],
-): Print {
-  if (print.reports.spools.length === 0)
-    return store(draft, before, { ...print, reports: NO_REPORTS }, figures);
-  const own = figures.map((figure) => priced(draft, print, figure, [...print.usage, ...print.reports.own]));
-  return store(draft, before, { ...print, reports: { ...print.reports, own } }, resolve(print, own));
-}
-
-function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
-  const usage = figures.map((figure) =>
+  const usage = withReportedSpool(next, figures).map((figure) =>
     priced(draft, next, figure, [...next.usage, ...(before?.usage ?? [])]),
   );
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), draft.settings);
@@ -110,14 +91,14 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
 export function improve(draft: Draft, stored: Print, reading: Reading): void {
-  const own = ownFigures(stored);
-  // A figure that was only waiting for its file gives way to it. A weighing would not have changed a certain one.
+  // An estimate that was only waiting for its file gives way to it.
   const offeredSource = worstSource(reading.usage);
   const isSuperseded = ({ source }: Figure) =>
     stored.reading?.provisional === true &&
     !reading.provisional &&
-    (source === 'weighed' ? !isUncertain(offeredSource) : source === 'estimated' && offeredSource === source);
-  const usage = (own ?? stored.usage).map((figure) =>
+    source === 'estimated' &&
+    offeredSource === source;
+  const usage = stored.usage.map((figure) =>
     inToolOf(reading, isSuperseded(figure) ? { ...figure, source: 'unknown' } : figure),
   );
   const print = { ...stored, usage };
@@ -133,7 +114,7 @@ export function improve(draft: Draft, stored: Print, reading: Reading): void {
   });
   const isBetterTimed =
     reading.duration && isBetter(reading.duration.source, print.duration?.source ?? 'unknown');
-  (own === null ? store : bookWithReports)(
+  book(
     draft,
     stored,
     { ...stored, reading, duration: isBetterTimed ? reading.duration : print.duration },

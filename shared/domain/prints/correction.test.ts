@@ -203,67 +203,24 @@ describe('weighing', () => {
   const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * 1_000 }) as const;
 
   it.each([
-    [weigh(870), '120 S1 weighed'],
-    [weigh(890), '100 S1 weighed'],
-    [{ type: 'spoolman.updateSpool', id: 'S1', remainingMg: 870_000 } as const, '120 S1 weighed'],
-    [
-      { type: 'spoolman.updateSpool', id: 'S1', remainingMg: 890_000, measured: true } as const,
-      '100 S1 weighed',
-    ],
-    [{ type: 'spoolman.updateSpool', id: 'S1', remainingMg: 890_000 } as const, '100 S1 estimated'],
-    [weigh(87), '100 S1 estimated'],
-    [weigh(999), '100 S1 estimated'],
-  ])('%j makes the only estimate %s', (command, expected) => {
-    const shop = run(run(newShop(), [figure(100)]), [figure(10, { source: 'measured' })]);
-    expect(booked(shop.advance(1_000).do(command))).toEqual([expected]);
-    expect(shop.spool('S1').remainingMg).toBe(command.remainingMg);
+    weigh(870),
+    { type: 'spoolman.updateSpool', id: 'S1', remainingMg: 870_000, measured: true } as const,
+  ])('%j ends the mark, and leaves the estimate as it is', (command) => {
+    const shop = run(newShop(), [figure(100)]).advance(1_000);
+    expect(shop.spool('S1').weightDoubts).toEqual(['estimated']);
+    expect(booked(shop.do(command))).toEqual(['100 S1 estimated']);
+    expect(shop.spool('S1')).toMatchObject({ remainingMg: 870_000, weightDoubts: [] });
   });
 
-  it('is undone together with the figure', () => {
-    const shop = undo(
-      run(newShop(), [figure(100)])
-        .advance(1_000)
-        .do(weigh(880)),
-    );
-    expect([...booked(shop), ...left(shop), shop.spool('S1').weighedAt]).toEqual([
-      '100 S1 estimated',
-      900,
-      1_000,
-      null,
-    ]);
-    expect([...booked(undo(shop)), ...left(shop)]).toEqual(['120 S1 weighed', 880, 1_000]);
-  });
-
-  it('cannot choose between two estimates, but forgets those before the last weighing', () => {
-    const shop = run(run(newShop(), [figure(100)]), [figure(50)])
-      .advance(1_000)
-      .do(weigh(840));
-    expect(booked(shop)).toEqual(['100 S1 estimated']);
-    run(shop, [figure(40)])
-      .advance(1_000)
-      .do(weigh(795));
-    expect(booked(shop, 'P-0003')).toEqual(['45 S1 weighed']);
-    expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 110_000 }] }))).toEqual([795, 1_000]);
-  });
-
-  it('does not stop later charges if its clock was ahead', () => {
+  it('marks its spool if a run that is found afterwards is dated before it', () => {
     const shop = newShop().advance(1e9).do(weigh(900)).advance(-1e9);
-    expect(left(run(shop, [figure(100)]))).toEqual([800, 1_000]);
+    expect(run(shop, [figure(100, { source: 'measured' })]).spool('S1').weightDoubts).toEqual(['order']);
   });
 
   it('still covers an earlier print once the clock has been set back to before both', () => {
     const shop = run(newShop().advance(1e9), [figure(100)]);
-    run(shop.advance(1_000).do(weigh(880)).advance(-1e9), [figure(50)]);
-    expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 10_000 }] }))).toEqual([830, 1_000]);
-  });
-
-  it('asks which spool fed the rest of a finished print that nobody watched', () => {
-    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
-    const reason = { code: 'endUnseen', detail: '' };
-    shop.advance(1_000).do({ ...reportsOf(shop, 'P1').advance('unknown'), reason } as InternalCommand);
-    shop.do({ type: 'job.finish', id: 'J' }).advance(1_000).do(weigh(930));
-    expect(booked(shop)).toEqual(['70 S1 weighed', '30 null estimated']);
+    shop.advance(1_000).do(weigh(880)).advance(-1e9);
+    expect(left(shop.do({ type: 'print.correct', id, usage: [{ usedMg: 10_000 }] }))).toEqual([880, 1_000]);
   });
 
   it('covers a print that the printer had left, although a person ends it later', () => {

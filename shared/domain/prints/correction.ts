@@ -17,8 +17,7 @@ import { BookedFigure, type Figure, MAX_FIGURES } from './usage-schema.ts';
 import { changedOutcomes } from './lookup.ts';
 import { replaceArchivedParts } from './rejects.ts';
 import type { Resolution } from './schema.ts';
-import { totalMg } from './reports.ts';
-import { isBetter } from './usage.ts';
+import { isBetter, totalMg } from './usage.ts';
 
 const FigureEdit = z.object({
   figure: Count.nullable().optional().meta({

@@ -18,7 +18,6 @@ import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { markUsed } from '../slots/slots.ts';
 import { Id } from '../text.ts';
 import { countedMg, expectedUsageMg, split, summarise } from './usage.ts';
-import { NO_REPORTS } from './usage-schema.ts';
 import { Allocation } from './allocation.ts';
 import { withJob } from './assignment.ts';
 import { book } from './booking.ts';
@@ -26,7 +25,6 @@ import { readingWhenEnded } from './checkpoint.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
 import { postPrints } from './posting.ts';
-import { materialsAsPlanned } from './reports.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import { CONTROL_OFF, editConnection, occupyPlate } from '../machines/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
@@ -93,7 +91,7 @@ export function endPrint(
   stated: Usage,
   { at }: Meta,
 ): CommandResult | null {
-  const usage = usageByTool({ ...print, materials: materialsAsPlanned(print) }, outcome, stated);
+  const usage = usageByTool(print, outcome, stated);
   if (isResult(usage)) return usage;
   const { printer, reading, materials } = print;
   const isStated = (tool: number) =>
@@ -145,7 +143,6 @@ export function discardPrint(draft: Draft, print: Print): void {
   closePrint(draft, {
     ...print,
     ...summarise(unused),
-    reports: NO_REPORTS,
     endedAt: print.startedAt,
     outcome: 'cancelled',
   });

@@ -34,8 +34,6 @@ const entry = (historyKey: string, endedAt: number, more: object = {}): Internal
 });
 const imported = (shop: ShopFixture) =>
   entry('old', shop.now - 50 * HOUR_MS, { imported: true, reading: readingOf(100, null) });
-const report = (grams: number) =>
-  ({ type: 'spoolman.use', id: 'S1', mg: grams * G, isLength: true }) as const;
 
 describe('a spool that is weighed during an outside print', () => {
   function atCheckpoint(grams: number, wholeGrams: number) {
@@ -52,7 +50,6 @@ describe('a spool that is weighed during an outside print', () => {
     ['heavier than its record', [weigh(1_020)], 980],
     ['lighter than the print explains', [weigh(500)], 470],
     ['twice', [weigh(93), weigh(935)], 895],
-    ['after reports', [report(65), weigh(935)], 900],
   ])('is charged only the rest: %s', (_, commands, grams) => {
     const shop = end(atCheckpoint(60, 100).do(...commands));
     expect([left(shop), shop.print(id).usedMg]).toEqual([grams, 100 * G]);
@@ -70,12 +67,6 @@ describe('a spool that is weighed during an outside print', () => {
 });
 
 describe('a print from before the printer was connected', () => {
-  it.each(['before', 'after'])('leaves alone a report that comes %s its import', (when) => {
-    const shop = newShop();
-    shop.do(...(when === 'before' ? [report(60), imported(shop)] : [imported(shop), report(60)]));
-    expect([left(shop), shop.print(id).spool]).toEqual([940, '']);
-  });
-
   it('adds to the hours of the printer, but not to those since a later service', () => {
     const shop = newShop().do({ type: 'task.create', id: 'T', printer: 'P1', name: 'Oil', everyHours: 1 });
     const hours = () =>
@@ -89,11 +80,6 @@ describe('a print from before the printer was connected', () => {
     shop.do({ type: 'activity.undo', id: lastActivity(shop) });
     expect(hours()).toEqual([2, 1]);
   });
-});
-
-it('deducts a late report for a print that a person has accepted without a spool', () => {
-  const shop = end(begin(newShop()), { reading: readingOf(100, null) });
-  expect(left(shop.do({ type: 'print.correct', id, reviewed: true }, report(100)))).toBe(900);
 });
 
 it('books a run once although its printer was out of reach for longer than prints stay unarchived', () => {
@@ -268,53 +254,13 @@ describe('with a clock that is set in between', () => {
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
   });
 
-  it('a weighing that was dated too late covers earlier prints, and no later one', () => {
+  it('a weighing that was dated too late covers earlier prints, and is in doubt about later ones', () => {
     const shop = end(begin(newShop()).advance(HOUR_MS)).advance(DAY_MS).do(weigh(880));
     shop.advance(-DAY_MS + 2 * HOUR_MS).do(entry('a', shop.now - 2 * HOUR_MS), entry('b', shop.now));
-    expect(left(shop.do(correct(120)))).toBe(780);
-  });
-});
-
-describe('Spoolman reports', () => {
-  const estimate = (grams: number) => {
-    const reading = readingOf(grams);
-    return { ...reading, usage: reading.usage.map((one) => ({ ...one, source: 'estimated' as const })) };
-  };
-
-  it("replace the owner's estimate, which remains one", () => {
-    const shop = end(begin(newShop()).do(report(115)), { reading: estimate(100) });
-    expect(shop.print(id).usage).toMatchObject([{ usedMg: 115 * G, source: 'estimated' }]);
-  });
-
-  it("of an outside print are taken from a job's print that had yet to be ended", () => {
-    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    for (const state of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P1').advance(state));
-    shop.do(report(100), report(100));
-    end(begin(shop.advance(1_000)).advance(1_000)).do(reportsOf(shop, 'P1').advance('unknown'));
-    expect(left(shop.do({ type: 'job.finish', id: 'J' }))).toBeCloseTo(800, 0);
-  });
-
-  it('are not given back once a weighing has replaced them', () => {
-    const shop = newShop().do(report(100), { type: 'spool.weigh', id: 'S1', remainingMg: 900 * G });
-    expect(left(end(begin(shop.advance(1_000)).advance(HOUR_MS)))).toBe(800);
-  });
-
-  it('do not move what has fed since a recorded spool change', () => {
-    const shop = begin(newShop()).do(report(60));
-    shop.do({ type: 'printer.changeSpool', id: 'P1', slot: 1, from: 'S1', spool: 'S2' }, report(40));
-    const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage];
-    expect(left(end(shop, { print: id, reading: { ...readingOf(100), usage } }))).toBe(940);
-  });
-
-  it('do not put what an unknown spool has fed on the one that it replaced', () => {
-    const usage = [...readingOf(60).usage, ...readingOf(40, null).usage];
-    expect(left(end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } }))).toBe(940);
-  });
-
-  it('do not move what a backup spool has fed', () => {
-    const usage = [...readingOf(60).usage, ...readingOf(40, 'S2').usage.map((one) => ({ ...one, slot: 2 }))];
-    const shop = end(begin(newShop()).do(report(100)), { reading: { ...readingOf(100), usage } });
-    expect(left(shop)).toBe(940);
+    expect(shop.do(correct(120)).spool('S1')).toMatchObject({
+      remainingMg: 880 * G,
+      weightDoubts: ['order'],
+    });
   });
 });
 

@@ -14,17 +14,16 @@ import { Count } from '../quantities.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { book, bookWithReports, improve } from './booking.ts';
+import { book, improve } from './booking.ts';
 import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
 import { advanceHistory, countFile } from './history.ts';
 import { runsOf } from './lookup.ts';
-import { placeRun, wasStillOnSpool } from './posting.ts';
-import { ownFigures } from './reports.ts';
+import { placeRun } from './posting.ts';
+import { withReportedSpool } from './reports.ts';
 import { isUnresolved } from './resolution.ts';
 import { printFields } from './schema.ts';
 import { FileDetails, Sighting } from './sighting-schema.ts';
-import { placeWeighings } from './weighing.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
@@ -66,10 +65,8 @@ export const recordPastRun = command(
     imported: z.boolean().optional(),
     skipped: z.array(reportedText(2_000)).optional(),
     successes: Count.optional(),
-    /** False if a clock may have been set, or have stood still, since the printer was last read. */
-    isTimed: z.boolean().optional(),
   }),
-  (draft, { printer: id, imported = false, skipped = [], successes, isTimed, ...told }, { at, index }) => {
+  (draft, { printer: id, imported = false, skipped = [], successes, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
@@ -82,7 +79,7 @@ export const recordPastRun = command(
       countFile(draft, id, { file: told.file ?? '', successes });
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
     const last = runBefore(runs, next);
-    const isMisdated = endsBefore(last, told, at) || (isTimed === false && wasStillOnSpool(draft, id, told));
+    const isMisdated = endsBefore(last, told, at);
     const sighting = known || imported || !isMisdated ? told : asResult(last, told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
@@ -183,7 +180,7 @@ function newPrint(
   });
   draft.put('prints', print);
   if (imported) return print;
-  placeRun(draft, undefined, print, next);
+  placeRun(draft, print, next);
   takePlate(draft, printer);
   return print;
 }
@@ -323,14 +320,17 @@ function archiveOldPrints(draft: Draft): void {
 
 /** Whether a print is still charged exactly as its owner's incomplete reading said, with no correction by a person. */
 function isBookedProvisionally(print: Print): boolean {
-  const charged = ownFigures(print)?.map(({ tool, slot, spool, usedMg, source }) => ({
+  if (print.reviewed || print.usage.some(({ spoolChosen }) => spoolChosen)) return false;
+  const charged = print.usage.map(({ tool, slot, spool, usedMg, source }) => ({
     tool,
     slot,
     spool,
     usedMg,
     source,
   }));
-  return print.reading?.track !== undefined && isSameValue(charged, print.reading.usage);
+  return (
+    print.reading?.track !== undefined && isSameValue(charged, withReportedSpool(print, print.reading.usage))
+  );
 }
 
 function recordReading(draft: Draft, print: Print, reading: Reading): void {
@@ -338,7 +338,6 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const last = print.reading;
   if (print.outcome === 'running') {
     if (!isCheckpoint || last === null || last.ifDone) edit(draft, 'prints', print.id, { reading });
-    if (isCheckpoint) placeWeighings(draft, print, reading);
     return;
   }
   // The file or the history may show only now that the last layer was finished.
@@ -362,7 +361,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   if (!isBookedProvisionally(print) || sumBy(reading.usage, 'usedMg') === 0)
     return improve(draft, print, reading);
   const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');
-  bookWithReports(
+  book(
     draft,
     print,
     { ...print, reading, duration: isTimed ? print.duration : reading.duration },

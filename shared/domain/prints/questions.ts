@@ -1,7 +1,7 @@
 /** What a person should check about an ended print. Every screen asks this function. */
 import type { Print } from './schema.ts';
 import { isBetter, worstSource } from './usage.ts';
-import { disputesSpool } from './reports.ts';
+import { disputedSpools } from './reports.ts';
 import type { UsageQuestion } from './usage-schema.ts';
 
 /**
@@ -12,7 +12,7 @@ export function usageQuestions(print: Print): UsageQuestion[] {
   const { outcome, usage, attempt, outside, reviewed, withoutSpool } = print;
   const hasRun = outside !== null || (attempt !== null && usage.length > 0);
   if (outcome === 'running' || reviewed) return [];
-  const questions: UsageQuestion[] = disputesSpool(print) ? ['reportedSpool'] : [];
+  const questions: UsageQuestion[] = disputedSpools(print).length > 0 ? ['reportedSpool'] : [];
   if (!hasRun) return questions;
   if (isBetter('computed', worstSource(usage))) questions.push('amount');
   if (usage.some(({ spool, slot, usedMg }) => spool === null && usedMg > 0 && !withoutSpool.includes(slot)))

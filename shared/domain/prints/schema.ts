@@ -5,7 +5,7 @@ import { managed, type RecordOf } from '../fields.ts';
 import { MadeOf } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
-import { BookedCost, BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './usage-schema.ts';
+import { BookedCost, BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
 
 const SpoolUsage = z
   .strictObject({
@@ -107,6 +107,12 @@ export type Resolution = Readonly<z.output<typeof Resolution>>;
 /** `from` is null if the old spool was not known. */
 const SpoolChange = z.strictObject({ slot: Count.nullable(), from: z.string().nullable(), to: z.string() });
 
+/** The positions in the log between which a run took place, and the spools that were in its printer meanwhile. */
+const Span = z.strictObject({ from: z.number(), to: z.number(), spools: z.array(z.string()).readonly() });
+
+/** `mayFill` is false if the records knew the spool to be somewhere else, or in this printer already. */
+const ReportedSpool = z.strictObject({ spool: z.string(), mayFill: z.boolean() });
+
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string().nullable(), {
@@ -166,8 +172,17 @@ export const printFields = {
     description: "The last figures from the printer's owner, whether or not they are the ones booked.",
     derived: true,
   }),
-  reports: managed(Reports.default(NO_REPORTS), {
-    description: 'What Spoolman clients have reported for it, whether or not that is what was booked.',
+  span: managed(Span.nullable().default(null), {
+    description:
+      'Its place among loads and weighings. Null if it was imported, or is from an earlier release.',
+    derived: true,
+  }),
+  reportedSpools: managed(z.array(ReportedSpool).default([]), {
+    description: "The spools that its printer's Spoolman client named while it ran.",
+    derived: true,
+  }),
+  chargedByReports: managed(z.boolean().default(false), {
+    description: "Its printer's Spoolman reports were deducted from the spools in place of its figures.",
     derived: true,
   }),
   withoutSpool: managed(z.array(Count.nullable()).default([]), {

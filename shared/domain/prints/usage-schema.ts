@@ -101,7 +101,7 @@ export const Track = z.strictObject({
 export type Track = Readonly<z.output<typeof Track>>;
 
 /**
- * Best first. `entered` is a person's figure, and `weighed` follows from weighing the spool. `measured` is the printer's
+ * Best first. `entered` is a person's figure, and `weighed` one that an earlier release took from a weighing. `measured` is the printer's
  * count, `computed` follows from the position in the file, and `estimated` from progress or time. An `unknown` figure is a
  * guess.
  */
@@ -160,18 +160,6 @@ export const Rates = z.strictObject({
   electricityCentsPerMwh: z.number().nullable(),
 });
 export type Rates = Readonly<z.output<typeof Rates>>;
-
-export const Reports = z.strictObject({
-  spools: z
-    .array(z.strictObject({ spool: z.string(), usedMg: Count }))
-    .readonly()
-    .meta({ description: 'The sum for each spool.' }),
-  own: z.array(BookedFigure).readonly().meta({
-    description: 'What would have been booked without the reports, if there are any.',
-  }),
-  cameWhileRunning: z.boolean().optional().meta({ description: 'Some came while the print was running.' }),
-});
-export const NO_REPORTS = { spools: [], own: [] };
 
 /** A cost that can be added and taken away again without rounding. */
 export const BookedCost = z.strictObject({

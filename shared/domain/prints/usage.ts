@@ -3,6 +3,12 @@ import { sum, sumBy } from '../../lib/arrays.ts';
 import { type Print, type PrintMaterial, reservationsOf, type SpoolUsage } from './schema.ts';
 import { type Source, SOURCES } from './usage-schema.ts';
 
+type Amount = Readonly<{ spool: string | null; usedMg: number }>;
+
+export const totalMg = (amounts: readonly Amount[]): number => sumBy(amounts, 'usedMg');
+export const mgOn = (amounts: readonly Amount[], spool: string | null): number =>
+  totalMg(amounts.filter((one) => one.spool === spool));
+
 /** Returns a print's materials with the fields that summarise them. */
 export const summarise = (materials: readonly PrintMaterial[]) => ({
   materials,

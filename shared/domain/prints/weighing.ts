@@ -3,32 +3,32 @@ import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
-import { journalOf, ledgerOf, newRow, putRow } from '../journal/rows.ts';
+import { ledgerOf, newRow, putRow } from '../journal/rows.ts';
 import type { Share } from '../journal/schema.ts';
-import { isSameMoment, openShares, statementOf, withShare } from '../journal/statement.ts';
+import { statementOf } from '../journal/statement.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
+import { MAX_MG } from '../quantities.ts';
 import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { postPrints } from './posting.ts';
-import { reportedOn, lessReports, materialsAsPlanned, mgOn } from './reports.ts';
 import { reservationsOf } from './schema.ts';
-import type { Reading } from './usage-schema.ts';
-import { countedMg, split, summarise, usageBySpool, worstSource } from './usage.ts';
-import { settleByWeight } from './weighed.ts';
+import { countedMg, mgOn, split, summarise, usageBySpool } from './usage.ts';
 
 /** The share of a print by which a checkpoint may be behind, beyond what its age suggests. */
 const CHECKPOINT_LAG = 0.1;
+/** The share of a print that has stopped feeding from a spool, whatever its figure turns out to be. */
+const WHOLE_MG = MAX_MG;
 
 /**
- * Sets a spool's weight. If one uncertain print explains the difference, its figure is corrected.
+ * Sets a spool's weight.
  * @param activity the activity that undoes it, if any
  */
 export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id): void {
   const spool = draft.get('spools', id);
   const ledger = ledgerOf(draft, id);
   if (spool === undefined || ledger === undefined) return;
-  const { balanceMg, weighing } = statementOf(ledger);
+  const { balanceMg } = statementOf(ledger);
   const prints = printsUsing(draft, spool).map((print) => afterRunOut(draft, print, id));
   // With two prints, the loss cannot be attributed.
   const lostMg = prints.length > 1 ? 0 : balanceMg - mg;
@@ -36,10 +36,10 @@ export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id):
   edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, weightUnknown: false } });
   const place = newRow(draft, spool.printer, id);
   putRow(draft, { ...place, kind: 'weigh', mg, includes, isVoid: false, ...(activity && { activity }) });
-  prints.forEach((print, n) => countFed(draft, print, id, includes[n]?.mg ?? 0));
-  const mayBeFeeding = includes.some((share) => share.mg > 0 || share.fraction > 0);
-  if (!mayBeFeeding && !spool.spoolman.weightUnknown && draft.runningPrintsOf(id).length === 0)
-    settleByWeight(draft, id, lostMg, weighing?.position ?? -Infinity);
+  prints.forEach((print, n) => {
+    const fedMg = includes[n]?.mg ?? 0;
+    if (fedMg !== WHOLE_MG) countFed(draft, print, id, fedMg);
+  });
 }
 
 const hasFed = (print: Print, spool: Id) =>
@@ -51,13 +51,10 @@ const isReserved = (print: Print, spool: Id) => reservationsOf(print).some((one)
 function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
   const running = [...draft.all('printers')].flatMap((one) => [one.print, one.connection?.external?.print]);
   const mayUse = (print: Print) =>
-    hasFed(print, id) ||
-    isReserved(print, id) ||
-    reportedOn(print, id) > 0 ||
-    (print.printer === printer && print.outside !== null);
+    hasFed(print, id) || isReserved(print, id) || (print.printer === printer && print.outside !== null);
   return distinct(running)
     .flatMap((print) => draft.get('prints', print) ?? [])
-    .filter((print) => print.outcome === 'running' && mayUse(print))
+    .filter((print) => print.outcome === 'running' && !print.chargedByReports && mayUse(print))
     .sort(inIdOrder);
 }
 
@@ -65,21 +62,11 @@ function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
 function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Share {
   const { id } = spool;
   const isLoaded = spool.printer === print.printer;
-  if (!isLoaded && !isReserved(print, id) && hasFed(print, id))
-    return { print: print.id, mg: 0, fraction: 1, isOpen: false };
-  const reportedMg = reportedOn(print, id);
-  const foundMg = Math.max(mgOn(usageBySpool(print), id), reportedMg) + lostMg;
-  const isPlanned = print.reading === null && print.attempt?.sentAt !== null && reportedMg === 0;
-  const fedMg = isPlanned ? fedByPlan(draft, print, id, foundMg) : fedByMeter(draft, print, id, foundMg);
-  const isOpen = isLoaded && (print.attempt !== null || print.run !== null);
-  return { print: print.id, mg: Math.max(reportedMg, fedMg), fraction: fractionOf(print.reading), isOpen };
-}
-
-/** How far a print has got, if its checkpoint cannot say that in grams because the file is not known yet. */
-function fractionOf(reading: Reading | null): number {
-  const mark = reading?.track?.mark;
-  const isBlind = worstSource(reading?.usage ?? []) === 'unknown';
-  return isBlind ? Math.min(1, mark?.fileShare ?? mark?.progress ?? 0) : 0;
+  const isTakenOut = !isLoaded && !isReserved(print, id) && hasFed(print, id);
+  if (isTakenOut || print.attempt?.overAt !== undefined) return { print: print.id, mg: WHOLE_MG };
+  const foundMg = mgOn(usageBySpool(print), id) + lostMg;
+  const isPlanned = print.reading === null && print.attempt?.sentAt !== null;
+  return { print: print.id, mg: (isPlanned ? fedByPlan : fedByMeter)(draft, print, id, foundMg) };
 }
 
 /**
@@ -141,9 +128,9 @@ function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
 }
 
 /** Moves what a job's print has fed from a spool so far out of its reservation, and into its usage. */
-function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): void {
+export function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): void {
   if (print.outside !== null) return;
-  const planned = materialsAsPlanned(print);
+  const planned = print.materials;
   const wholes = planned.map((one) => (one.spool === spool ? countedMg(one) + one.plannedMg : 0));
   const earlierMg = sum(planned.map(({ earlier }) => mgOn(earlier, spool)));
   const shares = split(clamp(mg - earlierMg, 0, sum(wholes)), wholes);
@@ -151,7 +138,7 @@ function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): voi
     const addedMg = material.spool === spool ? (shares[n] ?? 0) - countedMg(material) : 0;
     return { ...material, usedMg: material.usedMg + addedMg, plannedMg: material.plannedMg - addedMg };
   });
-  setMaterials(draft, draft.get('prints', print.id) ?? print, lessReports(print, materials));
+  setMaterials(draft, draft.get('prints', print.id) ?? print, materials);
 }
 
 /** Counts a job's print up to its last checkpoint. Call it when nobody knows how it ended, which may last for days. */
@@ -160,18 +147,6 @@ export function countCheckpoint(draft: Draft, id: Id): void {
     const print = draft.get('prints', id);
     const mg = mgOn(print?.reading?.usage ?? [], spool);
     if (print && mg > mgOn(usageBySpool(print), spool)) countFed(draft, print, spool, mg);
-  }
-}
-
-/** Call with each checkpoint. The first after a weighing says how much of the print that includes, or at most. */
-export function placeWeighings(draft: Draft, print: Print, reading: Reading): void {
-  const { usage, track } = reading;
-  for (const { row, share } of openShares(journalOf(draft, print.printer), print.id)) {
-    const seenMg = mgOn(usage, row.spool);
-    const isTimely = isSameMoment(track?.seenAt ?? Infinity, row.at);
-    const now = isTimely ? { mg: seenMg, fraction: fractionOf(reading) } : { mg: Math.min(seenMg, share.mg) };
-    putRow(draft, withShare(row, print.id, now));
-    countFed(draft, draft.get('prints', print.id) ?? print, row.spool, now.mg);
   }
 }
 

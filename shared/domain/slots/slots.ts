@@ -3,7 +3,7 @@ import { distinct } from '../../lib/arrays.ts';
 import { colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
-import { newRow, putRow } from '../journal/rows.ts';
+import { journalOf, newRow, putRow } from '../journal/rows.ts';
 import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
@@ -95,6 +95,7 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   const { spool, filament } = found;
   draft.put('spools', { ...spool, printer, slot, location: '', loadedAt: target.connection && draft.at });
   draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
+  suspectOfLastPrint(draft, spool, printer, slot);
   putRow(draft, { ...newRow(draft, printer, id), kind: 'load', slot, isTimed: true });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
@@ -105,6 +106,20 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   const link = { ...spool.link, expected, setsTray: isStated && needsSetting(tray, filament) };
   edit(draft, 'spools', id, { link, doubt: tagged === undefined ? null : 'changed' });
   if (isStated && !expected) teachTag(draft, id, tray);
+}
+
+/** If a slot's last print was charged to no spool, the spool that is recorded there next may have fed it. */
+function suspectOfLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id, slot: number): void {
+  const last = journalOf(draft, printer).rows.findLast((row) =>
+    row.kind === 'run' ? !row.isRunning : row.kind === 'load' && row.slot === slot,
+  );
+  const print = last?.kind === 'run' ? draft.get('prints', last.id) : undefined;
+  // A spool that was added afterwards was given the weight that it had then.
+  if (!print?.span || createdAt > (print.endedAt ?? 0)) return;
+  if (print.usage.some((one) => one.spool === null && one.usedMg > 0 && (one.slot ?? slot) === slot))
+    edit(draft, 'prints', print.id, {
+      span: { ...print.span, spools: distinct([...print.span.spools, id]) },
+    });
 }
 
 /** Returns whether the tray was still reporting a spool that had been unloaded in the records. */

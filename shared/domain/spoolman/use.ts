@@ -1,28 +1,23 @@
 /** Filament that a Spoolman client reports as used. See docs/development/filament.md. */
 import { z } from 'zod';
-import { MINUTE_MS } from '../../lib/time.ts';
 import { printerOfToken } from '../access/actor.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import { addUse, isRunning, journalOf, ledgerOf, newRow, putRow } from '../journal/rows.ts';
+import { addUse, journalOf, lastRow, ledgerOf, PAUSE_MS, spoolsBetween } from '../journal/rows.ts';
 import { isConnected } from '../machines/connected.ts';
-import type { Spool } from '../model.ts';
+import type { Printer, Spool } from '../model.ts';
 import { printUnderWay } from '../prints/lookup.ts';
-import { unreportedMg } from '../prints/reports.ts';
+import { mgOn, usageBySpool } from '../prints/usage.ts';
+import { countFed } from '../prints/weighing.ts';
 import type { Draft } from '../state/draft.ts';
-import { Count, MAX_MG } from '../quantities.ts';
+import { MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
-import { isReport, matchReports } from './matching.ts';
 import { NG_PER_MG } from './schema.ts';
 
 /** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
 const MAX_OVERDRAW = 1.1;
-/** Reports with shorter pauses belong to the same use. */
-const PAUSE_MS = 10 * MINUTE_MS;
-/** More than a printer extrudes between two reports. A larger report follows an outage, and may cover earlier prints. */
-export const MAX_USUAL_REPORT_MG = 5_000;
 
-/** Deducts reported usage, unless a print has already been charged for it. A negative `mg` gives some back. */
+/** Deducts reported usage, unless it is from a printer that has another meter. A negative `mg` gives some back. */
 const use = command(
   { permission: 'filament.manage' },
   ById.extend({
@@ -31,47 +26,32 @@ const use = command(
     isLength: z.boolean().optional(),
     /** The printer whose address the report came from, if the token names none. */
     sender: Id.optional(),
-    /** For reports that a workstation has collected: their print, and the age of the last one. */
-    held: z.object({ print: Id, ageMs: Count }).optional(),
   }),
-  (draft, { id, mg, isLength = false, sender, held }, meta) => {
+  (draft, { id, mg, isLength = false, sender }, meta) => {
     const { at } = meta;
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
     const named = printerOfToken(draft, meta) ?? sender ?? null;
-    const print = draft.get('prints', held?.print);
-    const printer = named ?? print?.printer ?? senderOfBacklog(draft, id, mg) ?? printerOfSpool(draft, spool);
+    const printer = draft.get('printers', named ?? printerOfSpool(draft, spool));
     const isCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
     // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
     const isTooMuch = printer !== undefined && isCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
-    if (isTooMuch || (mg < 0 && isConnected(draft.get('printers', named)))) return accept(id);
+    if (isTooMuch || (mg < 0 && named !== null && isConnected(printer))) return accept(id);
 
     // Moonraker reports every five seconds, so Activity lists only a report that follows a pause.
     const { lastUsedAt } = spool.spoolman;
-    if (print || (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS)) draft.event = 'unlogged';
+    if (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS) draft.event = 'unlogged';
     edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, lastUsedAt: at } });
     const usedMg = Math.max(mg, balanceOf(spool) - (spool.spoolman.weightUnknown ? 0 : fullMg));
     if (printer === undefined) addUse(draft, id, usedMg);
-    else addReport(draft, printer, spool, { mg: usedMg, isCount, ageMs: held?.ageMs ?? 0 });
-    // The guard of bookkeeping commands looks at the weights before `apply` would match the reports.
-    matchReports(draft);
+    else if (isCount && isChargedByReports(draft, printer)) chargeReport(draft, printer, id, usedMg);
+    else if (isCount) nameSpool(draft, printer, spool);
+    // Another client may be passing on what a print has used, or telling of something else.
+    else addUse(draft, id, usedMg, usedMg > 0 && mayRepeatPrint(draft, printer, id) ? 'reported' : undefined);
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });
   },
 );
-
-/** For a token that names no printer: the one whose client owes this much for a spool, which may have moved on since. */
-function senderOfBacklog(draft: Draft, spool: Id, mg: number): Id | undefined {
-  const rows = ledgerOf(draft, spool)?.rows ?? [];
-  const prints = rows
-    .slice(rows.findLastIndex(isReport) + 1)
-    .flatMap(({ id }) => draft.get('prints', id) ?? []);
-  return prints.findLast((print) => {
-    const owedMg = print.endedAt === null ? 0 : unreportedMg(print, print.usage);
-    const isBacklog = owedMg > 0.1 * print.usedMg && mg >= 0.9 * owedMg;
-    return isBacklog && journalOf(draft, print.printer).rows.some(isReport);
-  })?.printer;
-}
 
 /** For a token that names no printer: where the spool is printing, is loaded or last was. */
 function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
@@ -85,30 +65,43 @@ function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
   return running?.printer ?? printer ?? former ?? undefined;
 }
 
-/** Adds a report to the printer's journal. One that continues the last row, with no event between, is added to that. */
-function addReport(
-  draft: Draft,
-  printer: Id,
-  { id, retired }: Spool,
-  { mg, isCount, ageMs }: Readonly<{ mg: number; isCount: boolean; ageMs: number }>,
-): void {
-  const { position, at, ...place } = newRow(draft, printer, id);
-  const last = ledgerOf(draft, id)?.rows.findLast((row) => !isRunning(row) && row.position <= position);
-  if (last?.kind === 'use' && last.report?.isCount === isCount && last.printer === printer) {
-    const { report } = last;
-    const spanMs = Math.max(report.spanMs, Math.round(position - ageMs - last.position));
-    const isLatest = journalOf(draft, printer).rows.every(
-      (row) => row.kind === 'use' || row.position <= last.position || row.position > position - ageMs,
-    );
-    const isPrinting = printUnderWay(draft.get('printers', printer), (one) => draft.get('prints', one));
-    const continues =
-      isLatest && spanMs - report.spanMs < PAUSE_MS && (isPrinting || mg <= MAX_USUAL_REPORT_MG);
-    if (mg < 0 ? report.mg >= -mg : continues)
-      return putRow(draft, { ...last, report: { ...report, mg: report.mg + mg, spanMs } });
+/** A print that began under the reports stays under them. */
+const isChargedByReports = (draft: Draft, { connection, usageFrom, print }: Printer) =>
+  connection === null && (usageFrom !== 'prints' || draft.get('prints', print)?.chargedByReports === true);
+
+/** Whether a print has been, or will be, charged for what a report about a spool may also count. */
+function mayRepeatPrint(draft: Draft, printer: Printer, spool: Id): boolean {
+  if (isConnected(printer)) return printer.loaded.includes(spool);
+  const isRunning = draft.runningPrintsOf(spool).some(({ chargedByReports }) => !chargedByReports);
+  return isRunning || lastRow(ledgerOf(draft, spool)?.rows)?.kind === 'run';
+}
+
+/** Deducts the report of a printer that has no other meter, and takes it out of the running print's reservation. */
+function chargeReport(draft: Draft, { id, usageFrom, print: running }: Printer, spool: Id, mg: number): void {
+  // The first report may be the late one of a print that has been charged already.
+  const mayRepeat = usageFrom === 'auto' && !running && lastRow(ledgerOf(draft, spool)?.rows)?.kind === 'run';
+  if (usageFrom === 'auto') edit(draft, 'printers', id, { usageFrom: 'reports' });
+  const print = draft.get('prints', running);
+  if (print) countFed(draft, print, spool, mgOn(usageBySpool(print), spool) + mg);
+  addUse(draft, spool, mg, mayRepeat ? 'reported' : undefined);
+}
+
+/** Notes the spool that a printer names. If the records have it elsewhere, it and the printer's spools are marked. */
+function nameSpool(draft: Draft, printer: Printer, { id, printer: holder, retired }: Spool): void {
+  const { rows } = journalOf(draft, printer.id);
+  const print = printUnderWay(printer, (one) => draft.get('prints', one));
+  if (print) {
+    if (print.reportedSpools.some(({ spool }) => spool === id)) return;
+    // People forget to choose another spool in the client when they take one out.
+    const wasTakenOut = rows.some(({ kind, spool }) => kind === 'unload' && spool === id);
+    const reported = { spool: id, mayFill: holder === null && !retired && !wasTakenOut };
+    edit(draft, 'prints', print.id, { reportedSpools: [...print.reportedSpools, reported] });
+    return;
   }
-  if (mg <= 0) return addUse(draft, id, mg);
-  const report = { mg, firstMg: mg, spanMs: 0, isCount, isRetired: retired, claims: [] };
-  putRow(draft, { ...place, position: position - ageMs, at: at - ageMs, kind: 'use', mg, report });
+  // Between prints, a report is about the last one, a purge, or a print that is not recorded yet.
+  const since = rows.findLast((row) => row.kind === 'run')?.from ?? 0;
+  const present = spoolsBetween(draft, printer.id, since);
+  if (!present.includes(id)) for (const spool of [id, ...present]) addUse(draft, spool, 0, 'reported');
 }
 
 /**

@@ -23,7 +23,9 @@ export const backdateLoad = command(
     if (first.outcome === 'running') return refuse({ code: 'notEnded', params: { print: since } });
     const { rows } = journalOf(draft, first.printer);
     const run = runIn(rows, since);
-    const start = run?.start ?? Infinity;
+    // A run that was recorded late may have begun before moves that precede it in the log.
+    const isLater = (row: Row) => isMove(row) && row.position > (run?.from ?? 0) && row.at > first.startedAt;
+    const start = Math.min(run?.start ?? Infinity, (rows.find(isLater)?.position ?? Infinity) - 0.25);
     const moves = rows.filter(isMove).filter(({ position }) => position > start);
     const isLasting = (row: Row) => row.kind === 'load' && !isTakenBack(rows, row);
     const loads = moves.filter(({ kind, spool }) => kind === 'load' && spool === id);
@@ -36,7 +38,8 @@ export const backdateLoad = command(
     const isMoved = ({ slot, spool }: Figure) =>
       slot === null ? inSlot.some((row) => row.spool === spool) : slot === load.slot;
     for (const row of rows.slice(rows.indexOf(run))) {
-      const hasBegun = row.kind === 'run' && !row.isRunning && (row.start ?? 0) < load.position;
+      const hasBegun =
+        row.kind === 'run' && !row.isRunning && (row === run || (row.start ?? 0) < load.position);
       const print = hasBegun ? draft.getLiveOrArchived('prints', row.id) : undefined;
       if (print === undefined) continue;
       const figures = print.usage.map((one) =>
@@ -44,7 +47,10 @@ export const backdateLoad = command(
       );
       book(draft, print, print, figures);
     }
-    const place = { position: start - 0.5, at: first.startedAt };
+    for (const row of rows)
+      if (row.kind === 'gap' && row.position > start && row.position < load.position)
+        putRow(draft, { ...row, printer: null, spool: id });
+    const place = { position: start - 0.25, at: first.startedAt };
     const activity = currentActivity(draft);
     for (const row of [...before.filter((one) => inSlot.includes(one) || one.spool === id), load])
       putRow(draft, { ...row, ...place, activity, recorded: { position: row.position, at: row.at } });

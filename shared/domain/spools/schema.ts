@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { input, managed, omitFields, type RecordOf } from '../fields.ts';
+import { WeightDoubt } from '../journal/schema.ts';
 import { Count, Mg, Timestamp, PositiveMg, Price } from '../quantities.ts';
 import { NEW_SPOOL, SpoolExtras } from '../spoolman/schema.ts';
 import { line, Note } from '../text.ts';
@@ -66,6 +67,11 @@ export const spoolFields = {
   weighedAt: managed(z.number().nullable().default(null), {
     description:
       'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
+  }),
+  weightDoubts: managed(z.array(WeightDoubt).readonly().default([]), {
+    description:
+      'Why `remainingMg` is only about right, until the next weighing between prints. `unwatched`: PrintRaft was out of contact with its printer. `estimated`: a print was only estimated. `spool`: filament was charged to no spool. `reported`: a Spoolman report disagrees with the records. `order`: it may have been weighed during a print.',
+    derived: true,
   }),
   loadedAt: managed(z.number().nullable().default(null), {
     description: 'When it was loaded, if it is in a connected printer, in epoch milliseconds.',

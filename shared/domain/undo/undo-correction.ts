@@ -9,7 +9,6 @@ import { checkMove, recountJobs } from '../prints/assignment.ts';
 import { rebook } from '../prints/correction.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { replan } from '../prints/rejects.ts';
-import { reportsAfterUndo } from '../prints/reports.ts';
 import { isDelivered } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -37,13 +36,7 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
     (one) => one.table === 'jobs' && isUnchanged(one, draft.getLiveOrArchived('jobs', one.id)),
   );
   const refusal = isRebooked
-    ? rebook(
-        draft,
-        print,
-        { ...restored, reports: reportsAfterUndo(print, restored.usage) },
-        restored.usage,
-        meta,
-      )
+    ? rebook(draft, print, restored, restored.usage, meta)
     : isMoved && checkMove(draft, print, restored);
   if (refusal) return refusal;
   if (!isRebooked) recountJobs(draft, print, restored);

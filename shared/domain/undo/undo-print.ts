@@ -17,7 +17,6 @@ import { updatePrintTime } from '../maintenance/print-time.ts';
 import { edit, refuse } from '../handler.ts';
 import { placeSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
-import { NO_REPORTS } from '../prints/usage-schema.ts';
 import { summarise } from '../prints/usage.ts';
 import { restoreColours } from '../jobs/colours.ts';
 import { checkFilesExist } from '../jobs/files.ts';
@@ -176,7 +175,7 @@ function restoreRecord(draft: Draft, { table, id, before }: ActivityChange): voi
   const unused = print.materials.map((material) => ({ ...material, usedMg: 0, plannedMg: 0, next: [] }));
   const restored: Print = {
     ...print,
-    ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, materials: unused, reports: NO_REPORTS }),
+    ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, materials: unused }),
   };
   updatePrintTime(draft, print, restored);
   draft.put('prints', { ...restored, ...summarise(restored.materials) });

@@ -70,6 +70,7 @@ export const fields: Translation<typeof english> = {
     partsPerPlate: 'Teile je Platte',
     autoDispatch: 'Automatischer Start',
     hourlyRateCents: 'Stundensatz',
+    usageFrom: 'Filamentabbuchung',
     powerWatts: 'Leistung',
     slicerModels: 'Nimmt auch Dateien für',
     plates: 'Teile pro Platte',

@@ -65,6 +65,14 @@ export const filament: Translation<typeof english> = {
     unknownFilament: 'Unbekanntes Filament',
     unknownColour: 'Farbwert unbekannt',
   },
+  about: {
+    weight: 'ca. {{weight}}',
+    unwatched: 'PrintRaft hatte zeitweise keinen Kontakt zum Drucker.',
+    estimated: 'Ein Druck wurde nur geschätzt.',
+    spool: 'Ein Teil des Filaments wurde von keiner Spule abgebucht.',
+    reported: 'Eine Spoolman-Meldung passt nicht zu den Einträgen.',
+    order: 'Sie wurde vielleicht während eines Drucks gewogen.',
+  },
   place: {
     inPrinter: 'In {{printer}}',
     inSlot: 'In {{printer}}, Platz {{slot}}',

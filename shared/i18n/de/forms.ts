@@ -126,6 +126,7 @@ export const forms: Translation<typeof english> = {
     autoDispatch: 'Automatischer Start',
     hourlyRateCents: 'Stundensatz',
     powerWatts: 'Leistung (W)',
+    usageFrom: 'Filament abbuchen nach',
     slicerModels: 'Nimmt auch Dateien für',
     copies: 'Drucke',
     due: 'Fällig',
@@ -166,6 +167,11 @@ export const forms: Translation<typeof english> = {
   printer: {
     add: 'Drucker hinzufügen',
     edit: 'Drucker {{printer}} bearbeiten',
+    usageFrom: {
+      auto: 'Erfassten Drucken, bis er an Spoolman meldet',
+      prints: 'Erfassten Drucken',
+      reports: 'Seinen Spoolman-Meldungen',
+    },
     nameHint: 'Leer lassen, um ihn nach dem Modell zu benennen.',
     idHint: 'Für Skripte und Importe, später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     materialsHint: 'Etwa PLA, PETG. Leer: beliebig.',

@@ -45,7 +45,7 @@ export const history: Translation<typeof english> = {
     load: 'Eingelegt',
     unload: 'Herausgenommen',
     weigh: 'Gewogen: {{weight}}',
-    use: 'Sonstiger Verbrauch, von einem Spoolman-Client gemeldet',
+    use: 'Von einem Spoolman-Client gemeldet',
     gap: '{{time}} nicht beobachtet; Drucke aus dieser Zeit fehlen vielleicht',
     slot: 'Platz {{slot}}',
     backdated: 'zurückdatiert (eingetragen: {{time}})',

@@ -69,6 +69,7 @@ export const fields = {
     partsPerPlate: 'parts per plate',
     autoDispatch: 'auto-start',
     hourlyRateCents: 'machine rate',
+    usageFrom: 'filament deduction',
     powerWatts: 'power',
     slicerModels: 'also accepts files for',
     plates: 'parts per plate',

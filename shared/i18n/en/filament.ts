@@ -63,6 +63,14 @@ export const filament = {
     unknownFilament: 'Unknown filament',
     unknownColour: 'No colour set',
   },
+  about: {
+    weight: 'about {{weight}}',
+    unwatched: 'PrintRaft was out of contact with the printer for a while.',
+    estimated: 'A print was only estimated.',
+    spool: 'Some filament was charged to no spool.',
+    reported: 'A Spoolman report does not match the records.',
+    order: 'It may have been weighed during a print.',
+  },
   place: {
     inPrinter: 'In {{printer}}',
     inSlot: 'In {{printer}}, slot {{slot}}',

@@ -128,6 +128,7 @@ export const forms = {
     autoDispatch: 'Auto-start',
     hourlyRateCents: 'Machine rate per hour',
     powerWatts: 'Power (W)',
+    usageFrom: 'Deduct filament by',
     slicerModels: 'Also accepts files for',
     copies: 'Copies',
     due: 'Due',
@@ -168,6 +169,11 @@ export const forms = {
   printer: {
     add: 'Add printer',
     edit: 'Edit printer {{printer}}',
+    usageFrom: {
+      auto: 'Recorded prints, until it reports to Spoolman',
+      prints: 'Recorded prints',
+      reports: 'Its Spoolman reports',
+    },
     nameHint: 'Leave blank to name it after its model.',
     idHint: 'For scripts and imports. Cannot be changed later. Leave blank to assign one automatically.',
     materialsHint: 'For example PLA, PETG. Leave blank to allow any.',

@@ -43,7 +43,7 @@ export const history = {
     load: 'Loaded',
     unload: 'Unloaded',
     weigh: 'Weighed: {{weight}}',
-    use: 'Other use, reported by a Spoolman client',
+    use: 'Reported by a Spoolman client',
     gap: 'Out of contact for {{time}}; prints in that time may be missing',
     slot: 'slot {{slot}}',
     backdated: 'dated back (recorded {{time}})',

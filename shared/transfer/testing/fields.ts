@@ -61,6 +61,7 @@ export const printerValues = {
   materials: fc.array(fc.constantFrom('PLA', 'PETG', 'PA;CF'), { maxLength: 2 }),
   tags: fc.array(nonEmpty, { maxLength: 3 }),
   group: nasty,
+  usageFrom: fc.constantFrom('auto', 'prints', 'reports'),
   stackSize: nullable(fc.constant(8)),
   ejectSnippet: fc.constantFrom('', '; "cool", then push\n\nG1 Z{max_layer_z + 5}\n\tM400', '@pause'),
 };

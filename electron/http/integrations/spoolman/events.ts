@@ -12,8 +12,7 @@ import { HttpError, rawErrorResponse } from '../../errors.ts';
 import { pathOf } from '../../plugins/security.ts';
 import type { IntegrationOptions } from '../access.ts';
 import { getSetting, SETTING_KEYS } from './settings.ts';
-import { HeldReports } from './held-reports.ts';
-import { allOf, FILAMENTS, type Resource, type ResourceName, VENDORS } from './views.ts';
+import { allOf, FILAMENTS, type Resource, type ResourceName, SPOOLS, VENDORS } from './views.ts';
 
 const TOPIC = `(?:spool|filament|vendor)(?:/\\d+)?|setting(?:/(?:${SETTING_KEYS.join('|')}))?`;
 const PATH = new RegExp(`^/spoolman/([^/]+)/api/v1(?:/(${TOPIC}))?/?$`);
@@ -54,12 +53,7 @@ export function serveEvents(
   const open = (socket: WebSocket, topic: string, caller: Caller) => {
     clients.set(socket, { topic, caller });
     // Every caller may read these records, so they share one subscription.
-    unwatch ??= watchEvents(
-      authorize(auth.workstation, OWNER),
-      HeldReports.of(auth.workstation),
-      publish,
-      disconnectAll,
-    );
+    unwatch ??= watchEvents(authorize(auth.workstation, OWNER), publish, disconnectAll);
     const unwatchAccess = auth.watch(() => {
       if (!caller.isValid()) socket.terminate();
     });
@@ -108,7 +102,6 @@ function send(socket: WebSocket, message: string): void {
 /** @param reset called if events were missed. A client that reconnects reads its spool again. */
 function watchEvents(
   workstation: Workstation,
-  held: HeldReports,
   publish: (event: Event) => void,
   reset: () => void,
 ): () => void {
@@ -116,15 +109,11 @@ function watchEvents(
     Object.entries({
       vendors: track(VENDORS, shop),
       filaments: track(FILAMENTS, shop),
-      spools: track(held.spools, shop),
+      spools: track(SPOOLS, shop),
     });
   let trackers = trackAll(workstation);
   const settingEvents = trackSettings(workstation.shop);
-  const unwatchHeld = held.watch((spool) => {
-    const payload = held.spools.view(spool, workstation.shop);
-    publish({ type: 'updated', resource: 'spool', id: payload.id, payload });
-  });
-  const unwatch = workstation.watch({
+  return workstation.watch({
     changes({ changes }) {
       for (const [name, eventsFor] of trackers)
         eventsFor(
@@ -140,10 +129,6 @@ function watchEvents(
       reset();
     },
   });
-  return () => {
-    unwatchHeld();
-    unwatch();
-  };
 }
 
 /** Returns a function that turns the ids of changed records into events. */

@@ -24,10 +24,9 @@ import { admit, identify, type IntegrationOptions } from '../access.ts';
 import { serveEvents } from './events.ts';
 import { fieldsOf, findField, listFields, saveField } from './extra-fields.ts';
 import { type Filter, parseFilters } from './filters.ts';
-import { HeldReports } from './held-reports.ts';
 import { groupSpools, parseListOrder } from './lists.ts';
 import { search } from './search.ts';
-import { Senders } from './senders.ts';
+import { isRepeat, Senders } from './senders.ts';
 import { getSetting, saveSetting, SETTING_KEYS } from './settings.ts';
 import { InvalidRequest, parse } from './validation.ts';
 import {
@@ -95,10 +94,9 @@ export function registerSpoolman(
     const rejection = checkOrigin?.(request);
     return rejection ? Promise.reject(rejection) : authenticate(options, token);
   });
-  const held = HeldReports.of(options.auth.workstation);
-  app.addHook('preClose', async () => {
+  app.addHook('preClose', (done) => {
     closeSockets();
-    await held.flush();
+    done();
   });
   void app.register(
     (scope, _options, done) => {
@@ -121,7 +119,7 @@ export function registerSpoolman(
       scope.get('/', () => "This is PrintRaft's Spoolman API. Manage your spools in PrintRaft.");
       void scope.register(
         (api, _options, registered) => {
-          registerRoutes(api, held);
+          registerRoutes(api);
           registered();
         },
         { prefix: '/api/v1' },
@@ -144,7 +142,7 @@ async function authenticate(options: IntegrationOptions, token: string): Promise
   return identify(options, 'spoolman', token);
 }
 
-function registerRoutes(app: FastifyInstance, held: HeldReports): void {
+function registerRoutes(app: FastifyInstance): void {
   // The server's own 404 repeats the path with its token, and clients log it.
   app.route({
     method: ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'],
@@ -162,7 +160,7 @@ function registerRoutes(app: FastifyInstance, held: HeldReports): void {
     vendor: spoolmanId,
   }));
   registerResource(app, FILAMENTS, saveFilament, ({ id }) => ({ type: 'spoolman.deleteFilament', id }));
-  registerResource(app, held.spools, saveSpool, ({ id }) => ({
+  registerResource(app, SPOOLS, saveSpool, ({ id }) => ({
     type: 'spoolman.updateSpool',
     id,
     deleted: true,
@@ -172,19 +170,19 @@ function registerRoutes(app: FastifyInstance, held: HeldReports): void {
     const { workstation, body } = request;
     const stated = reportUse(body, workstation.shop, requested(SPOOLS, request));
     const report = { ...stated, sender: await senders.printerOf(workstation, stated, request.ip) };
-    return (await held.hold(report, workstation))
-      ? held.spools.view(requested(SPOOLS, request), workstation.shop)
-      : run(held.spools, request, report);
+    return isRepeat(workstation, report)
+      ? SPOOLS.view(requested(SPOOLS, request), workstation.shop)
+      : run(SPOOLS, request, report);
   });
   app.put('/spool/:id/measure', WRITE, update(SPOOLS, measure));
   app.get('/spool/group', async ({ workstation: { shop }, query }, reply) => {
-    const spools = await viewsOf(held.spools, shop, parseFilters(shop, 'spool', query));
+    const spools = await viewsOf(SPOOLS, shop, parseFilters(shop, 'spool', query));
     const { total, items } = groupSpools(shop, spools, query);
     return sendList(reply, total, items);
   });
   app.get('/search', async ({ workstation: { shop }, query }) => {
     const views = {
-      spool: await viewsOf(held.spools, shop),
+      spool: await viewsOf(SPOOLS, shop),
       filament: await viewsOf(FILAMENTS, shop),
       vendor: await viewsOf(VENDORS, shop),
     };

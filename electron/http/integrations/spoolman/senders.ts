@@ -7,11 +7,27 @@ import { isConnected } from '#shared/domain/machines/connected.ts';
 import { printUnderWay } from '#shared/domain/prints/lookup.ts';
 import { hostOf } from '#shared/drivers/address.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
-import type { Report } from './held-reports.ts';
+import type { Report } from './writes.ts';
 
 const CACHE_MS = 10 * 60_000;
 /** Moonraker repeats a report that is not answered soon. */
 const LOOKUP_MS = 1_000;
+
+/**
+ * Whether a report would change nothing: its printer is connected, and has named the spool during this print already.
+ * Moonraker reports every five seconds, for hours, so these stay out of the log.
+ */
+export function isRepeat(
+  { shop, principal }: AuthorizedWorkstation,
+  { id, isLength, sender }: Report,
+): boolean {
+  const named = shop.tokens.get(principalId(principal))?.printer ?? sender;
+  const printer = shop.printers.get(named ?? (isLength ? shop.spools.get(id)?.printer : null));
+  const print = printUnderWay(printer, (one) => shop.prints.get(one));
+  return (
+    isConnected(printer) && print !== undefined && print.reportedSpools.some(({ spool }) => spool === id)
+  );
+}
 
 export class Senders {
   /** The IP addresses that each printer's host name resolves to. */

@@ -20,11 +20,12 @@ import {
 } from '#shared/domain/spoolman/schema.ts';
 import { line, requiredLine } from '#shared/domain/text.ts';
 import { HttpError } from '../../errors.ts';
-import type { Report } from './held-reports.ts';
 import { Extra, extraEdit, plainSpoolField } from './extra-fields.ts';
 import { NO_NAME, toHexes, toLine, toMaterial, toNote } from './originals.ts';
 import { parse, Time } from './validation.ts';
 import { filamentOf, FILAMENTS, findById, locationOf, mgPerMm, VENDORS } from './views.ts';
+
+export type Report = Extract<InternalCommand, { type: 'spoolman.use' }>;
 
 /** Spoolman also accepts numbers in strings, which Home Assistant's templates produce. */
 const Numeric = z.preprocess(

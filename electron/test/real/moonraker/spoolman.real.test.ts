@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { RECORDS } from '#shared/contract/v2.ts';
-import { openPrinterShop, PATIENT, SPOOL_MG } from '../../support/printer-shop.ts';
+import { openPrinterShop, SPOOL_MG } from '../../support/printer-shop.ts';
 import { managePrograms } from '../program.ts';
 import { gcode, startKlipperPrinter } from './moonraker.ts';
 
 const programs = managePrograms();
 
-it("charges a print from Mainsail to Moonraker's active spool, once", async () => {
+it('charges a print from Mainsail once, although Moonraker reports it too', async () => {
   const { shop, send, execute, connect, expectStatus, expectRecord } = await openPrinterShop({
     workstations: 1,
   });
@@ -29,9 +29,9 @@ it("charges a print from Mainsail to Moonraker's active spool, once", async () =
   await expectRecord('/prints', { items: [{ outcome: 'done' }] });
   const read = async () =>
     z.object({ items: z.tuple([RECORDS.prints]) }).parse(await send('GET', '/prints')).items[0];
+  const { usedMg, reportedSpools } = await read();
+  expect(reportedSpools).toMatchObject([{ spool }]);
   // 100 mm of PLA.
-  await expect.poll(async () => (await read()).reports.spools[0]?.usedMg, PATIENT).toBeGreaterThan(290);
-  const { usedMg } = await read();
   expect(usedMg).toBeCloseTo(300, -1.5);
-  await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
+  await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg, weightDoubts: [] });
 });

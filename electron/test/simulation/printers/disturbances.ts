@@ -5,6 +5,7 @@ import type { Timeline } from '../timeline.ts';
 import { dismissResult, FILE_MM } from '../../../printers/testing/memory-driver.ts';
 import { NOZZLES_UM, OUTSIDE_DESIGNS, type Reel } from './catalogue.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
+import { canReport, type Truth } from './truth.ts';
 import { evidenceOf } from './usage-evidence.ts';
 
 export type Floor = Readonly<{
@@ -13,10 +14,9 @@ export type Floor = Readonly<{
   machines: readonly Machine[];
   /** The spools that are in no printer. */
   shelf: Reel[];
-  /** By spool, the mg that were fed between a weighing and its entry in the books. */
-  fedSinceWeighed: Map<string, number>;
-  /** By spool, the mg of a run that ended in the very step in which the spool was weighed. */
-  fedBeforeWeighed: Map<string, number>;
+  truth: Truth;
+  /** Whether people record every swap, weigh after most prints, and do nothing that a printer cannot report. */
+  isTidy: boolean;
   /** Whether things fail. People use the printers either way. */
   hasFaults: boolean;
   count: (kind: string, detail?: string) => void;
@@ -83,10 +83,11 @@ function changeUsage(machine: Machine, run: Run, floor: Floor): void {
   const evidence = evidenceOf(machine);
   const { random, timeline } = floor;
   const counter = build.kind === 'moonraker' && floor.hasFaults ? 1 : 0;
+  const may = (what: 'flow' | 'skip') => !floor.isTidy || canReport(build.kind, what);
   const event = random.weighted<(typeof USAGE_EVENTS)[number] | 'nothing'>({
     nothing: 1,
-    'skipped object': run.skipped.size === 0 ? 2 : 0,
-    'flow change': build.kind !== 'bambu' && printer.flow === 1 ? 2 : 0,
+    'skipped object': may('skip') && run.skipped.size === 0 ? 2 : 0,
+    'flow change': may('flow') && build.kind !== 'bambu' && printer.flow === 1 ? 2 : 0,
     restart: build.kind === 'octoprint' && run.progress > 0.1 && run.skipped.size === 0 ? 3 : 0,
     // Without faults, about every tenth print ends a spool, as it does at 100 g from 1 kg.
     'run-out': !machine.mapsTools ? 0 : floor.hasFaults ? 5 : 1,
@@ -129,13 +130,14 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
   const { random, timeline } = floor;
   if (machine.isAttended || machine.address !== machine.id || !printer.powered || printer.halted) return null;
   const faults = Number(floor.hasFaults);
+  const untidy = Number(!floor.isTidy);
   const hazard =
     only ??
     random.weighted<Hazard>({
       'tagged spool': build.changer === 'ams' ? 8 : 0,
-      'described spool': build.changer ? 8 : 0,
-      'undescribed spool': build.changer ? 8 : 0,
-      'unreported spool': 1,
+      'described spool': build.changer ? 8 * untidy : 0,
+      'undescribed spool': build.changer ? 8 * untidy : 0,
+      'unreported spool': untidy,
       'nozzle change': build.reportsNozzles ? 4 : 0,
       'panel print': 5,
       'hidden print': 2 * faults,

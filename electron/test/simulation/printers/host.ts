@@ -1,5 +1,5 @@
 /**
- * Stands in for the printer service on a simulated workstation. The loops, dialer, outbox, observer, dispatcher, shop clock
+ * Stands in for the printer service on a simulated workstation. The loops, dialer, outbox, observer, gap watch, dispatcher, shop clock
  * and ownership policy are real.
  */
 import type { AttentionItem } from '#shared/attention/item.ts';
@@ -21,6 +21,7 @@ import { ShopClock } from '../../../node/clock/shop-clock.ts';
 import { dialPrinter } from '../../../printers/connection/dialer.ts';
 import { Dispatcher } from '../../../printers/dispatch/dispatcher.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
+import type { Contact } from '../../../printers/outbox/gap-watch.ts';
 import { Outbox, type OutboxEntry, type ShopAccess } from '../../../printers/outbox/outbox.ts';
 import { Observer } from '../../../printers/ownership/observer.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership/ownership.ts';
@@ -33,6 +34,7 @@ import { STALL_SAMPLE_MS, StallTimer } from '../../../printers/status/stall-time
 import type { SimProcess } from '../workstation.ts';
 import { LIBRARY } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
+import { Gaps } from './gaps.ts';
 import { type Machine, TIME_SCALE } from './machine.ts';
 import { plugClient } from './power.ts';
 import { type Intent, StartChecker } from './start-checker.ts';
@@ -56,6 +58,7 @@ export const STEPS = [
 /** What outlasts a workstation's process. `bootedAt` is on the timeline. */
 export type Computer = {
   outbox: readonly OutboxEntry[];
+  contacts?: readonly Contact[];
   clockErrorMs: number;
   bootedAt: number;
   host: PrinterHost | null;
@@ -89,6 +92,7 @@ type Held = {
 export class PrinterHost {
   readonly clock: ShopClock;
   readonly dispatcher: Dispatcher;
+  readonly #gaps: Gaps;
   readonly #observer: Observer;
   readonly #statuses = new Map<string, PrinterStatus>();
   readonly #stalls = new StallTimer();
@@ -150,6 +154,20 @@ export class PrinterHost {
       leader: () => replica.core.leader,
       isClockPlausible: () => this.clock.isPlausible,
       uptime: () => this.#uptime(),
+    });
+    this.#gaps = new Gaps({
+      ...this.#access,
+      self,
+      timeline,
+      disk: computer(self),
+      clock: this.clock,
+      uptime: () => this.#uptime(),
+      available: () => [self, ...process.responsive()],
+      awake: () => this.#awake(),
+      peer: (node) => {
+        const { host } = computer(node);
+        return host ? host.#gaps : undefined;
+      },
     });
     this.dispatcher = new Dispatcher({
       ...ports,
@@ -218,6 +236,7 @@ export class PrinterHost {
       );
     }
     void this.#outbox.flush(this.#access);
+    this.#gaps.watch.tick();
     void this.#observer.tick();
     void this.dispatcher.tick();
   }
@@ -228,11 +247,13 @@ export class PrinterHost {
       const { host } = this.#environment.computer(node);
       return host ? host.#held.get(machine) : undefined;
     });
-    const report = all.find((held) => held?.session?.report)?.session?.report;
+    const session = all.find((held) => held?.session?.report)?.session;
     const plug = all[0]?.plug;
     const stalled = this.#stalls.isStalled(machine.id);
     const rest = { printer: machine.id, owner: null, updatedAt: null, stale: false, stalled, plug };
-    this.#statuses.set(machine.id, { ...(report ?? UNREACHABLE), ...NO_CONNECTION_STATUS, ...rest });
+    const status = { ...(session?.report ?? UNREACHABLE), ...NO_CONNECTION_STATUS, ...rest };
+    this.#statuses.set(machine.id, status);
+    this.#gaps.see(status, session);
   }
 
   #assign(available: readonly string[]): void {
@@ -322,6 +343,7 @@ export class PrinterHost {
       self: this.#self,
       library: LIBRARY,
       unobservedMs: () => this.#observer.unobservedMs(id),
+      mayOweGap: () => this.#gaps.watch.mayOweGap(id),
       outbox: this.#outbox,
       now: () => this.#process.now() * TIME_SCALE,
       shopTime: () => this.clock.now(),

@@ -12,10 +12,10 @@ import { printer } from '#shared/domain/testing/shop-fixture.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { MG_PER_MM, ORDERS, type Reel, SPOOL_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';
-import { type Machine, STEP_MS, TIME_SCALE } from './machine.ts';
-import { addTo } from '#shared/lib/maps.ts';
+import type { Machine } from './machine.ts';
 import { descriptionIn } from './start-checker.ts';
-import { fileOf, takenMg } from './usage-checker.ts';
+import { fileOf } from './run-checker.ts';
+import { takenMg } from './truth.ts';
 
 /** A command, and what the person knows once it is answered. */
 export type Request = Readonly<{
@@ -24,6 +24,9 @@ export type Request = Readonly<{
 }>;
 
 const MISTYPED_MG = 9_000_000;
+
+/** For each step in which a printer is at rest after a print. */
+const weighChance = ({ isTidy }: Floor) => (isTidy ? 0.6 : 0.1);
 
 /** `busy` also forgets plates, stops prints, changes spools and starts automatic printers by hand. `idle` starts nothing, and `away` does nothing. */
 export type Mood = 'busy' | 'careful' | 'idle' | 'away';
@@ -62,7 +65,10 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   if (mood === 'busy' && random.chance(0.01)) return keepBooks(machine, shop, floor);
   const isAtRest = record.state === 'plate' && print === undefined && machine.printer.active === null;
   const loaded =
-    mood === 'busy' && isAtRest && random.chance(0.1) && machine.reelIn(random.pick(machine.slots));
+    mood === 'busy' &&
+    isAtRest &&
+    random.chance(weighChance(floor)) &&
+    machine.reelIn(random.pick(machine.slots));
   if (loaded) return weigh(machine, loaded, floor);
   if (hasLiveAttempt(print)) {
     if (print.attempt.state === 'unknown')
@@ -194,16 +200,7 @@ function settle(
 
 /** Weighs a spool. Now and then they mistype its weight, and undo that some time later. */
 function weigh(machine: Machine, { id }: Reel, floor: Floor): Request {
-  const { random, machines, fedSinceWeighed, fedBeforeWeighed } = floor;
-  const { history, now } = machine.printer;
-  addTo(
-    fedBeforeWeighed,
-    id,
-    takenMg(
-      history.filter(({ endedAt }) => (endedAt ?? now) > now - STEP_MS * TIME_SCALE),
-      id,
-    ),
-  );
+  const { random, machines, truth } = floor;
   const leftMg = () =>
     SPOOL_MG -
     takenMg(
@@ -211,11 +208,12 @@ function weigh(machine: Machine, { id }: Reel, floor: Floor): Request {
       id,
     );
   const foundMg = leftMg();
-  const isMistyped = !random.chance(0.8);
+  const isMistyped = !random.chance(1 - 0.02 / weighChance(floor));
   return {
     command: { type: 'spool.weigh', id, remainingMg: Math.round(foundMg) - (isMistyped ? MISTYPED_MG : 0) },
     onAnswer: (_, activity) => {
-      addTo(fedSinceWeighed, id, foundMg - leftMg());
+      // The spool has fed more before its weight was entered.
+      if (foundMg - leftMg() > 1) truth.misrecord(id, foundMg);
       if (isMistyped && activity !== undefined) machine.mistakes.push(activity);
     },
   };

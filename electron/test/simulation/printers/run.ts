@@ -33,9 +33,11 @@ import { callOf, NIGHT_PRINTS, nightBuilds, nightStock, setUpNight } from './nig
 import { type Mood, nextRequest, refill, type Request, requestWhileHindered, setUp } from './operator.ts';
 import { installPlugs, isLeftAlone, requestWhileOff, setUpPlug, usePlug } from './power.ts';
 import { SpoolmanClient } from './spoolman-client.ts';
-import { checkUsage } from './usage-checker.ts';
+import { checkRuns } from './run-checker.ts';
+import { Truth } from './truth.ts';
 import { evidenceOf } from './usage-evidence.ts';
 import { stoppingItems, Waits } from './waits.ts';
+import { checkWeights } from './weight-checker.ts';
 
 /** Enough for one run to reach most fault points. */
 export const DEFAULT_STEPS = 450;
@@ -49,9 +51,9 @@ const REST_MS = 4_000;
 
 /**
  * In a `calm` run, nothing fails. People still use the printers without saying so. With `parts`, a job has a plate for
- * each model.
+ * each model. In a `tidy` one, people keep good records; by default, every fifth seed with faults is.
  */
-type Options = RunOptions & Readonly<{ calm?: boolean; night?: boolean; parts?: boolean }>;
+type Options = RunOptions & Readonly<{ calm?: boolean; night?: boolean; parts?: boolean; tidy?: boolean }>;
 
 /**
  * Even seeds have one workstation, and every third has smart plugs unless it is calm. Returns event counts by kind. `prints` counts those that PrintRaft really started.
@@ -87,6 +89,7 @@ class Run {
   readonly #waits: Waits;
   #isCalm = true;
   #requests = 0;
+  #newestIndex = 0;
   #failure: Error | null = null;
 
   constructor(seed: number, options: Options) {
@@ -103,8 +106,8 @@ class Run {
       random,
       machines: this.#machines,
       shelf: options.night ? nightStock() : newStock(),
-      fedSinceWeighed: new Map(),
-      fedBeforeWeighed: new Map(),
+      truth: new Truth(),
+      isTidy: options.tidy ?? (seed % 5 === 0 && options.calm !== true),
       hasFaults: options.calm !== true,
       count: (kind, detail = '') => {
         this.#count(kind);
@@ -323,6 +326,7 @@ class Run {
       this.#usePlug(machine);
       this.#operate(machine, moodOf(machine));
     }
+    this.#floor.truth.step(this.#machines, this.#newest());
     for (const client of this.#clients) client.step(!this.#isCalm);
     // A lone clock that was put right contradicts the log, and the screen asks about it.
     for (const { host, clockErrorMs } of this.#faults.computers.values())
@@ -331,6 +335,13 @@ class Run {
     await this.timeline.run(STEP_MS, () => undefined);
     if (this.#failure !== null) throw this.#failure;
     this.#waits.check(this.#view());
+  }
+
+  /** The records with the most entries so far, unless every workstation that has them is down. */
+  #newest(): LiveState | undefined {
+    const replicas = this.#shop.flatMap(({ replica }) => replica ?? []);
+    this.#newestIndex = Math.max(this.#newestIndex, ...replicas.map(({ appliedIndex }) => appliedIndex));
+    return replicas.find(({ appliedIndex }) => appliedIndex === this.#newestIndex)?.shop;
   }
 
   #usePlug(machine: Machine): void {
@@ -415,24 +426,20 @@ class Run {
       );
       this.#count('runs', history.length);
     }
-    const repeatedMg = new Map<string, number>();
-    for (const [id, mg] of this.#clients.flatMap((client) => [...client.repeatedMg]))
-      repeatedMg.set(id, (repeatedMg.get(id) ?? 0) + mg);
-    const { violations, notes, grams } = checkUsage({
-      shop,
-      machines: this.#machines,
-      repeatedMg,
-      fedSinceWeighed: this.#floor.fedSinceWeighed,
-      fedBeforeWeighed: this.#floor.fedBeforeWeighed,
-      freezes: this.#faults.freezes,
-    });
-    for (const note of notes) this.#count(note);
-    for (const [kind, count] of Object.entries(grams)) this.#count(kind, count);
+    const verdicts = [
+      checkRuns({ shop, machines: this.#machines, freezes: this.#faults.freezes }),
+      checkWeights(shop, this.#floor.truth),
+    ];
+    const violations = verdicts.flatMap((verdict) => verdict.violations);
+    for (const note of verdicts.flatMap(({ notes }) => notes)) this.#count(note);
     const asked = prints.filter((print) => print.reviewed || usageQuestions(print).length > 0);
     this.#count('prints with questions', asked.length);
     for (const { reading, ...print } of this.#options.trace ? prints : []) this.#trace(JSON.stringify(print));
     for (const ledger of this.#options.trace ? shop.ledgers.values() : [])
       this.#trace(JSON.stringify(ledger));
+    for (const { id, printer } of this.#options.trace ? this.#machines : [])
+      for (const { file, state, usage } of printer.history)
+        this.#trace(`${id} ran ${file.name} (${state}): ${JSON.stringify(usage)}`);
     const entries = Math.max(...this.#machines.map((machine) => machine.entries.most));
     this.#trace(`at most ${entries} entries for one run`);
     if (!this.#floor.hasFaults && entries > MAX_ENTRIES)

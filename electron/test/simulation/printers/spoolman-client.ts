@@ -13,8 +13,6 @@ export const REPORT_FAULTS = ['late report', 'lost report', 'doubled report'] as
 type Send = (command: InternalCommand) => Promise<boolean | null>;
 
 export class SpoolmanClient {
-  /** By spool, what it may have delivered twice. */
-  readonly repeatedMg = new Map<string, number>();
   readonly #machine: Machine;
   readonly #floor: Floor;
   readonly #send: Send;
@@ -64,7 +62,6 @@ export class SpoolmanClient {
     if (answer === true && !losesAnswer) return;
     this.#keep(reel, mg);
     if (answer === false) return;
-    this.repeatedMg.set(reel.id, (this.repeatedMg.get(reel.id) ?? 0) + mg);
     this.#floor.count('doubled report', `${this.#machine.id} ${mg} mg`);
   }
 

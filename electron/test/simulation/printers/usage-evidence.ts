@@ -1,5 +1,5 @@
 /**
- * What one machine has revealed of its runs. `usage-checker.ts` excuses only what it has not.
+ * What one machine has revealed of its runs. `run-checker.ts` excuses only what it has not.
  * See docs/development/testing.md.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
@@ -164,13 +164,6 @@ class UsageEvidence {
     const [name] = [...changes].find(([, { isEvident }]) => !isEvident) ?? [];
     const isMiscounted = this.miscounted.has(run) && run.state !== 'done' && !stop.isEvident;
     return name?.replace(/ (PART_)?\d+$/, '') ?? (isMiscounted ? 'wrong count' : undefined);
-  }
-
-  /** Whether `reel` fed the run in place of the spool with this id, and neither a person nor its tray said so. */
-  passesFor(run: Run, reel: Reel, id: string): boolean {
-    const { lookalikes, running } = this.#storyOf(run);
-    const isContradicted = lookalikes.get(reel)?.get(id);
-    return isContradicted === false || (isContradicted === true && !running.isEvident);
   }
 
   #lookalikes(slot: number): Map<string, boolean> {

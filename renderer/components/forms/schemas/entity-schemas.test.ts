@@ -64,6 +64,7 @@ function textFor(field: string): fc.Arbitrary<string> {
     );
   if (['withReel', 'retry', 'colourRequired', 'autoDispatch'].includes(field))
     return fc.constantFrom('', 'yes');
+  if (field === 'usageFrom') return fc.constantFrom('auto', 'prints', 'reports');
   if (field === 'tools' || field === 'tool') return fc.constant('0');
   if (field === 'to') return fc.constantFrom('', 'MK4S-1/1', 'a/b/64');
   if (field === 'material') return mostly(fc.constantFrom(...MATERIALS));
