@@ -19,7 +19,7 @@ export type Shop = Readonly<{
   /** Answers every request with an error. */
   brokenUrl: string;
 }>;
-export type Step = (shop: Shop) => Promise<unknown>;
+type Step = (shop: Shop) => Promise<unknown>;
 
 const times = <T>(count: number, make: (n: number) => T) => Array.from({ length: count }, (_, n) => make(n));
 

@@ -20,7 +20,7 @@ import { OldBuild } from './old-build.ts';
 const IMPORTED = ['filaments', 'spools', 'printers', 'tasks', 'parts', 'products', 'orders', 'jobs'];
 const LISTS = [...IMPORTED, 'prints', 'files', 'activity', 'stock', 'users', 'tokens', 'secrets', 'channels'];
 
-export const PLAN = {
+const PLAN = {
   ...STEPS,
   paths: [...LISTS, 'settings', 'stores', 'profiles'].map((name) => `/${name}`),
   /** The exports that a shop can import, by fixture. Products and orders come last, because they use up job IDs. */

@@ -11,7 +11,7 @@ import { FILES, saveArchive, withArchive } from './archive.ts';
 import { type BackupSource, captureBackup } from './capture.ts';
 import { isOutOfSpace } from './errors.ts';
 
-export const ARCHIVE_NAME = /^printraft-[\dT-]{19}Z\.zip$/;
+const ARCHIVE_NAME = /^printraft-[\dT-]{19}Z\.zip$/;
 const UNFINISHED_NAME = /^printraft-.*\.part$/;
 /** Well above the library's floor, so that backups never take the space that uploads and the log need. */
 const FLOOR_BYTES = 2 * 1024 ** 3;

@@ -7,7 +7,7 @@ import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { saveIdentity } from '../../cluster/service/bootstrap.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createKeyStore } from '../../cluster/membership/identity/key-store.ts';
-import { restoreOrBootstrap } from '../bootstrap-log.ts';
+import { restoreOrBootstrap } from './bootstrap-log.ts';
 import { archiveForRejoin } from '../recovery/rejoin.ts';
 import { openStorage } from '../../cluster/storage/open.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';

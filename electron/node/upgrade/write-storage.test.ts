@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { emptyDirectory, meta, withStorage } from '../../cluster/storage/storage.fixture.ts';
 import { bootstrapCluster } from '../../cluster/service/bootstrap.ts';
-import { bootstrapEntry } from '../bootstrap-log.ts';
+import { bootstrapEntry } from '../data-dir/bootstrap-log.ts';
 import { writeStorage } from './write-storage.ts';
 
 it('begins the log again in a shop that never had a leader, as a member that starts afresh does', async () => {

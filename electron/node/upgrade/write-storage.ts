@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { toProvisional } from '../../cluster/raft/provisional.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeDamageMarker } from '../../cluster/storage/repair.ts';
-import { bootstrapEntry } from '../bootstrap-log.ts';
+import { bootstrapEntry } from '../data-dir/bootstrap-log.ts';
 import { writeState } from '../data-dir/write-state.ts';
 import type { StoredState } from './types.ts';
 

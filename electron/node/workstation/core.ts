@@ -17,7 +17,7 @@ import {
   OutcomeUnknown,
 } from '../../cluster/replica/errors.ts';
 import { initialRoster } from '../../cluster/replica/state-machine/initial-roster.ts';
-import { initialConfiguration } from '../bootstrap-log.ts';
+import { initialConfiguration } from '../data-dir/bootstrap-log.ts';
 import type { RestoredState } from '../../cluster/raft/types.ts';
 import { Replica } from '../../cluster/replica/replica.ts';
 import { systemClock } from '../../cluster/replica/timestamper.ts';

@@ -8,7 +8,7 @@ import { UpdateLog } from '../update-log.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { checkLiveStart } from '../../printers/dispatch/live-preflight.ts';
 import type { PrinterService } from '../../printers/service.ts';
-import { restoreOrBootstrap } from '../bootstrap-log.ts';
+import { restoreOrBootstrap } from '../data-dir/bootstrap-log.ts';
 import { RollingRestart } from '../../cluster/service/rolling-restart.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import {

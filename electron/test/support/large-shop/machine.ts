@@ -7,7 +7,7 @@ import {
   type Proposal,
 } from '../../../cluster/replica/state-machine/envelope.ts';
 import { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
-import { initialConfiguration } from '../../../node/bootstrap-log.ts';
+import { initialConfiguration } from '../../../node/data-dir/bootstrap-log.ts';
 import { history } from './history.ts';
 
 /** The term of every entry. */

@@ -1,7 +1,7 @@
 /** Restores or bootstraps a member's Raft log. */
-import type { Configuration, Entry, RestoredState } from '../cluster/raft/types.ts';
-import type { BootstrapRecord } from '../cluster/replica/state-machine/envelope.ts';
-import type { Storage } from '../cluster/storage/types.ts';
+import type { Configuration, Entry, RestoredState } from '../../cluster/raft/types.ts';
+import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
+import type { Storage } from '../../cluster/storage/types.ts';
 
 /**
  * Returns the stored state. If storage is empty, an initial member writes the bootstrap entry, which is
