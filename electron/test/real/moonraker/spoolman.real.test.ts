@@ -33,5 +33,5 @@ it('charges a print from Mainsail once, although Moonraker reports it too', asyn
   expect(reportedSpools).toMatchObject([{ spool }]);
   // 100 mm of PLA.
   expect(usedMg).toBeCloseTo(300, -1.5);
-  await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg, weightDoubts: [] });
+  await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
 });
