@@ -197,11 +197,16 @@ function* headerErrors(
 }
 
 /** Other programs write a dash or `n/a` for nothing. Our exports escape a dash that is real text. */
-function cellText(cell: string, { field, quantity }: Column, { hasPersonalData }: TableLayout): string {
+function cellText(
+  cell: string,
+  { field, quantity, multiline }: Column,
+  { hasPersonalData }: TableLayout,
+): string {
   const placeholder = quantity === undefined ? /^-$/ : /^(?:[-–—]+|n\/?a|none|null)$/i;
   const text = placeholder.test(cell.trim()) ? '' : unescapeFormula(cell).trim();
   // In an order, a line break parts a customer's name from the address, or one variation from the next.
-  return hasPersonalData === true && field !== 'note' ? text : text.replace(/[\t\r\n]+/g, ' ');
+  const keepsLines = multiline === true || (hasPersonalData === true && field !== 'note');
+  return keepsLines ? text : text.replace(/[\t\r\n]+/g, ' ');
 }
 
 function readCell(

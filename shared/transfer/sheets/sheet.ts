@@ -36,6 +36,8 @@ export type Column = Readonly<{
   aliases: readonly string[];
   /** Maintained by the shop: exported, but ignored on import. */
   computed: boolean;
+  /** The field can hold several lines, as G-code does. In other cells, a line break is read as a space. */
+  multiline?: boolean;
   write: (row: Fields) => string;
 }> &
   Pick<Codec<unknown>, 'read' | 'quantity'>;
@@ -110,6 +112,7 @@ export function columnsFor<F extends FieldMap>(
         header,
         aliases,
         computed: field.exportOnly === true,
+        multiline: field.schema.safeParse('one\ntwo').success,
         write: (row) => write(row[name]),
         read,
         quantity,
