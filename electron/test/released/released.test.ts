@@ -94,12 +94,17 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
     // What happens on opening, such as booking the ending, happens at a slightly different time.
     const isOpening = (time: unknown) => typeof time === 'number' && time >= at && time < at + 10 * MINUTE_MS;
     const isSame = (before: unknown, after: unknown) => isOpening(before) && isOpening(after);
-    const actual = await shop.api.answers(Object.keys(answers));
-    const differences = Object.entries(answers).flatMap(([path, answer]) => {
-      const expected = expectedOf(fixture, path, inIdOrder(answer));
-      return compare(expected, inIdOrder(actual[path]), { mayAdd: true, isSame }).map((line) => path + line);
-    });
-    expect(differences).toEqual([]);
+    const differences = async () => {
+      const actual = await shop.api.answers(Object.keys(answers));
+      return Object.entries(answers).flatMap(([path, answer]) => {
+        const expected = expectedOf(fixture, path, inIdOrder(answer));
+        return compare(expected, inIdOrder(actual[path]), { mayAdd: true, isSame }).map(
+          (line) => path + line,
+        );
+      });
+    };
+    // That build answered after it had tried its channels and stores again.
+    await expect.poll(differences, { interval: 500 }).toEqual([]);
   });
 
   it.runIf(stored)('decrypts every secret, and has the key of each printer and camera', async () => {
