@@ -50,7 +50,7 @@ export const printers: Translation<typeof english> = {
     empty: 'Leer',
     unrecorded: 'Nicht eingetragen',
     load: 'Einlegen …',
-    loadSlot: 'Platz {{slot}} belegen',
+    loadSlot: 'In Platz {{slot}} einlegen',
     loadInto: 'Eine Spule in Platz {{slot}} einlegen',
     unload: '{{spool}} herausnehmen',
     changeSlot: 'Das Filament in Platz {{slot}} wechseln',
