@@ -68,7 +68,10 @@ describe.runIf(canCreateNetworks)('discovery stays responsive and finds peers de
     await Promise.all([victim.waitForPeers(['friend']), friend.waitForPeers(['victim'])]);
     await flooding.waitForOutput(/^sent$/m, 60_000);
     const { drops } = await expectUnharmed();
-    expect(drops).toEqual({ 'too many from one source': expect.any(Number) as number });
+    // The friend's packets may fall into a slice whose shared allowance the flood has just used up.
+    const { 'too many from all sources': overflow = 0, ...others } = drops;
+    expect(others).toEqual({ 'too many from one source': expect.any(Number) as number });
+    expect(overflow).toBeLessThan((drops['too many from one source'] ?? 0) / 10);
   });
 
   it('an 18-byte packet that would hang the parser', async () => {
