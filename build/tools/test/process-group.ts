@@ -36,10 +36,11 @@ export async function runInGroup(
     received.push(name);
     killGroup(name);
   };
-  using _abort = signal && addAbortListener(signal, () => killGroup('SIGINT'));
+  const aborting = signal && addAbortListener(signal, () => killGroup('SIGINT'));
   for (const name of STOP_SIGNALS) process.on(name, forward);
   await once(child, 'exit');
   for (const name of STOP_SIGNALS) process.off(name, forward);
+  aborting?.[Symbol.dispose]();
   killGroup('SIGKILL');
   if (received[0] !== undefined) process.exit(128 + constants.signals[received[0]]);
   return child.exitCode === 0;
