@@ -116,7 +116,7 @@ class OldArchive {
 
   *records(): Generator<Fields> {
     for (const line of this.#lines)
-      for (const json of unpack(line).text.split('\n')) yield JSON.parse(this.#changed(json)) as Fields;
+      for (const json of unpack(line).text.split('\n')) yield this.#changed(json).record;
   }
 
   /** The snapshot records, with the changes made. */
@@ -127,11 +127,12 @@ class OldArchive {
   #repack(line: string): string {
     const { text, segment } = unpack(line);
     if (!this.#isAffected(text)) return line;
-    if (!segment) return JSON.stringify(['archived', { archive: this.#name, line: this.#changed(text) }]);
-    const jsons = text.split('\n').map((json) => this.#changed(json));
-    const { sha256, bytes } = compress(jsons);
-    const keys = jsons.flatMap((json) => {
-      const record = withAddedFields(this.#name, JSON.parse(json) as object) as Readonly<{ id: string }>;
+    if (!segment)
+      return JSON.stringify(['archived', { archive: this.#name, line: this.#changed(text).json }]);
+    const changed = text.split('\n').map((json) => this.#changed(json));
+    const { sha256, bytes } = compress(changed.map(({ json }) => json));
+    const keys = changed.flatMap((one) => {
+      const record = withAddedFields(this.#name, one.record) as Readonly<{ id: string }>;
       return archiveKeysOf(record).map((key) => [record.id, key] as const);
     });
     const { first, count, ids } = segment;
@@ -142,12 +143,14 @@ class OldArchive {
     return this.changes.some(({ containing }) => text.includes(containing));
   }
 
-  #changed(json: string): string {
-    return this.changes.reduce(
-      (text, { change, containing }) =>
-        text.includes(containing) ? canonical(change(JSON.parse(text) as Fields)) : text,
-      json,
-    );
+  #changed(json: string): Readonly<{ json: string; record: Fields }> {
+    let record = JSON.parse(json) as Fields;
+    for (const { change, containing } of this.changes) {
+      if (!json.includes(containing)) continue;
+      record = change(record);
+      json = canonical(record);
+    }
+    return { json, record };
   }
 }
 
