@@ -46,7 +46,7 @@ const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 8 * UI_TIMEOUT_MS
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   unit: { ...unit, include: filesEnding(''), exclude: [...NOT_UNIT, ...ISOLATED] },
   'unit-isolated': { ...unit, include: ISOLATED, exclude: NOT_UNIT, isolate: true },
-  // Simulations, and the mutants that they must catch. They only compute, so CI gives them the idle processor time.
+  // Simulations, the mutants that they must catch, and other tests that compute for long.
   sim: {
     ...inProcess,
     include: filesEnding('.sim'),
