@@ -5,11 +5,17 @@
  * field whose default suits the existing records. A release freezes the steps with its reader: delete them then.
  */
 import { migrateBooks } from './migrate-books.ts';
+import { assumeClearedPlates } from './migrate-ejection.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
 /** In the order in which they run. */
-const STEPS: readonly ((shop: OldShop) => void)[] = [dropRulesVersion, renameStoreFields, migrateBooks];
+const STEPS: readonly ((shop: OldShop) => void)[] = [
+  dropRulesVersion,
+  renameStoreFields,
+  migrateBooks,
+  assumeClearedPlates,
+];
 
 function dropRulesVersion({ header }: OldShop): void {
   delete header['v'];

@@ -60,6 +60,13 @@ const SNIPPET_PROBLEMS = [
 /** Why a snippet must not be sent. `text` is the placeholder or command at fault. */
 export type SnippetFault = Readonly<{ problem: (typeof SNIPPET_PROBLEMS)[number]; text: string }>;
 
+/** An edge of the area that a person says is cleared. */
+const areaEdge = (description: string, header: string) =>
+  input(z.int().min(0, 'must not be negative').max(10_000).nullable().default(null), {
+    description: `With \`clears: area\`, its ${description}. Null is the bed's edge.`,
+    csv: [header],
+  });
+
 export const printerEjectionFields = {
   selfClearing: input(z.boolean().default(false), {
     description: 'Whether a print that ejects its part counts as a confirmation that the plate is clear.',
@@ -82,6 +89,19 @@ export const printerEjectionFields = {
       'G-code for the end of each upload that does not eject by itself. Changing it needs `settings.manage`.',
     csv: ['Ejection G-code'],
   }),
+  pusherWidthMm: input(Length.default(40), {
+    description: 'The width of the head or scraper with which plain moves push parts off.',
+    csv: ['Pusher width (mm)'],
+  }),
+  clears: input(z.enum(['plate', 'area', 'assumed']).nullable().default(null), {
+    description:
+      'What an ejection clears whose path cannot be followed, such as a macro or a plate changer. With null, a person clears the plate. `assumed` counts as `plate` until a person answers. An edit of `ejectSnippet` that leaves this out resets it.',
+    csv: ['Clears'],
+  }),
+  clearsFromXMm: areaEdge('lowest X', 'Clears from X (mm)'),
+  clearsToXMm: areaEdge('highest X', 'Clears to X (mm)'),
+  clearsFromYMm: areaEdge('lowest Y', 'Clears from Y (mm)'),
+  clearsToYMm: areaEdge('highest Y', 'Clears to Y (mm)'),
   cycles: managed(Count.default(0), {
     description: 'The prints that have cleared the plate since a person last did.',
     derived: true,
@@ -107,6 +127,9 @@ export const Obstacle = z.enum([
   ...SNIPPET_PROBLEMS,
   'heightUnknown',
   'tooTall',
+  'reachUnknown',
+  'placeUnknown',
+  'outOfReach',
   'stackEmpty',
   'cycleLimit',
   'skipped',

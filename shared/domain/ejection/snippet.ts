@@ -7,8 +7,8 @@ import { fillPlaceholders, type Variables, withoutBraces } from './placeholders.
 import { CLEARANCE_MM, type KnownCommands, type SnippetFault } from './schema.ts';
 
 /** What a snippet is tried with before there is a print: a part that is tall enough for any sweep. */
-const SAMPLE_HEIGHT_MM = 100;
-const SAMPLE_SIZE_MM = 200;
+export const SAMPLE_HEIGHT_MM = 100;
+export const SAMPLE_SIZE_MM = 200;
 const END_MACRO = /PRINT_?END|END_?PRINT/;
 
 type Size = 'widthMm' | 'depthMm' | 'heightMm';
@@ -19,7 +19,7 @@ export const buildSize = (printer: Printer, plate: Plate | undefined, size: Size
 
 /**
  * The values of the slicers' placeholders, by name.
- * @param otherwise stands for each length that is not known
+ * @param otherwise stands for each length that is not known. Unless it is NaN, parts in unknown places cover the bed.
  */
 function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: number, otherwise: number) {
   const variables = new Map<string, number>();
@@ -34,7 +34,8 @@ function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: numbe
   define(buildSize(printer, plate, 'widthMm'), 'print_bed_max[0]', 'print_bed_size[0]', 'machine_width');
   define(buildSize(printer, plate, 'depthMm'), 'print_bed_max[1]', 'print_bed_size[1]', 'machine_depth');
   for (const axis of [0, 1]) {
-    const [min = otherwise, max = otherwise] = plate?.scan?.footprint?.[axis] ?? [];
+    const whole = Number.isNaN(otherwise) ? [] : [0, variables.get(`print_bed_max[${axis}]`)];
+    const [min = otherwise, max = otherwise] = plate?.scan?.footprint?.[axis] ?? whole;
     define(min, `first_layer_print_min[${axis}]`);
     define(max, `first_layer_print_max[${axis}]`);
     define(max - min, `first_layer_print_size[${axis}]`);
@@ -130,13 +131,15 @@ export function snippetFor(printer: Printer, plate: Plate | undefined, heightMm:
   return snippetFault(printer) ?? prepare(printer, variablesOf(printer, plate, heightMm ?? NaN, NaN));
 }
 
-/** The commands of a printer's snippet, for a tall part and for a flat one. */
-function sampleCommands(printer: Printer): GcodeCommand[] {
-  return [SAMPLE_HEIGHT_MM, 1].flatMap((heightMm) => {
-    const filled = fillPlaceholders(printer.ejectSnippet, sampleOf(printer, heightMm));
-    return typeof filled === 'string' ? commandsIn(withoutBraces(filled)) : [];
-  });
+/** A printer's snippet for a part of this height that covers the bed. Empty if a placeholder fails. */
+export function sampleSnippet(printer: Printer, heightMm: number): string {
+  const filled = fillPlaceholders(printer.ejectSnippet, sampleOf(printer, heightMm));
+  return typeof filled === 'string' ? withoutBraces(filled) : '';
 }
+
+/** The commands of a printer's snippet, for a tall part and for a flat one. */
+const sampleCommands = (printer: Printer): GcodeCommand[] =>
+  [SAMPLE_HEIGHT_MM, 1].flatMap((heightMm) => commandsIn(sampleSnippet(printer, heightMm)));
 
 /** The waits in a printer's snippet that Klipper skips without a word. See https://www.klipper3d.org/G-Codes.html. */
 export function ignoredWaits(printer: Printer): string[] {

@@ -42,6 +42,13 @@ export type PlateFilament = z.output<typeof PlateFilament>;
 const Extent = z.number().positive().nullable();
 const Volume = z.strictObject({ widthMm: Extent, depthMm: Extent, heightMm: Extent });
 
+const Span = z.tuple([z.number(), z.number()]).readonly();
+export const MAX_OBJECTS = 400;
+
+/** Something that stands apart on a plate: its lowest and highest X and Y, and its top, in mm. */
+const PlateObject = z.strictObject({ x: Span, y: Span, heightMm: z.number() });
+export type PlateObject = z.output<typeof PlateObject>;
+
 /** What a plate's moves say, from a scan of its whole program. */
 export const PlateScan = z.strictObject({
   /** The height of the highest extruding move, or null if the moves do not tell. */
@@ -53,6 +60,8 @@ export const PlateScan = z.strictObject({
     .array(z.tuple([z.number(), z.number()]))
     .length(2)
     .optional(),
+  /** Without skirts, brims and supports. Empty if the moves do not tell, and absent in an earlier release's scan. */
+  objects: z.array(PlateObject).max(MAX_OBJECTS).optional(),
   /**
    * Equal for two exports of one plate: a hash of its commands, materials and colours, without comments or pictures.
    * Absent if the moves could not be read, and then the plate equals no other.

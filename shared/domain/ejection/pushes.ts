@@ -1,0 +1,110 @@
+/** Follows plain G-code to the moves that push parts off the bed. It runs in `apply`, so it uses no trigonometry. */
+import type { PlateObject } from '../files/schema.ts';
+import { commandsIn, effectsOf, type GcodeCommand, Toolhead } from './gcode.ts';
+import type { KnownCommands } from './schema.ts';
+
+/** The lowest and highest X, and then Y, in mm. */
+export type Rectangle = readonly [x: Range, y: Range];
+type Range = readonly [min: number, max: number];
+type Point = readonly [x: number, y: number];
+
+/** A straight move with the nozzle no higher than `heightMm`. */
+export type Push = Readonly<{ from: Point; to: Point; heightMm: number }>;
+
+/** A part that the nozzle follows to within this of the bed's edge tips over it. */
+const EDGE_MM = 30;
+/** Footprints are rounded outwards. */
+const ROUNDING_MM = 1;
+/** Arcs, inches, offsets and firmware's own moves put the head elsewhere than straight lines would. */
+const HIDES_PATH = /^(?:G(?:[23]|20|27|38\S*|5[3-9]?|61)|M206|SET_GCODE_OFFSET)$/;
+
+function hidesPath(command: GcodeCommand, known: KnownCommands | undefined): boolean {
+  if (/^G\d/.test(command.name) || HIDES_PATH.test(command.name)) return HIDES_PATH.test(command.name);
+  return effectsOf(command, known).some((effect) => effect === 'unknown' || effect.startsWith('move'));
+}
+
+const minus = (a: Point, b: Point): Point => [a[0] - b[0], a[1] - b[1]];
+const dot = (a: Point, b: Point) => a[0] * b[0] + a[1] * b[1];
+const cross = (a: Point, b: Point) => a[0] * b[1] - a[1] * b[0];
+
+function continues({ from, to }: Push, next: Push): boolean {
+  const [step, nextStep] = [minus(to, from), minus(next.to, next.from)];
+  return to.join() === next.from.join() && cross(step, nextStep) === 0 && dot(step, nextStep) > 0;
+}
+
+const retraces = ({ from, to, heightMm }: Push, next: Push) =>
+  [to, from].join() === [next.from, next.to].join() && next.heightMm >= heightMm;
+
+/** The moves below `topMm` whose ends are known, or null if a command may move the head in a way that cannot be seen. */
+export function movesBelow(gcode: string, topMm: number, known?: KnownCommands): Push[] | null {
+  const head = new Toolhead();
+  const moves: Push[] = [];
+  for (const command of commandsIn(gcode)) {
+    if (hidesPath(command, known)) return null;
+    const { X, Y, Z } = head.position;
+    head.run(command);
+    if (effectsOf(command, known).includes('homeZ')) head.position.Z = NaN;
+    const to = [head.position.X, head.position.Y] as const;
+    const move = { from: [X, Y], to, heightMm: Math.max(Z, head.position.Z) } as const;
+    const step = minus(to, move.from);
+    if (!(dot(step, step) > 0 && move.heightMm < topMm)) continue;
+    const last = moves.at(-1);
+    // The way back meets nothing.
+    if (last && retraces(last, move)) continue;
+    if (last === undefined || !continues(last, move)) moves.push(move);
+    else moves.splice(-1, 1, { from: last.from, to, heightMm: Math.max(last.heightMm, move.heightMm) });
+  }
+  return moves;
+}
+
+/** Whether a move ends at an edge of the bed that it was heading for. */
+export const leavesBed = ({ from, to }: Push, bed: Rectangle): boolean =>
+  ([0, 1] as const).some((axis) =>
+    to[axis] < from[axis]
+      ? to[axis] <= bed[axis][0] + EDGE_MM
+      : to[axis] > from[axis] && to[axis] >= bed[axis][1] - EDGE_MM,
+  );
+
+/** Whether a push begins behind an object, and meets its middle below its top. A glancing blow only turns a part. */
+export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: number): boolean {
+  const step = minus(push.to, push.from);
+  const length = Math.sqrt(dot(step, step));
+  const ahead = x.flatMap((one) => y.map((other) => dot(minus([one, other], push.from), step) / length));
+  const middle = minus([(x[0] + x[1]) / 2, (y[0] + y[1]) / 2], push.from);
+  return (
+    push.heightMm < heightMm &&
+    Math.abs(cross(step, middle)) / length <= widthMm / 2 &&
+    Math.min(...ahead) >= -ROUNDING_MM &&
+    Math.min(...ahead) < length + EDGE_MM
+  );
+}
+
+/**
+ * The rectangles that pushes along X or Y clear wholly. Neighbouring lanes of one direction are joined.
+ * @param roomMm what is left free in front of each push's beginning
+ */
+export function sweptAreas(pushes: readonly Push[], widthMm: number, roomMm = 0): Rectangle[] {
+  return ([0, 1] as const).flatMap((along) =>
+    [1, -1].flatMap((sign) => {
+      const across = along === 0 ? 1 : 0;
+      const lanes = pushes
+        .filter(({ from, to }) => from[across] === to[across] && sign * (to[along] - from[along]) > 0)
+        .map(({ from }) => ({ at: from[across], start: sign * from[along] + roomMm }))
+        .sort((a, b) => a.at - b.at);
+      // Each beginning is tried as the area's, so that a short push does not shorten the long ones beside it.
+      return [...new Set(lanes.map(({ start }) => start))].flatMap((start) => {
+        const bands: [number, number][] = [];
+        for (const { at } of lanes.filter((lane) => lane.start <= start)) {
+          const last = bands.at(-1);
+          if (last && at - widthMm / 2 <= last[1]) last[1] = at + widthMm / 2;
+          else bands.push([at - widthMm / 2, at + widthMm / 2]);
+        }
+        const length: Range = sign > 0 ? [start, Infinity] : [-Infinity, -start];
+        return bands.map((band): Rectangle => (along === 0 ? [length, band] : [band, length]));
+      });
+    }),
+  );
+}
+
+export const contains = (outer: Rectangle, inner: Rectangle): boolean =>
+  ([0, 1] as const).every((axis) => inner[axis][0] >= outer[axis][0] && inner[axis][1] <= outer[axis][1]);

@@ -1,0 +1,115 @@
+/**
+ * Whether an ejection reaches every part. Plain moves are followed. Of anything else, such as a macro or a plate
+ * changer, only a person can say what it clears.
+ */
+import type { Plate } from '../files/schema.ts';
+import type { LibraryFile, Printer } from '../model.ts';
+import { contains, leavesBed, movesBelow, type Push, reaches, type Rectangle, sweptAreas } from './pushes.ts';
+import type { Obstacle } from './schema.ts';
+import { buildSize, SAMPLE_HEIGHT_MM, SAMPLE_SIZE_MM, sampleSnippet } from './snippet.ts';
+
+/** A rectangle on the bed, in the printer's coordinates and in mm. */
+export type BedArea = Readonly<{ minX: number; maxX: number; minY: number; maxY: number }>;
+
+/** A snippet's branches may differ by the part's height. The first must be tall enough for any push. */
+const SAMPLE_HEIGHTS_MM = [SAMPLE_HEIGHT_MM, 20, 2];
+
+const bedOf = (printer: Printer, plate?: Plate): Rectangle => [
+  [0, buildSize(printer, plate, 'widthMm') ?? SAMPLE_SIZE_MM],
+  [0, buildSize(printer, plate, 'depthMm') ?? SAMPLE_SIZE_MM],
+];
+
+const movesOf = (printer: Printer, gcode: string, topMm: number) =>
+  movesBelow(gcode, topMm, printer.connection?.commands);
+
+/** Records are immutable, and the planner asks about every job. */
+const samples = new WeakMap<Printer, readonly Push[]>();
+
+/** The snippet's moves through a tall part that covers the bed. Empty if it clears the plate in a way that cannot be seen. */
+function sampleMoves(printer: Printer): readonly Push[] {
+  const known = samples.get(printer);
+  if (known) return known;
+  const paths = SAMPLE_HEIGHTS_MM.map((mm) => movesOf(printer, sampleSnippet(printer, mm), mm));
+  const moves = printer.stackSize !== null || paths.includes(null) ? [] : (paths[0] ?? []);
+  samples.set(printer, moves);
+  return moves;
+}
+
+/** Whether the printer's snippet is plain moves that push, so that nobody has to say what it clears. */
+export const isFollowed = (printer: Printer): boolean => sampleMoves(printer).length > 0;
+
+/** Whether a person has yet to say what the printer's snippet or plate changer clears. */
+export const isReachOpen = (printer: Printer): boolean =>
+  printer.selfClearing &&
+  (printer.clears ?? 'assumed') === 'assumed' &&
+  printer.ejectSnippet !== '' &&
+  !isFollowed(printer);
+
+const statedArea = (printer: Printer): Rectangle => [
+  [printer.clearsFromXMm ?? -Infinity, printer.clearsToXMm ?? Infinity],
+  [printer.clearsFromYMm ?? -Infinity, printer.clearsToYMm ?? Infinity],
+];
+
+/** Where the plate's parts are, or undefined if its moves do not tell. */
+function placesOf(plate: Plate | undefined): Rectangle[] | undefined {
+  const { objects = [], footprint: [x, y] = [] } = plate?.scan ?? {};
+  if (objects.length > 0) return objects.map((object) => [object.x, object.y]);
+  return x && y && [[x, y]];
+}
+
+/** Why the plate's parts may lie outside what a person has said that the printer clears, or null. */
+export function statedObstacle(printer: Printer, plate: Plate | undefined): Obstacle | null {
+  if (printer.clears === null) return 'reachUnknown';
+  if (printer.clears !== 'area') return null;
+  const places = placesOf(plate);
+  if ((places ?? [bedOf(printer, plate)]).every((place) => contains(statedArea(printer), place))) return null;
+  return places ? 'outOfReach' : 'placeUnknown';
+}
+
+/** Why the snippet, filled in for the plate as `gcode`, may leave a part behind, or null. */
+export function reachObstacle(printer: Printer, plate: Plate | undefined, gcode: string): Obstacle | null {
+  const { heightMm = null, objects = [] } = plate?.scan ?? {};
+  const moves = isFollowed(printer) ? movesOf(printer, gcode, heightMm ?? Infinity) : null;
+  if (moves === null) return statedObstacle(printer, plate);
+  if (heightMm === null) return 'heightUnknown';
+  const bed = bedOf(printer, plate);
+  const pushes = moves.filter((move) => leavesBed(move, bed));
+  const places = placesOf(plate);
+  const [whole = bed] = places ?? [];
+  // Without its objects, a plate counts as one part if it has only one, and otherwise as full.
+  const [x, y] = whole;
+  const known = objects.length === 0 && places && plate?.objectCount === 1 ? [{ x, y, heightMm }] : objects;
+  const isCleared =
+    known.length > 0
+      ? known.every((object) => pushes.some((push) => reaches(push, object, printer.pusherWidthMm)))
+      : sweptAreas(pushes, printer.pusherWidthMm).some((area) => contains(area, whole));
+  return isCleared ? null : known.length > 0 ? 'outOfReach' : 'placeUnknown';
+}
+
+/**
+ * The part of the bed to which an automatic slice has to keep, so that the printer can clear it. Null if there is no
+ * limit, or no area that is known to be cleared. A part that is wider than the area may still be pushed off, if it
+ * stands alone in the middle.
+ * @param profile the file whose settings the slice gets, including its end code and its bed
+ */
+export function clearedArea(printer: Printer, profile?: LibraryFile): BedArea | null {
+  if (!printer.selfClearing) return null;
+  const bed = bedOf(printer, profile?.plates[0]);
+  const [[, width], [, depth]] = bed;
+  const { pusherWidthMm } = printer;
+  const pushes = sampleMoves(printer).filter((move) => leavesBed(move, bed));
+  const stated = printer.clears === 'area' ? [statedArea(printer)] : [];
+  // The head comes down behind the parts.
+  const areas =
+    isFollowed(printer) && !profile?.ejects ? sweptAreas(pushes, pusherWidthMm, pusherWidthMm / 2) : stated;
+  const size = ({ minX, maxX, minY, maxY }: BedArea) => Math.max(0, maxX - minX) * Math.max(0, maxY - minY);
+  const [largest] = areas
+    .map(([x, y]) => ({
+      minX: Math.max(0, x[0]),
+      maxX: Math.min(width, x[1]),
+      minY: Math.max(0, y[0]),
+      maxY: Math.min(depth, y[1]),
+    }))
+    .sort((a, b) => size(b) - size(a));
+  return largest && size(largest) > 0 && size(largest) < width * depth ? largest : null;
+}
