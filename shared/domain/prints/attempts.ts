@@ -239,7 +239,9 @@ export const endAttempt = command(
     if (subject === undefined || subject.print.attempt.state === 'uploading') return STALE_REPORT;
     const { printer, job } = subject;
     const reading = ending.reading ?? subject.print.reading;
-    const { fileName: file, runId } = subject.print.attempt;
+    const file = subject.print.attempt.fileName;
+    // The owner may have seen nothing of the run but its end.
+    const runId = subject.print.attempt.runId ?? ending.shown?.runId ?? null;
     // A person who has called the print a failure knows more about its parts than its position tells.
     const stoppedAtEnd =
       ending.outcome !== 'done' &&

@@ -240,6 +240,17 @@ describe('with a clock that is set in between', () => {
     expect(shop.advance(DAY_MS).do(entry('b', shop.now, { file })).prints.size).toBe(2);
   });
 
+  it('an upload whose id came only with its end is one print with its result, whatever is told in between', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR_MS);
+    const shown = { file: shop.print(id).attempt?.fileName, runId: '12' };
+    shop.do(reportsOf(shop, 'P1').end('done', { shown })).advance(HOUR_MS);
+    const late = { historyKey: null, runId: '11', order: { after: '', index: 0 } };
+    shop.do(entry('', shop.now, late)).advance(HOUR_MS);
+    end(shop, { ...shown, shows: 'result', seen: 'result' });
+    expect(shop.prints.size).toBe(2);
+  });
+
   it('a settled upload is one print with the entry of its interruption', () => {
     const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
     shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR_MS);
