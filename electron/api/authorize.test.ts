@@ -79,6 +79,7 @@ describe.each<{ level: Level; principal: Principal }>([
 
 it('allows the v1 client only the commands of the original API, until that is turned off', async () => {
   const solo = shop();
+  await solo.execute({ type: 'settings.edit', v1Enabled: true });
   const client = authorize(solo, V1_CLIENT);
   const allowed = [];
   for (const { command } of COMMAND_CASES)
@@ -134,6 +135,7 @@ it('refuses an upload whose sender is demoted before it ends', async () => {
 
 it('gives each principal its own idempotency keys', async () => {
   const solo = shop();
+  await solo.execute({ type: 'settings.edit', v1Enabled: true });
   const command = { type: 'printer.create', maker: 'Prusa', model: 'MK4S' } as const;
   const clients = [OWNER, ADMIN, OPERATOR, V1_CLIENT].map((principal) => authorize(solo, principal));
   for (const client of [...clients, ...clients]) await client.execute(command, { key: 'shared-key' });

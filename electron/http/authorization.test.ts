@@ -175,6 +175,7 @@ it.each<Record<string, string>>([{}, { authorization: `Bearer ${OWNER_TOKEN}` }]
   async (headers) => {
     const id = randomUUID();
     server.solo.report(file('a.gcode'));
+    await server.solo.execute({ type: 'settings.edit', v1Enabled: true });
     await server.solo.execute(job(id, { fileId: fileId('a.gcode') }));
     const { status, body } = await call(
       server,

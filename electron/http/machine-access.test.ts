@@ -129,5 +129,8 @@ it.each<[client: Scope | 'owner' | 'anonymous' | 'printer', open: string[]]>([
   const dispatch = (id: string) =>
     solo.report({ type: 'job.dispatch', id, printer: 'P1', after: null, decision: 'next' }).ok;
   expect(dispatch('ABS')).toBe(false);
-  if (client === 'submitter') expect(dispatch('New')).toBe(true);
+  if (client !== 'submitter') return;
+  expect(dispatch('New')).toBe(false);
+  await solo.execute({ type: 'job.approve', id: 'New' });
+  expect(dispatch('New')).toBe(true);
 });

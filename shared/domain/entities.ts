@@ -19,7 +19,7 @@ import { slicerFields, slicingFields } from './slicing/schema.ts';
 import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
-import { credentialFields, tokenFields, userFields } from './access/schema.ts';
+import { credentialFields, formerNameFields, tokenFields, userFields } from './access/schema.ts';
 import { extraFieldFields, spoolmanSettingFields, vendorFields } from './spoolman/schema.ts';
 import { storeFields } from './stores/schema.ts';
 import { secretFields } from './secrets/schema.ts';
@@ -74,6 +74,7 @@ const ALL_TABLES = {
   stores: { fields: storeFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
+  formerNames: { fields: formerNameFields },
   ...PRIVATE,
 };
 

@@ -149,12 +149,18 @@ it('joins spellings of one customer, and can be limited to one job', () => {
   expect(report(shop, { job: 'J2' }).total).toMatchObject({ prints: 1, printSeconds: 7_200 });
 });
 
-it('charges a job to its submitter, whoever starts it', () => {
+it('charges a job to its submitter, whoever starts it, also once they are removed', () => {
   const shop = newShop().do(...PEOPLE);
   shop.as(SUBMITTER).do(job('J'));
   shop
     .as(OPERATOR)
-    .do({ type: 'job.start', id: 'J', printer: 'A', spool: 'S' }, { type: 'job.finish', id: 'J' });
+    .do(
+      { type: 'job.approve', id: 'J' },
+      { type: 'job.start', id: 'J', printer: 'A', spool: 'S' },
+      { type: 'job.finish', id: 'J' },
+    );
+  expect(report(shop, { by: 'person' }).rows).toMatchObject([{ name: 'Sam' }]);
+  shop.as().do({ type: 'user.remove', id: SUBMITTER.id });
   expect(report(shop, { by: 'person' }).rows).toMatchObject([{ name: 'Sam' }]);
 });
 

@@ -2,6 +2,7 @@
  * Builds reports from live and archived prints. The generators yield after each print or row, and the state must
  * not change until they return. docs/guide/reports.md defines the figures.
  */
+import { senderName } from '../domain/access/names.ts';
 import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/reports.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
@@ -50,7 +51,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
       return { ...named(job?.customer ?? ''), key: customerKey(job?.customer ?? '') };
     case 'person': {
       const id = job?.submittedBy ?? null;
-      return named(id === null ? print.operator : ((shop.users.get(id) ?? shop.tokens.get(id))?.name ?? id));
+      return named(id === null ? print.operator : (senderName(shop, id) ?? id));
     }
   }
 }

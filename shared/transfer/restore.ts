@@ -95,6 +95,7 @@ class RestorePlanner {
     const settings = {
       ...exported,
       approvalRequired: exported.approvalRequired || current.approvalRequired,
+      approvalWaived: current.approvalWaived,
       dispatchPaused: current.dispatchPaused,
       printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,

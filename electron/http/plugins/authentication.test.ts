@@ -157,14 +157,15 @@ describe('without a credential', () => {
 });
 
 describe('the original API', () => {
-  it('is open until the setting closes it', async () => {
+  it('is closed once sign-in is on, until an admin opens it', async () => {
     const served = await serve();
-    expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(201);
-    await write(served, 'PATCH', '/settings', { v1Enabled: false }, OWNER);
+    expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(401);
     for (const path of ['/api/v1/printers', '/proxy/api/v1/jobs', '/NodeStatus']) {
       expect((await call(served, 'GET', path)).status).toBe(401);
       expect((await call(served, 'GET', path, undefined, OWNER)).status).toBe(200);
     }
+    await write(served, 'PATCH', '/settings', { v1Enabled: true }, OWNER);
+    expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(201);
   });
 
   it("checks a token's role on the LAN, and marks its writes", async () => {

@@ -4,6 +4,7 @@
  * Add a step for each change to the stored form, and test it in `migrate.test.ts`. A new table needs none, nor does a new
  * field whose default suits the existing records. A release freezes the steps with its reader: delete them then.
  */
+import { migrateAccess } from './migrate-access.ts';
 import { migrateBooks } from './migrate-books.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
 import { type Fields, OldShop } from './old-shop.ts';
@@ -15,6 +16,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   renameStoreFields,
   migrateBooks,
   assumeClearedPlates,
+  migrateAccess,
 ];
 
 function dropRulesVersion({ header }: OldShop): void {

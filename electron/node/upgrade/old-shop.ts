@@ -46,9 +46,12 @@ export class OldShop {
     return rows;
   }
 
-  /** An archive's records with the changes so far, oldest first. If an id comes again, the later record counts. */
-  archived(name: ArchiveName): Iterable<Fields> {
-    return this.#archives.get(name)?.records() ?? [];
+  /**
+   * An archive's records with the changes so far, oldest first. If an id comes again, the later record counts.
+   * @param matching skips the records whose stored JSON does not match, which saves parsing them
+   */
+  archived(name: ArchiveName, matching?: RegExp): Iterable<Fields> {
+    return this.#archives.get(name)?.records(matching) ?? [];
   }
 
   /**
@@ -114,9 +117,10 @@ class OldArchive {
     this.#lines.push(line);
   }
 
-  *records(): Generator<Fields> {
+  *records(matching?: RegExp): Generator<Fields> {
     for (const line of this.#lines)
-      for (const json of unpack(line).text.split('\n')) yield this.#changed(json).record;
+      for (const json of unpack(line).text.split('\n'))
+        if (matching?.test(json) ?? true) yield this.#changed(json).record;
   }
 
   /** The snapshot records, with the changes made. */

@@ -139,6 +139,9 @@ const ROWS = [
 
 const AFTER_12: Differences = {
   counters: [newPositions],
+  // The fixtures have sign-in on, and their tokens are the owner's.
+  settings: [set('v1Enabled', false), set('approvalWaived', false)],
+  tokens: [set('person', null)],
   // A created printer is logged with all its fields.
   activity: [unchecked('changes.after.usageFrom')],
   journals: ROWS,

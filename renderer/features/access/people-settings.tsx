@@ -6,6 +6,7 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { useIdentity, usePeople, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
 import { AddName, AddPerson, EditPerson, RevokeAccess, SetCredential } from './person-dialogs.tsx';
@@ -18,6 +19,8 @@ export function PeopleSettings() {
   const { t } = useTranslator();
   const people = usePeople();
   const signsIn = useRequiresSignIn();
+  // A submitter's token turns approval on without sign-in.
+  const hasApproval = [useShopSetting('approvalRequired'), useShopSetting('approvalWaived')].includes(true);
   const [open, setOpen] = useState<Open | null>(null);
   const state = signsIn ? 'on' : 'off';
   return (
@@ -40,13 +43,14 @@ export function PeopleSettings() {
           <PersonRow key={person.id} person={person} onAction={(action) => setOpen({ action, person })} />
         ))}
       </ul>
-      {signsIn ? (
+      {(signsIn || hasApproval) && (
         <ShopToggle
           setting="approvalRequired"
           name={t('account.approval.name')}
           description={t('account.approval.description')}
         />
-      ) : (
+      )}
+      {!signsIn && (
         <SettingsRow
           name={t('account.people.signIn.name')}
           description={t('account.people.signIn.description')}

@@ -7,6 +7,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useAuth, useIdentity, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePickedPerson } from '../../store/preferences/person-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
 import { useClients } from '../../store/clients.ts';
@@ -162,12 +163,16 @@ type RevokeProps = DialogProps &
 
 /** Confirms removing a person or revoking a token. */
 export function RevokeAccess({ type, record: { id, name }, onClose }: RevokeProps) {
-  const { t } = useTranslator();
+  const { t, andList } = useTranslator();
+  const tokens = [...useTable('tokens').values()].flatMap((token) => (token.person === id ? token.name : []));
   const { manage } = useClients().access;
   return (
     <Modal
       title={t(`account.${type}.title`, { name })}
-      description={t(`account.${type}.description`)}
+      description={[
+        t(`account.${type}.description`),
+        ...(tokens.length > 0 ? [t('account.removeUser.tokens', { names: andList(tokens) })] : []),
+      ].join(' ')}
       onClose={onClose}
     >
       <AccessForm

@@ -264,6 +264,7 @@ describe('formatActivity', () => {
     expect(Array.from({ length: activity.length }, (_, n) => formatAction(ENGLISH, activity.at(n)!))).toEqual(
       [
         'added Ada as Admin',
+        'turned off the v1 API',
         'added Ben as Viewer',
         'renamed a person: Ben → Bo',
         'changed the role of Bo to Operator',
@@ -278,7 +279,6 @@ describe('formatActivity', () => {
         'deleted the secret xl',
         'deleted all secrets',
         'turned on job approval',
-        'turned off the v1 API',
         'turned off job approval',
         'turned on the v1 API',
       ],

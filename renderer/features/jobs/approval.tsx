@@ -1,6 +1,7 @@
 import { Ban, Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
+import { senderName } from '#shared/domain/access/names.ts';
 import { reviewOf } from '#shared/domain/jobs/approval.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { Note } from '#shared/domain/text.ts';
@@ -16,8 +17,7 @@ type JobProps = Readonly<{ job: Job }>;
 
 /** The name of the person or API token that created the job. */
 export function useSubmitter({ submittedBy }: Job): string | undefined {
-  const id = submittedBy ?? '';
-  return useReplica(({ tables }) => (tables.users.get(id) ?? tables.tokens.get(id))?.name);
+  return useReplica(({ tables }) => senderName(tables, submittedBy));
 }
 
 /** An edit that appears this shortly before a click has not been read. */

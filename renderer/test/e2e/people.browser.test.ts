@@ -68,8 +68,6 @@ it("turns a submitter's model into an order in their name, which they can withdr
 
 it("declines a submitter's model with a reason", async () => {
   const { ada, sam } = await openBoth();
-  const approval = ada.getByRole('switch', { name: 'Require approval' });
-  await approval.check();
   const chooser = sam.waitForEvent('filechooser');
   await button(sam, 'Send a print').click();
   await (
@@ -77,20 +75,17 @@ it("declines a submitter's model with a reason", async () => {
   ).setFiles({ name: 'tower.stl', mimeType: 'model/stl', buffer: binaryStlOf(box(20, 20, 90)) });
   const row = sam.getByRole('listitem', { name: 'tower' });
   await expectText(row, 'Waiting to be sliced');
-  await approval.uncheck();
   await goTo(ada, 'Today');
-  await todayRow(ada, /tower/).getByRole('link', { name: 'tower' }).click();
-  await expectText(ada.getByRole('main'), 'Sam asks for 1.');
-  await button(ada, 'Decline…').click();
+  await expectText(todayRow(ada, /tower/), 'Sam');
+  await button(todayRow(ada, /tower/), 'Decline order').click();
   await ada.getByRole('dialog').getByLabel('Reason').fill('Too tall');
-  await button(ada, 'Decline order').click();
+  await button(ada.getByRole('dialog'), 'Decline order').click();
   await expectText(row, 'Declined', 'Too tall');
 });
 
 it('gives a submitter one page, to send prints and follow their own', async () => {
   const { shop } = fixture();
   const { ada, sam } = await openBoth();
-  await ada.getByRole('switch', { name: 'Require approval' }).check();
   await goTo(ada, 'Jobs');
   await dropFiles(ada, samplePath('cable-clips.gcode'));
   await jobOf(ada, 'J-0001').waitFor();
@@ -168,15 +163,15 @@ it("changes one's own password, and signs out only the other browsers", async ()
   await button(other, 'Signed in as Sam').waitFor();
 });
 
-it('closes and reopens the original API on another workstation', async () => {
+it('opens and closes the original API on another workstation', async () => {
   const { shop, ui } = fixture();
   const page = await ui.open(1);
   await openSettings(page, 'integrations');
   await page.getByRole('region', { name: 'API access' }).locator('summary').click();
   const toggle = page.getByRole('switch', { name: 'Original API' });
   const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
-  await toggle.uncheck();
-  await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(401);
   await toggle.check();
   await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(200);
+  await toggle.uncheck();
+  await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(401);
 });

@@ -79,7 +79,6 @@ it("approves a submitter's job, keeps drafts apart and signs in while read-only"
   const { shop, ui } = fixture();
   const owner = await ui.open(1);
   await setUpPeople(owner);
-  await owner.getByRole('switch', { name: 'Require approval' }).check();
 
   const page = await ui.openExternal(`${shop.url(2)}/#/jobs`);
   await signIn(page, { Name: 'Sam', Password: 'not the password' });

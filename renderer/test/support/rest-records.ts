@@ -1,5 +1,6 @@
 /** Reads records over REST, for comparison with the UI. */
 import { z } from 'zod';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
 
 export type ListName = 'printers' | 'filaments' | 'jobs';
@@ -12,7 +13,7 @@ export async function fetchList(
   number: number,
   list: ListName,
 ): Promise<readonly Record<string, unknown>[]> {
-  const response = await fetch(`${shop.url(number)}/api/v1/${list}`);
+  const response = await fetchAsOwner(`${shop.url(number)}/api/v1/${list}`);
   if (!response.ok) throw new Error(`${list} of workstation ${number}: HTTP ${response.status}`);
   return Rows.parse(await response.json());
 }

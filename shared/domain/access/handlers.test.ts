@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CommandSchema } from '../commands.ts';
 import { ADMIN, OPERATOR, PEOPLE, token, user, VIEWER } from '../testing/people.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
+import { senderName } from './names.ts';
 import { OWNER, requiresSignIn } from './permissions.ts';
 
 const shop = () => new ShopFixture().do(...PEOPLE);
@@ -64,6 +65,19 @@ describe('people', () => {
     expect(fixture.users.get(VIEWER.id)).toMatchObject({ hasPassword: false, passwordVersion: 2 });
   });
 
+  it('lose the tokens that outrank them, all of them once removed, and keep their name', () => {
+    const fixture = shop().do(user('Ben', 'admin'));
+    const ben = { kind: 'user', id: 'U-0005' } as const;
+    fixture.as(ben).do(token('Script', 'admin'), token('Scale', 'spoolman'));
+    fixture.as({ kind: 'token', id: 'T-0001' }).do(token('Made by the script', 'viewer'));
+    fixture.as(ADMIN).do(token('Ada’s', 'admin'), { type: 'user.edit', id: ben.id, role: 'operator' });
+    expect([...fixture.tokens.keys()]).toEqual(['T-0002', 'T-0003', 'T-0004']);
+    fixture.do({ type: 'user.remove', id: ben.id });
+    expect([...fixture.tokens.keys()]).toEqual(['T-0004']);
+    expect(fixture.credentials.has('T-0002')).toBe(false);
+    expect([ben.id, 'T-0001'].map((id) => senderName(fixture, id))).toEqual(['Ben', 'Script']);
+  });
+
   it('can be turned off, which keeps tokens and does not reuse ids', () => {
     const fixture = shop()
       .as(OWNER)
@@ -92,10 +106,10 @@ it('logs access changes without hashes, and does not undo them', () => {
   const fixture = shop().do(
     token('Script', 'admin'),
     { type: 'token.revoke', id: 'T-0001' },
-    { type: 'settings.edit', v1Enabled: false },
+    { type: 'settings.edit', v1Enabled: true },
   );
-  expect(fixture.archive.activity.length).toBe(7);
-  for (const id of '1234567') {
+  expect(fixture.archive.activity.length).toBe(9);
+  for (const id of '123456789') {
     expect(JSON.stringify(fixture.archive.activity.get(id))).not.toMatch(/hash/i);
     expect(fixture.refusal({ type: 'activity.undo', id })).toMatchObject({ code: 'notUndoable' });
   }

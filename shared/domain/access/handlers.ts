@@ -2,12 +2,13 @@
 import { z } from 'zod';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { accept, ById, command, forbidden, NO_PARAMS, notFound, refuse } from '../handler.ts';
-import type { CommandResult } from '../results.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { closeOpenApi, requireApproval } from '../settings/safe-defaults.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, Id, sameText } from '../text.ts';
+import { Id, inIdOrder, sameText } from '../text.ts';
 import { logAccessEvent } from './actor.ts';
-import { can, canSignIn, OWNER, principalId } from './permissions.ts';
-import { credentialFields, Hash, tokenFields, type User, userFields } from './schema.ts';
+import { can, canSignIn, OWNER, permissionsOf, principalId, ROLE_PERMISSIONS } from './permissions.ts';
+import { credentialFields, Hash, type Token, tokenFields, type User, userFields } from './schema.ts';
 
 const UserHashes = z.object({ passwordHash: Hash.nullable(), pinHash: Hash.nullable() });
 
@@ -25,7 +26,12 @@ const hasAdmin = (draft: Draft, except?: Id) =>
 const isLastAdmin = (draft: Draft, id: Id) => hasAdmin(draft) && !hasAdmin(draft, id);
 
 /** Writes a person along with the given hashes. Once sign-in is on, refuses to leave them without a way in. */
-function putUser(draft: Draft, user: User, hashes: Partial<z.output<typeof UserHashes>>): CommandResult {
+function putUser(
+  draft: Draft,
+  user: User,
+  hashes: Partial<z.output<typeof UserHashes>>,
+  meta: Meta,
+): CommandResult {
   const { id } = user;
   const credential = newRecord(credentialFields, {
     ...draft.get('credentials', id),
@@ -39,14 +45,40 @@ function putUser(draft: Draft, user: User, hashes: Partial<z.output<typeof UserH
   if (signsIn && user.role !== 'admin' && !hasAdmin(draft))
     return refuse({ code: 'firstAdmin', params: NO_PARAMS });
   const passwordVersion = user.passwordVersion + (hashes.passwordHash === undefined ? 0 : 1);
+  if (signsIn && !hasAdmin(draft)) closeOpenApi(draft, meta);
+  if (signsIn && user.role === 'submitter') requireApproval(draft, meta);
   draft.put('credentials', credential);
   draft.put('users', { ...user, hasPassword, hasPin, passwordVersion });
   return accept(id);
 }
 
-function removeWithCredential(draft: Draft, table: 'users' | 'tokens', id: Id): void {
+function removeWithCredential(draft: Draft, table: 'users' | 'tokens', { id, name }: User | Token): void {
+  draft.put('formerNames', { id, name });
   draft.remove(table, id);
   draft.remove('credentials', id);
+}
+
+function revoke(draft: Draft, token: Token, meta: Meta): void {
+  removeWithCredential(draft, 'tokens', token);
+  logAccessEvent(draft, meta, 'token.revoke', token.name);
+}
+
+/** Revokes those of a person's tokens that can do what the person no longer can. */
+function revokeExcessTokens(draft: Draft, id: Id, meta: Meta): void {
+  const role = draft.get('users', id)?.role;
+  const exceeds = (token: Token) =>
+    role === undefined ||
+    permissionsOf(draft.access, { kind: 'token', id: token.id }).some(
+      (one) => !ROLE_PERMISSIONS[role].includes(one),
+    );
+  const own = [...draft.all('tokens')].filter(({ person }) => person === id);
+  for (const token of own.filter(exceeds).sort(inIdOrder)) revoke(draft, token, meta);
+}
+
+/** The person who sent a command, or whose token did. */
+function personBehind(draft: Draft, { actor: { principal } }: Meta): Id | null {
+  if (principal?.kind === 'token') return draft.get('tokens', principal.id)?.person ?? null;
+  return principal?.kind === 'user' ? principal.id : null;
 }
 
 /** Given a password or PIN, someone who was only a name keeps their record. */
@@ -59,7 +91,7 @@ export const createUser = command(
     if (known && (canSignIn(known) || (passwordHash ?? pinHash) === null)) return duplicateName(name);
     logAccessEvent(draft, meta, 'user.create', name, role);
     const user = known ?? newRecord(userFields, { ...inputs, id: draft.newId('users'), createdAt: meta.at });
-    return putUser(draft, { ...user, ...inputs }, { passwordHash, pinHash });
+    return putUser(draft, { ...user, ...inputs }, { passwordHash, pinHash }, meta);
   },
 );
 
@@ -75,6 +107,8 @@ export const editUser = command(
     if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
     if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
     draft.put('users', { ...user, ...omitUndefined(fields) });
+    if (role === 'submitter' && canSignIn(user)) requireApproval(draft, meta);
+    revokeExcessTokens(draft, id, meta);
     return accept(id);
   },
 );
@@ -91,7 +125,7 @@ export const setCredentials = command(
     if (user === undefined) return noUser(id);
     if (hashes.passwordHash !== undefined) logAccessEvent(draft, meta, 'user.setPassword', user.name);
     if (hashes.pinHash !== undefined) logAccessEvent(draft, meta, 'user.setPin', user.name);
-    return putUser(draft, user, hashes);
+    return putUser(draft, user, hashes, meta);
   },
 );
 
@@ -99,8 +133,9 @@ export const removeUser = command({ permission: 'access.manage' }, ById, (draft,
   const user = draft.get('users', id);
   if (user === undefined) return noUser(id);
   if (isLastAdmin(draft, id)) return lastAdmin(user);
-  removeWithCredential(draft, 'users', id);
+  removeWithCredential(draft, 'users', user);
   logAccessEvent(draft, meta, 'user.remove', user.name);
+  revokeExcessTokens(draft, id, meta);
   return accept(id);
 });
 
@@ -109,8 +144,9 @@ export const removeAllUsers = command(
   { permission: 'access.disable' },
   z.object({}),
   (draft, _body, meta) => {
-    const ids = Array.from(draft.all('users'), ({ id }) => id).sort(byId);
-    for (const id of ids) removeWithCredential(draft, 'users', id);
+    const users = [...draft.all('users')].sort(inIdOrder);
+    for (const user of users) removeWithCredential(draft, 'users', user);
+    const ids = users.map(({ id }) => id);
     if (ids.length > 0) logAccessEvent(draft, meta, 'user.removeAll');
     return { ok: true, id: ids[0] ?? '', ids };
   },
@@ -122,9 +158,18 @@ export const createToken = command(
   (draft, { tokenHash, printer = null, ...inputs }, meta) => {
     if (printer !== null && !draft.get('printers', printer)) return notFound('printers', printer);
     const id = draft.newId('tokens');
-    draft.put('tokens', { ...inputs, id, printer, createdAt: meta.at, createdBy: meta.actor.operator });
+    const person = personBehind(draft, meta);
+    draft.put('tokens', {
+      ...inputs,
+      id,
+      printer,
+      person,
+      createdAt: meta.at,
+      createdBy: meta.actor.operator,
+    });
     draft.put('credentials', newRecord(credentialFields, { id, tokenHash }));
     logAccessEvent(draft, meta, 'token.create', inputs.name, inputs.scope);
+    if (inputs.scope === 'submitter') requireApproval(draft, meta);
     return accept(id);
   },
 );
@@ -132,7 +177,6 @@ export const createToken = command(
 export const revokeToken = command({ permission: 'access.manage' }, ById, (draft, { id }, meta) => {
   const token = draft.get('tokens', id);
   if (token === undefined) return refuse({ code: 'notFound', params: { kind: 'token', id } });
-  removeWithCredential(draft, 'tokens', id);
-  logAccessEvent(draft, meta, 'token.revoke', token.name);
+  revoke(draft, token, meta);
   return accept(id);
 });

@@ -39,8 +39,14 @@ export const tokenFields = {
   }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
   createdBy: managed(z.string(), { description: "The creator's name. Empty for the owner." }),
+  person: managed(z.string().nullable().default(null), {
+    description: 'Who created it, directly or with another token. Removing them revokes it.',
+  }),
 };
 export type Token = RecordOf<typeof tokenFields>;
+
+/** What a removed person or a revoked token was called, under the id that their jobs and orders still have. */
+export const formerNameFields = { id: managed(z.string()), name: managed(z.string()) };
 
 /** Computed by the workstation that received the plaintext. The state machine does not interpret it. */
 export const Hash = z.string().regex(/^[\x21-\x7e]{1,512}$/);

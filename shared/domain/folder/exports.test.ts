@@ -203,7 +203,7 @@ describe('an overwritten file', () => {
 
   it('also replaces the copies of orders and stock in a shop that has people', () => {
     save('v1', 'A');
-    useForOrderAndStock().do(...PEOPLE);
+    useForOrderAndStock().do(...PEOPLE, { type: 'settings.edit', approvalRequired: false });
     save('v2', 'B');
     expect(queue()).toEqual(['v2', 'v2', 'v2']);
   });

@@ -22,6 +22,7 @@ const shop = (approvalRequired = false) =>
   new ShopFixture().do(...PEOPLE, printer('P'), spool('S'), file('a.gcode'), {
     type: 'settings.edit',
     approvalRequired,
+    v1Enabled: true,
   });
 
 describe('a submitter', () => {

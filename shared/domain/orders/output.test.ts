@@ -381,6 +381,7 @@ describe("an edit of an order's job", () => {
   it('cannot fill fourteen orders with one plate', () => {
     const shop = new OrderShop().do(
       token('Store', 'submitter'),
+      { type: 'settings.edit', approvalRequired: false },
       product({ parts: [{ fileId: BOX, quantity: 1 }] }),
     );
     shop.as({ kind: 'token', id: 'T-0001' });

@@ -12,7 +12,9 @@ export const editSettings = command(
   (draft, fields, meta) => {
     const current = draft.settings;
     const staffedHoursSet = current.staffedHoursSet || fields.staffedHours !== undefined;
-    const next = { ...current, ...omitUndefined(fields), staffedHoursSet };
+    const { approvalRequired = current.approvalRequired } = fields;
+    const approvalWaived = !approvalRequired && (current.approvalWaived || current.approvalRequired);
+    const next = { ...current, ...omitUndefined(fields), staffedHoursSet, approvalWaived };
     draft.put('settings', next);
     if (next.approvalRequired !== current.approvalRequired)
       logAccessEvent(draft, meta, next.approvalRequired ? 'approval.enable' : 'approval.disable');

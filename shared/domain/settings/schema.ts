@@ -16,7 +16,10 @@ export const settingsFields = {
     description: 'IANA time zone. A due date without a time means the end of that day in this zone.',
   }),
   approvalRequired: input(z.boolean().default(false), {
-    description: "Whether submitters' jobs wait for an operator's approval.",
+    description: "Whether submitters' jobs wait for an operator's approval. The first submitter turns it on.",
+  }),
+  approvalWaived: managed(z.boolean().default(false), {
+    description: 'Whether an admin has turned approval off, so that a new submitter leaves it off.',
   }),
   printerControl: input(z.boolean().default(true), {
     description:
@@ -64,7 +67,8 @@ export const settingsFields = {
     description: 'What a suggested price adds to the cost. 100 doubles it.',
   }),
   v1Enabled: input(z.boolean().default(true), {
-    description: 'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential.',
+    description:
+      'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential. Turning on sign-in turns it off.',
   }),
 };
 

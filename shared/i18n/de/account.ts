@@ -109,7 +109,7 @@ export const account: Translation<typeof english> = {
     first: {
       title: 'Anmeldung einschalten',
       description:
-        'Zuerst sich selbst als Admin eintragen. An anderen Computern wird die App gesperrt, bis sich jemand anmeldet.',
+        'Zuerst sich selbst als Admin eintragen. An anderen Computern wird die App gesperrt, bis sich jemand anmeldet. Die ursprüngliche API wird ausgeschaltet.',
       submit: 'Anmeldung einschalten',
     },
     add: {
@@ -121,8 +121,8 @@ export const account: Translation<typeof english> = {
   },
   removeUser: {
     title: '{{name}} entfernen?',
-    description:
-      'Die Person wird überall abgemeldet. Ihre Aufträge, ihr Verlauf und von ihr erstellte Tokens bleiben erhalten.',
+    description: 'Die Person wird überall abgemeldet. Ihre Aufträge und ihr Verlauf bleiben erhalten.',
+    tokens: 'Von ihr erstellte Tokens funktionieren nicht mehr: {{names}}.',
     submit: 'Person entfernen',
   },
   approval: {

@@ -99,7 +99,7 @@ export const account = {
     first: {
       title: 'Turn on sign-in',
       description:
-        'Start with yourself, as the first admin. On other computers, the app locks until someone signs in.',
+        'Start with yourself, as the first admin. On other computers, the app locks until someone signs in. The original API is turned off.',
       submit: 'Turn on sign-in',
     },
     add: {
@@ -110,8 +110,8 @@ export const account = {
   },
   removeUser: {
     title: 'Remove {{name}}?',
-    description:
-      'They will be signed out everywhere. Their jobs, their activity and any tokens they created are kept.',
+    description: 'They will be signed out everywhere. Their jobs and their activity are kept.',
+    tokens: 'The tokens that they created stop working: {{names}}.',
     submit: 'Remove person',
   },
   approval: {

@@ -25,7 +25,6 @@ export async function addPeople(origin: string): Promise<void> {
   await send('PUT', 'lan', { enabled: true, port: (await freePorts(1))[0] });
   await send('PUT', 'lan/integrations', { enabled: true, port: (await freePorts(1))[0] });
   const { token } = await send('POST', 'tokens', { name: 'Classroom iPad', scope: 'submitter' });
-  await seedAsOwner(origin, [{ type: 'settings.edit', approvalRequired: true }]);
   const jobs = ['rocket', 'dragon'].map(
     (id) => ({ type: 'job.create', id, file: `${id}.gcode`, weightMg: 42_000, material: 'PLA' }) as const,
   );
