@@ -21,6 +21,8 @@ function shop(): Solo {
 }
 
 const lastActivity = ({ shop: { archive } }: Solo) => archive.activity.at(archive.activity.length - 1);
+/** A submitter cannot choose an id. */
+const OWN_JOB = job('', { id: undefined });
 const GCODE = Buffer.from('G28\nG1 X10 Y10 E1\n');
 
 async function isAllowed(request: Promise<unknown>): Promise<boolean> {
@@ -40,7 +42,7 @@ describe.each<{ level: Level; principal: Principal }>([
 ])('$level ($principal.kind)', ({ level, principal }) => {
   it('can send exactly the expected commands, alone or in a batch', async () => {
     for (const { command, lowest } of COMMAND_CASES) {
-      const batch = CommandSchema.safeParse({ type: 'batch', commands: [job('J'), command] }).data;
+      const batch = CommandSchema.safeParse({ type: 'batch', commands: [OWN_JOB, command] }).data;
       for (const sent of batch ? [command, batch] : [command])
         expect(await isAllowed(authorize(shop(), principal).execute(sent)), command.type).toBe(
           reaches(level, lowest),
@@ -65,7 +67,7 @@ describe.each<{ level: Level; principal: Principal }>([
     client.watchHealth(listener);
     const requests = [{ id: 'r', name: 'New', host: '10.0.0.2', digits: '123456' }];
     solo.setHealth({ membership: { requests, invitations: [], reasons: [] } });
-    expect(client.health().membership?.requests).toEqual(isAdmin ? requests : []);
+    expect(client.health().membership?.requests ?? []).toEqual(isAdmin ? requests : []);
     expect(listener).toHaveBeenCalledWith(client.health());
   });
 
@@ -98,17 +100,17 @@ it('allows the v1 client only the commands of the original API, until that is tu
   await expect(client.execute(job('J'))).rejects.toThrow(Unauthenticated);
 });
 
-it("names the permission for someone else's job in a batch, and applies none of it", async () => {
+it("refuses a batch that names someone else's job, and applies none of it", async () => {
   const solo = shop();
   await solo.execute(job('other'));
   const batch = CommandSchema.parse({
     type: 'batch',
-    commands: [job('own'), { type: 'job.cancel', id: 'other' }],
+    commands: [OWN_JOB, { type: 'job.cancel', id: 'other' }],
   });
-  await expect(authorize(solo, SUBMITTER).execute(batch)).rejects.toMatchObject({
-    permission: 'jobs.manage',
+  expect(await authorize(solo, SUBMITTER).execute(batch)).toMatchObject({
+    refusal: { params: { refusal: { code: 'notYours' } } },
   });
-  expect(solo.shop.jobs.has('own')).toBe(false);
+  expect([...solo.shop.jobs.keys()]).toEqual(['other']);
 });
 
 it('applies a demotion and a removal to an open connection, without writing to the log', async () => {
@@ -164,7 +166,7 @@ describe('the activity log', () => {
   it('names the authenticated actor, whatever the client claims', async () => {
     const solo = shop();
     const claim = { operator: 'Ada', principal: ADMIN };
-    await authorize(solo, SUBMITTER).execute(job('J'), claim);
+    await authorize(solo, SUBMITTER).execute(OWN_JOB, claim);
     expect(lastActivity(solo)).toMatchObject({ operator: 'Sam', principal: SUBMITTER });
     await authorize(solo, OWNER).execute(job('K'), claim);
     expect(lastActivity(solo)).toMatchObject({ operator: '', principal: OWNER });

@@ -4,7 +4,7 @@ import { type PrinterJournal, readJournal, readLedger, type SpoolLedger } from '
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
 import { SERVICE_ROWS } from '#shared/contract/requests.ts';
-import { missingPermission } from '#shared/domain/command-access.ts';
+import { choosesId, missingPermission } from '#shared/domain/command-access.ts';
 import {
   type Author,
   can,
@@ -14,6 +14,7 @@ import {
   type Principal,
   principalId,
   ROLE_PERMISSIONS,
+  submitterOf,
   usesV1,
 } from '#shared/domain/access/permissions.ts';
 import { ALL_COMMANDS } from '#shared/domain/commands.ts';
@@ -23,6 +24,12 @@ import type { Refusal } from '#shared/domain/results.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable, type Workstation } from './workstation-interface.ts';
 import { BackupError, type Backups } from './backups-interface.ts';
+import type { OwnWork } from '#shared/contract/own-work.ts';
+import type { Forecast } from '#shared/dispatch/forecast.ts';
+import { ownWork } from '#shared/dispatch/own-work.ts';
+import { ownOutlooks } from './own-outlooks.ts';
+import { submitterLibrary } from './submitter-library.ts';
+import { followView, submitterHealth, submitterView } from './submitter-view.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 
 /** The principal's role lacks `permission`. Nothing was changed. */
@@ -44,6 +51,11 @@ export class Unauthenticated extends Error {
 export type AuthorizedWorkstation = Workstation &
   Readonly<{
     principal: Principal;
+    /** The principal's id while they are a submitter, and so see only their own records. Otherwise null. */
+    submitter: string | null;
+    /** The outlooks of the principal's own open jobs. */
+    ownOutlooks: () => Promise<Forecast['jobs']>;
+    ownWork: () => Promise<OwnWork>;
     /** Short for the request `manage`. */
     manage: (action: MembershipAction, operator?: string) => Promise<MembershipResult>;
     backups: Backups;
@@ -61,7 +73,8 @@ export type AuthorizedWorkstation = Workstation &
 
 /**
  * Returns the workstation as `principal` may use it. Its asynchronous methods also reject with Forbidden or
- * Unauthenticated, writes are attributed to the principal, and private tables appear empty. Once the principal is
+ * Unauthenticated, writes are attributed to the principal, and private tables appear empty. A submitter gets only
+ * their own records, files and changes. Once the principal is
  * revoked, its watchers are no longer called; closing its connections is up to the transport.
  * @param confirmAdmin awaited before a change that only admins may make; rejects to prevent it
  * @param isRemote whether the request came over the LAN
@@ -74,7 +87,7 @@ export function authorize(
 ): AuthorizedWorkstation {
   const has = (permission: Permission) => can(workstation.shop, principal, permission);
   const denial = (permission: Permission) =>
-    has('shop.view') ? new Forbidden(permission) : new Unauthenticated('This credential is no longer valid.');
+    has('own.view') ? new Forbidden(permission) : new Unauthenticated('This credential is no longer valid.');
   const demand = (permission: Permission) => {
     if (!has(permission)) throw denial(permission);
   };
@@ -85,7 +98,14 @@ export function authorize(
     return result;
   };
   const author = (operator: string | undefined) => authorOf(workstation.shop, principal, operator);
-  const redact = (health: Health) => (has('workstations.manage') ? health : withoutAdmission(health));
+  const submitter = () => submitterOf(workstation.shop, principal);
+  const ownShop = () => submitterView(workstation.shop, principalId(principal));
+  const library = () => (submitter() === null ? workstation.library : submitterLibrary(workstation, ownShop));
+  const outlooks = () => ownOutlooks(workstation, ownShop().index.openJobs());
+  const redact = (health: Health) => {
+    if (!has('shop.view')) return submitterHealth(health);
+    return has('workstations.manage') ? health : withoutAdmission(health);
+  };
   const backups = ({ localOnly = false } = {}) => {
     demand('backups.manage');
     if (localOnly && isRemote) throw new BackupError(errorDetail('backupLocalOnly'));
@@ -105,6 +125,14 @@ export function authorize(
 
   return {
     principal,
+    get submitter() {
+      return submitter();
+    },
+    ownOutlooks: outlooks,
+    async ownWork() {
+      const input = { outlooks: await outlooks(), statuses: workstation.printers.statuses() };
+      return ownWork({ ...input, shop: workstation.shop, own: ownShop() });
+    },
     require: demand,
     async execute(command, { key, operator } = {}) {
       const commands = command.type === 'batch' ? command.commands : [command];
@@ -113,6 +141,7 @@ export function authorize(
         const missing = missingPermission(workstation.shop, principal, type);
         if (missing !== null) throw denial(missing);
       }
+      if (submitter() !== null && commands.some(choosesId)) throw denial('jobs.manage');
       if (confirmAdmin && commands.some(({ type }) => needsAdmin(type))) await confirmAdmin();
       const result = await workstation.execute(command, {
         ...author(operator),
@@ -123,7 +152,7 @@ export function authorize(
     resultsByKeyPrefix: (prefix) => workstation.resultsByKeyPrefix(keyPrefix + prefix),
     async barrier() {
       await workstation.barrier();
-      demand('shop.view');
+      demand('own.view');
     },
     request,
     manage: (action, operator) => request('manage', { action }, { operator }),
@@ -156,19 +185,19 @@ export function authorize(
     library: {
       async add(name, source, options) {
         demand('files.upload');
-        return workstation.library.add(name, source, { ...options, ...author(options?.operator) });
+        return library().add(name, source, { ...options, ...author(options?.operator) });
       },
       async openContent(id) {
         demand('files.download');
-        return workstation.library.openContent(id);
+        return library().openContent(id);
       },
       async openGeometry(id, placement) {
         demand('files.download');
-        return workstation.library.openGeometry(id, placement);
+        return library().openGeometry(id, placement);
       },
       async openThumbnail(id, plateIndex) {
-        demand('shop.view');
-        return workstation.library.openThumbnail(id, plateIndex);
+        demand('own.view');
+        return library().openThumbnail(id, plateIndex);
       },
     },
     printers: {
@@ -179,25 +208,33 @@ export function authorize(
         }),
     },
     get shop() {
-      return publicView(workstation.shop);
+      // Work that began before a submitter was removed must not go on with the whole shop.
+      return has('shop.view') ? publicView(workstation.shop) : ownShop();
     },
     get appliedIndex() {
       return workstation.appliedIndex;
     },
     health: () => redact(workstation.health()),
-    watch: (watcher) =>
-      workstation.watch({
+    watch(watcher) {
+      const follow = () =>
+        submitter() === null ? null : followView(workstation.shop, principalId(principal));
+      let toOwn = follow();
+      return workstation.watch({
         changes(batch) {
           if (has('shop.view'))
             watcher.changes({ ...batch, changes: batch.changes.filter(({ table }) => isPublicTable(table)) });
+          else if (submitter() !== null && (toOwn ??= follow()))
+            watcher.changes(toOwn(workstation.shop, batch));
         },
         reset() {
-          if (has('shop.view')) watcher.reset();
+          toOwn = follow();
+          if (has('own.view')) watcher.reset();
         },
-      }),
+      });
+    },
     watchHealth: (listener) =>
       workstation.watchHealth((health) => {
-        if (has('shop.view')) listener(redact(health));
+        if (has('own.view')) listener(redact(health));
       }),
   };
 }

@@ -27,7 +27,7 @@ afterAll(() => server.http.close());
 function decisionOf({ status, body }: TestResponse): string {
   if (status === 403) {
     const { code, params } = body as { code: string; params: { permission: string } };
-    return code === 'partShared' ? 'allowed' : params.permission;
+    return code === 'notYours' ? 'allowed' : params.permission;
   }
   if (status === 400) return 'invalid';
   return [200, 201, 404, 409, 422].includes(status) ? 'allowed' : String(status);
@@ -94,7 +94,10 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     );
   const check = (name: string, lowest: Level, decisions: readonly string[]) =>
     expect([...new Set(decisions)], name).toEqual([
-      reaches(role, lowest) ? 'allowed' : expect.stringMatching(/^\w+\.\w+$/),
+      // A submitter may do more than a viewer, but may not see the shop.
+      reaches(role, lowest) && (lowest !== 'viewer' || role !== 'submitter')
+        ? 'allowed'
+        : expect.stringMatching(/^\w+\.\w+$/),
     ]);
 
   for (const { command, lowest } of COMMAND_CASES) {
@@ -137,7 +140,7 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ...(await both('objects', { printer })),
     await rest('GET', '/api/v2/printers/missing/objects'),
   ]);
-  check('savePrintFile', 'submitter', [
+  check('savePrintFile', 'operator', [
     ...(await both('savePrintFile', { print: 'missing' })),
     await rest('POST', '/api/v2/prints/missing/save'),
   ]);

@@ -71,7 +71,7 @@ const MACHINE: Ways = {
   ],
   undo: ['POST', '/api/v2/commands', { type: 'activity.undo', id: ['1'] }],
 };
-const QUEUE: Ways = { queue: ['POST', '/api/v2/commands', fileJob('New')] };
+const QUEUE: Ways = { queue: ['POST', '/api/v2/commands', fileJob('', { id: undefined })] };
 const REPORT: Ways = { use: ['PUT', `${S1}/use`, { use_weight: 1 }] };
 const LABEL: Ways = { locateLoaded: ['PATCH', S1, { location: 'Gate 1' }] };
 const STOCK: Ways = { makeAbs: ['PATCH', `${SPOOLMAN}/filament/1`, { material: 'ABS' }] };
@@ -96,6 +96,9 @@ it.each<[client: Scope | 'owner' | 'anonymous' | 'printer', open: string[]]>([
     client === 'owner' || client === 'anonymous'
       ? { token: client === 'owner' ? OWNER_TOKEN : 'none' }
       : await (client === 'printer' ? addToken(auth, 'spoolman', 'P1', 'P1') : addToken(auth, client));
+  // A submitter can queue only a file that they have sent.
+  if (client === 'submitter')
+    await solo.execute(file('Würfel 2.gcode'), { principal: { kind: 'token', id: 'T-0001' } });
   const accepted: string[] = [];
   for (const [name, [method, path, body]] of Object.entries({
     ...NOBODY,
@@ -130,7 +133,7 @@ it.each<[client: Scope | 'owner' | 'anonymous' | 'printer', open: string[]]>([
     solo.report({ type: 'job.dispatch', id, printer: 'P1', after: null, decision: 'next' }).ok;
   expect(dispatch('ABS')).toBe(false);
   if (client !== 'submitter') return;
-  expect(dispatch('New')).toBe(false);
-  await solo.execute({ type: 'job.approve', id: 'New' });
-  expect(dispatch('New')).toBe(true);
+  expect(dispatch('J-0001')).toBe(false);
+  await solo.execute({ type: 'job.approve', id: 'J-0001' });
+  expect(dispatch('J-0001')).toBe(true);
 });

@@ -16,7 +16,10 @@ export function formatCopies(
 }
 
 /** Returns `9 of 50 parts` plus any rejects or failures, or the copies of a job that does not count parts. */
-export function formatJobProgress(translator: Translator, job: Job): string {
+export function formatJobProgress(
+  translator: Translator,
+  job: Pick<Job, 'copies' | 'done' | 'failed' | 'parts' | 'goodParts' | 'rejectedParts'>,
+): string {
   const { t, number } = translator;
   const { parts, goodParts, rejectedParts, failed } = job;
   if (parts === null) return formatCopies(translator, job);

@@ -101,7 +101,7 @@ function ShopApp() {
   if (identity?.role === 'submitter')
     return (
       <>
-        <SubmitterPage person={identity.id ?? ''} />
+        <SubmitterPage />
         <DialogBoundary onClose={closeDialog}>
           <Dialogs />
         </DialogBoundary>

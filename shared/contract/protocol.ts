@@ -37,6 +37,7 @@ import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './i
 import type { PrinterJournal, SpoolLedger } from './journal.ts';
 import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
+import type { OwnWork } from './own-work.ts';
 import type { PrinterStatus } from './printer-status.ts';
 import { type Report, ReportQuery } from './reports.ts';
 import { connectionRequest, returns } from './request-row.ts';
@@ -83,11 +84,14 @@ export const CONNECTION_REQUESTS = {
     result: returns<Readonly<{ protocol: number; build: string; session: SessionState }>>(),
     permission: 'none',
   }),
-  /** Starts the state stream from scratch, replacing any earlier subscription on this connection. */
+  /**
+   * Starts the state stream from scratch, replacing any earlier subscription on this connection. A submitter's state has
+   * only the settings, however much they have sent, and their records come as they change.
+   */
   subscribe: connectionRequest({
     params: z.object({}),
     result: returns<Readonly<Record<string, never>>>(),
-    permission: 'shop.view',
+    permission: 'own.view',
   }),
   /**
    * Executes a command. Reusing `key` within a day returns the original result, on any workstation. Refusals
@@ -102,7 +106,7 @@ export const CONNECTION_REQUESTS = {
     }),
     result: returns<CommandResult>(),
     // Each command needs a permission of its own as well.
-    permission: 'shop.view',
+    permission: 'own.view',
   }),
   /**
    * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
@@ -115,7 +119,14 @@ export const CONNECTION_REQUESTS = {
       consistency: z.enum(['linearizable', 'local']).default('linearizable'),
     }),
     result: returns<Readonly<{ index: number; record: Entities[TableName] | null }>>(),
-    permission: 'shop.view',
+    permission: 'own.view',
+  }),
+  /** Returns what a submitter's page shows. It is not pushed, so refetch on `changes`. */
+  ownWork: connectionRequest({
+    params: z.object({}),
+    result: returns<OwnWork>(),
+    permission: 'own.view',
+    isLarge: true,
   }),
   /**
    * Pages through an archive, newest first, from just before position `before` (null for the end). Archive

@@ -7,6 +7,7 @@ import { productName, formatRefusal } from './refusal-messages.ts';
 /** One example per code. Adding a code without one is a type error. */
 const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   duplicateId: { code: 'duplicateId', params: { kind: 'printer', id: 'MK4-1' } },
+  notYours: { code: 'notYours', params: { kind: 'job', id: 'J-0007' } },
   notFound: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } },
   retired: { code: 'retired', params: { kind: 'printer', id: 'MK4-1' } },
   duplicateProduct: { code: 'duplicateProduct', params: { id: 'F-0002' } },

@@ -12,6 +12,7 @@ const formatAvailable = ({ grams }: Translator, mg: number) => grams(Math.max(0,
 
 const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params: Params<C>) => string } = {
   duplicateId: ({ t }, { kind, id }) => t('refusals.duplicateId', { a: t(`kinds.a.${kind}`), id }),
+  notYours: ({ t }, { kind, id }) => t('refusals.notYours', { no: t(`kinds.no.${kind}`), id }),
   notFound: ({ t }, { kind, id }) => t('refusals.notFound', { no: t(`kinds.no.${kind}`), id }),
   retired: ({ t }, { kind, id }) => t('refusals.retired', { the: t(`kinds.the.${kind}`), id }),
   notRetired: ({ t }, { kind, id }) => t('refusals.notRetired', { the: t(`kinds.the.${kind}`), id }),

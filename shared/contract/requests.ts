@@ -275,7 +275,7 @@ export const SERVICE_REQUESTS = {
   savePrintFile: serviceRequest({
     params: OfPrint,
     result: returns<SavedPrintFile>(),
-    permission: 'files.upload',
+    permission: 'files.manage',
     takesOperator: true,
     routes: (add) =>
       add({

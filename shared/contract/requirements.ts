@@ -12,7 +12,7 @@ const isCommand = (requirement: Requirement): requirement is keyof typeof COMMAN
 
 /** Returns the check for an identity. Nothing is allowed while nobody is signed in. */
 export function allowsFor(identity: Identity | null): Allows {
-  return (requirement = 'shop.view') => {
+  return (requirement = 'own.view') => {
     if (identity === null) return false;
     const needed = isCommand(requirement) ? COMMANDS[requirement].permission : requirement;
     return identity.permissions.some((held) => held === needed);

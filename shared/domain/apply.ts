@@ -21,14 +21,14 @@ import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './undo/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping, releaseLoadedSpools } from './bookkeeping/guard.ts';
-import { missingPermission } from './command-access.ts';
+import { submitterOf } from './access/permissions.ts';
+import { checkChanged, checkNamed, missingPermission } from './command-access.ts';
 import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { followParts } from './orders/choices.ts';
 import { checkOwnedEdit, followChoices, reviewOutput } from './orders/output.ts';
-import { guardParts } from './parts/access.ts';
-import { adoptPlates } from './parts/files.ts';
+import { adoptPlates, adoptUpload } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
@@ -116,7 +116,7 @@ export function withActivityRange<R extends Accepted>(result: R, appends: readon
 }
 
 function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
-  draft.beginCommand();
+  draft.beginCommand(submitterOf(draft.access, meta.actor.principal));
   const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
   const isUndo = command.type === 'activity.undo';
@@ -134,6 +134,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   logActivity(draft, command, meta);
   withdrawSpareUploads(draft);
   releaseLoadedSpools(draft);
+  if (command.type === 'file.add') adoptUpload(draft, command);
   adoptPlates(draft);
   const parts = changedParts(draft);
   followParts(draft, parts);
@@ -165,8 +166,9 @@ function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: 
   if (missing !== null) return forbidden(missing);
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
   const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
-  const answer = checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
+  const answer =
+    checkNamed(draft, type, body) ?? checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
   if (!answer.ok) return answer;
-  const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? guardParts(draft, meta);
+  const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? checkChanged(draft);
   return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
 }

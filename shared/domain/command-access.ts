@@ -1,6 +1,21 @@
-/** Checks a command against the permission that it declares. */
+/** Checks a command against the permission that it declares, and a submitter's against whose records it concerns. */
+import type { z } from 'zod';
+import { may } from './access/ownership.ts';
 import { ALL_COMMANDS } from './commands.ts';
-import { type AccessTables, can, type Permission, type Principal, scopeOf } from './access/permissions.ts';
+import {
+  type AccessTables,
+  can,
+  type Permission,
+  type Principal,
+  scopeOf,
+  type SubmitterPermission,
+} from './access/permissions.ts';
+import { ENTITIES, type EntityTable } from './entities.ts';
+import { refuse } from './handler.ts';
+import { getPart, isChanged } from './parts/plates.ts';
+import type { CommandResult } from './results.ts';
+import type { Draft } from './state/draft.ts';
+import type { Id, OptionalId } from './text.ts';
 
 type AnyCommandType = keyof typeof ALL_COMMANDS;
 
@@ -23,7 +38,7 @@ function isOutOfScope(shop: AccessTables, principal: Principal, type: AnyCommand
 
 /**
  * Returns the permission that `principal` lacks for a type of command, or null. The command's handler may require more,
- * depending on the record: for example, `jobs.manage` for someone else's job.
+ * depending on the record: for example, `prints.control` for a job that is printing.
  */
 export function missingPermission(
   shop: AccessTables,
@@ -37,3 +52,84 @@ export function missingPermission(
   const needed = principal.kind === 'v1' && V1_COMMANDS.has(type) ? 'shop.view' : permission;
   return can(shop, principal, needed) ? null : permission;
 }
+
+type Definitions = typeof ALL_COMMANDS;
+type SubmitterCommand = {
+  [T in AnyCommandType]: Definitions[T]['permission'] & SubmitterPermission extends never ? never : T;
+}[AnyCommandType];
+
+/** The existing records that a command names, by table. */
+type Named = Readonly<Partial<Record<EntityTable, readonly OptionalId[]>>>;
+
+const inJob = (
+  job: z.output<Definitions['job.edit']['schema']> | z.output<Definitions['job.create']['schema']>,
+): Named => ({
+  parts: [job.part],
+  files: [job.fileId],
+  printers: [job.printer],
+  spools: [job.spool, ...(job.materials ?? []).map(({ spool }) => spool)],
+});
+
+/** Every command that a submitter can send must be here. */
+const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T]['schema']>) => Named } = {
+  'file.add': () => ({}),
+  'job.create': inJob,
+  'job.edit': (job) => ({ jobs: [job.id], ...inJob(job) }),
+  'job.repeat': ({ job }) => ({ jobs: [job] }),
+  'job.cancel': ({ id }) => ({ jobs: [id] }),
+  'order.create': ({ lines }) => ({
+    parts: lines.map(({ part }) => part),
+    files: lines.map(({ fileId }) => fileId),
+    products: lines.map(({ sku }) => sku),
+  }),
+  'order.cancel': ({ id }) => ({ orders: [id] }),
+  'part.create': ({ plates }) => ({ files: plates.map(({ fileId }) => fileId) }),
+  'part.edit': ({ id }) => ({ parts: [id] }),
+  'part.setPlate': ({ id, fileId, replaces }) => ({ parts: [id], files: [fileId, replaces?.fileId] }),
+  'part.merge': ({ id, parts }) => ({ parts: [id, ...parts] }),
+  'part.slice': ({ id }) => ({ parts: [id] }),
+  // Its handler compares the person with the sender.
+  'user.setCredentials': () => ({}),
+};
+
+const notYours = (table: EntityTable, id: Id) =>
+  refuse({ code: 'notYours', params: { kind: ENTITIES[table].kind, id } });
+
+function lookUp(draft: Draft, table: EntityTable, id: Id) {
+  if (table === 'parts') return getPart(draft, id);
+  return table === 'jobs' ? draft.getLiveOrArchived(table, id) : draft.get(table, id);
+}
+
+/** Call before the handler, whose refusals would describe the record. Refuses a submitter who names one that they may not read. */
+export function checkNamed(draft: Draft, type: AnyCommandType, body: object): CommandResult | null {
+  const { submitter } = draft;
+  if (submitter === null) return null;
+  // The permission has been checked, and the body belongs to the type.
+  const named = NAMED[type as SubmitterCommand](body as never);
+  for (const table of Object.keys(named) as EntityTable[])
+    for (const id of named[table] ?? [])
+      if (id && !may(draft, submitter, 'read', table, lookUp(draft, table, id))) return notYours(table, id);
+  return null;
+}
+
+/** Call after the handler. Refuses a submitter if it has changed a job, order or part that they may not change. */
+export function checkChanged(draft: Draft): CommandResult | null {
+  const { submitter } = draft;
+  if (submitter === null) return null;
+  for (const { table, id, before } of draft.touched()) {
+    if (before === undefined) continue;
+    if ((table === 'jobs' || table === 'orders') && !may(draft, submitter, 'change', table, before))
+      return notYours(table, id);
+    if (table !== 'parts' || !isChanged(before, draft.get(table, id))) continue;
+    const { name } = before;
+    if (!may(draft, submitter, 'change', table, before))
+      return refuse({ code: 'partShared', params: { name } });
+  }
+  return null;
+}
+
+/** Whether a command gives a new record an id of the sender's choice. A submitter may not, or they would learn which are taken. */
+export const choosesId = (command: Readonly<{ type: AnyCommandType }>): boolean =>
+  'id' in command &&
+  command.id !== undefined &&
+  (command.type.endsWith('.create') || ALL_COMMANDS[command.type].route?.creates === true);

@@ -32,11 +32,12 @@ export type CommandOptions = Readonly<{
 export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = CommandOptions &
   Readonly<{ schema: S; handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult }>;
 
-export function command<S extends z.ZodObject>(
-  options: CommandOptions,
+/** The type keeps the exact permission, so that the compiler knows which commands a submitter can send. */
+export function command<S extends z.ZodObject, P extends Permission | null>(
+  options: CommandOptions & Readonly<{ permission: P }>,
   schema: S,
   handle: CommandDefinition<S>['handle'],
-): CommandDefinition<S> {
+): CommandDefinition<S> & Readonly<{ permission: P }> {
   return { ...options, schema, handle };
 }
 

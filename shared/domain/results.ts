@@ -36,6 +36,8 @@ type RefusalOf<Code extends string, Params extends Readonly<Record<string, unkno
 export type Refusal =
   | RefusalOf<'duplicateId', { kind: Kind; id: Id }>
   | RefusalOf<'notFound', { kind: Kind; id: Id }>
+  /** A submitter has named a record that is someone else's, or that does not exist. */
+  | RefusalOf<'notYours', { kind: Kind; id: Id }>
   | RefusalOf<'retired', { kind: Kind; id: Id }>
   | RefusalOf<'notRetired', { kind: Kind; id: Id }>
   | RefusalOf<'duplicateProduct', { id: Id }>

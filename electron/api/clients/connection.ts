@@ -164,6 +164,7 @@ export function createClientConnection(
         ? badRequest(`params.command: must be at most ${MAX_CHANGE_BYTES} bytes`)
         : (workstation) => workstation.execute(command, { key, operator }),
     read: (params) => (workstation) => readRecord(workstation, params),
+    ownWork: () => (workstation) => workstation.ownWork(),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),
     searchOrders: (params) => (workstation) => searchOrders(workstation, params),

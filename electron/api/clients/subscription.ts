@@ -31,10 +31,12 @@ const STATUS_BACKLOG_BYTES = WAIT_AT_BYTES;
 const STATUSES_PER_PUSH = 50;
 const STATUS_RETRY_MS = 100;
 
+type Source = Workstation & Readonly<{ submitter?: string | null }>;
+
 /** One client's subscription. */
 export type Subscription = Readonly<{
   /** Replaces the current stream with a new one. */
-  restart: (workstation: Workstation) => void;
+  restart: (workstation: Source) => void;
   end: () => void;
 }>;
 
@@ -44,7 +46,7 @@ export type Subscription = Readonly<{
  */
 export function createSubscription(port: StreamPort, log: Logger): Subscription {
   let stream: Stream | null = null;
-  let next: Workstation | null = null;
+  let next: Source | null = null;
   let isStarting = false;
   const begin = async () => {
     await stream?.sent;
@@ -73,7 +75,7 @@ type Stream = Readonly<{ stop: () => void; sent: Promise<void> }>;
  * Sends the state at one index in slices, then changes and health until stopped. Ends with `reset` if the
  * client falls behind or the state is replaced.
  */
-function streamShop(workstation: Workstation, port: StreamPort, log: Logger): Stream {
+function streamShop(workstation: Source, port: StreamPort, log: Logger): Stream {
   let live = true;
   let following = false;
   let buffered: ChangeBatch[] = [];
@@ -112,7 +114,10 @@ function streamShop(workstation: Workstation, port: StreamPort, log: Logger): St
     push({ push: 'health', body: workstation.health() });
     const index = workstation.appliedIndex;
     let first = true;
-    for (const { rows, done } of slices(workstation.shop)) {
+    for (const { rows, done } of slices(
+      workstation.shop,
+      workstation.submitter ? ['settings'] : PUBLIC_TABLES,
+    )) {
       push({ push: 'state', body: { index, first, done, rows } });
       first = false;
       if (port.unsent() > WAIT_AT_BYTES) await port.drained();
@@ -160,9 +165,9 @@ function streamStatuses(printers: Printers, port: StreamPort): () => void {
 type Slice = Readonly<{ rows: readonly Change[]; done: boolean }>;
 
 /** Captures the current state in slices. Entities are immutable, so copying references is enough. */
-function slices(shop: Shop): Generator<Slice> {
+function slices(shop: Shop, tables: typeof PUBLIC_TABLES): Generator<Slice> {
   return splitIntoSlices(
-    PUBLIC_TABLES.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
+    tables.map((table) => ({ table, entities: Array.from<{ id: string }>(shop[table].values()) })),
   );
 }
 

@@ -1,6 +1,6 @@
 /** Authenticates slicers and Spoolman clients. They use neither cookies nor `Authorization`. */
 import type { FastifyReply } from 'fastify';
-import { scopeOf } from '#shared/domain/access/permissions.ts';
+import { type Permission, scopeOf } from '#shared/domain/access/permissions.ts';
 import type { Integration } from '#shared/domain/access/schema.ts';
 import { workstationFor } from '../auth/accounts.ts';
 import { type Authenticator, type Caller, ownerCaller } from '../auth/authenticator.ts';
@@ -38,8 +38,13 @@ export async function identify(
 }
 
 /** Gives the request its `workstation`, and checks the route's permission. */
-export function admit(auth: Authenticator, caller: Caller, { request, raw }: FastifyReply): void {
+export function admit(
+  auth: Authenticator,
+  caller: Caller,
+  { request, raw }: FastifyReply,
+  byDefault: Permission = 'shop.view',
+): void {
   request.workstation = workstationFor(auth, caller);
-  request.workstation.require(request.routeOptions.config.permission ?? 'shop.view');
+  request.workstation.require(request.routeOptions.config.permission ?? byDefault);
   abortWhenRevoked(auth, caller, raw);
 }

@@ -86,7 +86,12 @@ export function registerOctoPrint(app: FastifyInstance, options: IntegrationOpti
       setAccess(scope, 'integration');
       disableCaching(scope);
       scope.addHook('onRequest', async ({ headers }, reply) => {
-        admit(options.auth, await identify(options, 'slicer', String(headers['x-api-key'])), reply);
+        admit(
+          options.auth,
+          await identify(options, 'slicer', String(headers['x-api-key'])),
+          reply,
+          'own.view',
+        );
         requireCurrentShop(reply.request);
       });
       scope.addContentTypeParser('*', (_request, _body, parsed) => parsed(null));

@@ -25,7 +25,7 @@ declare module 'fastify' {
      * An `integration` route checks its own kind of credential.
      */
     access?: 'public' | 'loopback' | 'v1' | 'integration';
-    /** Checked before the body is read. Defaults to `shop.view`; commands are checked when they are executed. */
+    /** Checked before the body is read. Defaults to `shop.view`, which submitters lack. Commands are checked when they are executed. */
     permission?: Permission;
   }
   interface FastifyRequest {
@@ -158,6 +158,9 @@ export function setAccess(scope: FastifyInstance, access: FastifyContextConfig['
     route.config = { access, ...route.config };
   });
 }
+
+/** The `config` of a route that submitters may use. It must read only through `request.workstation`. */
+export const OWN_RECORDS = { permission: 'own.view' } as const;
 
 /** @param status for a wrong credential */
 export function authError({ error, retryAfterSeconds }: AuthFailure, status: 401 | 422 = 401): HttpError {

@@ -15,6 +15,7 @@ import { runAccessAction } from '../auth/accounts.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { authError } from '../plugins/authentication.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
@@ -81,6 +82,7 @@ export function registerAccounts(app: ZodApp, auth: Authenticator): void {
     handler: (request) => run(request, { ...request.params, type: 'removeUser' }),
   });
   app.put(`${USERS}/:id/password`, {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Change or reset a password.',
       description: 'Signs the person out everywhere else.',
@@ -91,6 +93,7 @@ export function registerAccounts(app: ZodApp, auth: Authenticator): void {
     handler: (request) => run(request, { ...request.body, ...request.params, type: 'setPassword' }),
   });
   app.put(`${USERS}/:id/pin`, {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Set or remove a PIN for the app window.',
       params: IdParams,

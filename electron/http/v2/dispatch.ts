@@ -7,15 +7,19 @@ import { type Plan, planDispatch } from '#shared/dispatch/planner.ts';
 import { nearestOf } from '#shared/dispatch/waits.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 
-export async function readForecast(workstation: Workstation): Promise<JobForecasts> {
+export async function readForecast(workstation: AuthorizedWorkstation): Promise<JobForecasts> {
   const input = liveInput(workstation);
   const queue = [...input.shop.jobs.values()].sort(inQueueOrder);
-  const { jobs } = await runInSlices(forecast(input));
+  const jobs =
+    workstation.submitter === null
+      ? (await runInSlices(forecast(input))).jobs
+      : await workstation.ownOutlooks();
   const translator = translatorFor(input.shop);
   const items = queue.flatMap(({ id, dueAt }) => {
     const outlook = jobs.get(id);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { Consistency, awaitConsistency } from '../consistency.ts';
 import { streamEvents } from './event-stream.ts';
@@ -71,12 +72,24 @@ export function registerEvents(
     // The connection is not reused after the stream ends.
     raw.writeHead(200, { ...STREAM_HEADERS, connection: 'close' });
     const overrides = heartbeatMs === undefined ? {} : { heartbeatMs };
-    const stop = streamEvents(raw, buffer, { after, shop, log, ...overrides });
+    // A submitter's changes are theirs alone, and are kept only while the stream is open.
+    const { submitter } = request.workstation;
+    const own = submitter === null ? null : new ChangeBuffer(request.workstation, limits);
+    const stop = streamEvents(raw, own ?? buffer, { after, shop, log, ...overrides });
+    const endIfOtherView = () => {
+      if (request.workstation.submitter !== submitter) stop();
+    };
+    const unwatch = workstation.watch({ changes: endIfOtherView, reset: endIfOtherView });
     streams.add(stop);
-    raw.once('close', () => streams.delete(stop));
+    raw.once('close', () => {
+      streams.delete(stop);
+      unwatch();
+      own?.close();
+    });
   };
 
   app.get('/api/v2/events', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Stream changes as server-sent events.',
       description: [

@@ -13,6 +13,7 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { HttpError } from '../errors.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { locationOf, presentFile } from './collections.ts';
@@ -136,6 +137,7 @@ function sendDownload(reply: FastifyReply, name: string, sizeBytes: number, stre
 
 function registerDownloads(app: ZodApp): void {
   app.get('/api/v2/files/:id/content', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Download a library file.',
       description: 'The contents are verified first, and fetched from another workstation if necessary.',
@@ -149,6 +151,7 @@ function registerDownloads(app: ZodApp): void {
   });
 
   app.get('/api/v2/files/:id/geometry', {
+    config: OWN_RECORDS,
     schema: {
       summary: "Download a model's geometry, without anything else that its file holds.",
       description: 'A binary STL in millimetres. For a STEP file, a copy without its names and references.',
@@ -166,6 +169,7 @@ function registerDownloads(app: ZodApp): void {
   });
 
   app.get('/api/v2/files/:id/thumbnail', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Get the picture of a plate, as PNG or JPEG.',
       params: IdParams,

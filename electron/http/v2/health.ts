@@ -4,6 +4,7 @@ import { formatShopHealth, listWarnings } from '#shared/contract/health-messages
 import { Health } from '#shared/contract/health.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';
 
@@ -26,6 +27,7 @@ const HealthResponse = z.object({
 
 export function registerHealth(app: ZodApp): void {
   app.get('/api/v2/health', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Check that the shop accepts changes.',
       description: 'Returns 503 while this workstation is starting, read-only or not in a shop.',

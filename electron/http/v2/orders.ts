@@ -14,6 +14,7 @@ import type { State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
@@ -71,17 +72,25 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
 }
 
 /** @param planned may be null if the order is not open */
-function present({ shop, now }: Input, planned: Forecast | null, order: Order): Order & OrderFigures {
+function present(
+  { shop, now }: Input,
+  planned: Pick<Forecast, 'jobs'> | null,
+  order: Order,
+): Order & OrderFigures {
   const outlook = orderOutlook(shop, order, planned && { jobs: planned.jobs, now });
   if (outlook === null) throw new TypeError('the forecast lacks an open job');
   return { ...order, ...toFigures(translatorFor(shop), outlook, summariseOrder(shop, order)) };
 }
 
 /** Resolves with JSON, or rejects with a 404. */
-export const readOrder = (workstation: Workstation, id: string): Promise<string> =>
+export const readOrder = (workstation: AuthorizedWorkstation, id: string): Promise<string> =>
   withSnapshot(workstation, async (input) => {
     const order = liveOrArchived(input.shop, 'orders', id);
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
+    if (workstation.submitter !== null) {
+      const own = present(input, { jobs: await workstation.ownOutlooks() }, order);
+      return JSON.stringify({ ...own, missingPlates: null });
+    }
     const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
     const shown = present(input, planned, order);
     const isWanted = planned && needsAdvice(orderOutlook(input.shop, order, { ...planned, now: input.now }));
@@ -90,11 +99,15 @@ export const readOrder = (workstation: Workstation, id: string): Promise<string>
   });
 
 /** Resolves with a page as JSON. */
-export const readOrders = (workstation: Workstation, query: ListQuery): Promise<string> =>
+export const readOrders = (workstation: AuthorizedWorkstation, query: ListQuery): Promise<string> =>
   withSnapshot(workstation, async (input) => {
     const index = workstation.appliedIndex;
     const hasOpen = [...input.shop.orders.values()].some(({ state }) => state === 'open');
-    const planned = hasOpen ? await runInSlices(forecast(input)) : null;
+    const plan = async () =>
+      workstation.submitter === null
+        ? runInSlices(forecast(input))
+        : { jobs: await workstation.ownOutlooks() };
+    const planned = hasOpen ? await plan() : null;
     return readPage(input.shop, index, 'orders', query, (order) => present(input, planned, order as Order));
   });
 
@@ -134,7 +147,7 @@ export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
   const { schema: created } = COMMANDS['order.create'];
 
   app.post('/api/v2/orders/estimate', {
-    config: { permission: 'jobs.submit' },
+    config: { permission: 'jobs.manage' },
     schema: {
       summary: 'Estimate a new order: its finish, its cost, the filament to buy and what it would make late.',
       description,

@@ -58,8 +58,8 @@ it("answers 403 if a submitter takes a plate from a product's part", async () =>
   const product = { sku: 'LID', name: 'Lid', parts: [{ part: 'PT-0002', quantity: 1, colour: 'Red' }] };
   expect((await post('/products', product)).status).toBe(201);
   const { bearer } = await addToken(served.auth, 'submitter');
-  expect(await post('/parts', lid, bearer)).toMatchObject({
+  expect(await post('/parts', { ...lid, id: undefined }, bearer)).toMatchObject({
     status: 403,
-    body: { code: 'partShared' },
+    body: { code: 'notYours' },
   });
 });

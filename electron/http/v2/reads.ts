@@ -5,11 +5,13 @@ import { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
 import { PrinterJournal, SpoolLedger } from '#shared/contract/journal.ts';
 import { JobPreflight } from '#shared/contract/preflight.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '#shared/contract/v2.ts';
+import { isOpenToSubmitters } from '#shared/domain/access/ownership.ts';
 import { MAX_ROWS } from '#shared/domain/journal/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
 import type { Workstation } from '../../api/workstation-interface.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { createListQueue } from '../list-queue.ts';
@@ -74,7 +76,9 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
 
   for (const kind of Object.keys(RECORDS) as KindName[]) {
     const record: z.ZodType = RECORDS[kind];
+    const config = kind !== 'activity' && isOpenToSubmitters(kind) ? OWN_RECORDS : {};
     app.get(`/api/v2/${kind}`, {
+      config,
       schema: {
         summary: SUMMARIES[kind].list,
         querystring: listQuery(kind),
@@ -89,6 +93,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
     });
 
     app.get(`/api/v2/${kind}/:id`, {
+      config,
       schema: {
         summary: SUMMARIES[kind].get,
         params: IdParams,
@@ -106,6 +111,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
   registerEstimates(app, enqueue);
 
   app.get('/api/v2/settings', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Get the settings that all workstations share.',
       querystring: ReadQuery,
@@ -140,6 +146,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
   });
 
   app.get('/api/v2/forecast', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'List the expected finish and lateness of each open job, in queue order.',
       description: 'It looks 14 days ahead, and assumes that people attend to the printers in staffed hours.',

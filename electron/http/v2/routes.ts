@@ -28,7 +28,8 @@ import { registerChannels } from './channels.ts';
 const DESCRIPTION = `Read and change the shop's orders, parts, jobs, printers and filament.
 
 **Authentication.** Send \`Authorization: Bearer TOKEN\` with an API token or, on the workstation itself, the contents
-of \`api-token\` in its data folder. A 403 names the missing permission in \`params.permission\`.
+of \`api-token\` in its data folder. A 403 names the missing permission in \`params.permission\`. A submitter gets only
+their own jobs, orders, parts and files, and a 403 with the code \`notYours\` for a write that names any other.
 
 **Units.** Records are returned as stored. Amounts are integers in the unit that ends the field name
 (\`remainingMg\` is in milligrams). Times are milliseconds since the Unix epoch.
@@ -52,7 +53,7 @@ export function registerV2(
   build: string,
   { imports, ...options }: EventsOptions & Readonly<{ imports: ConcurrencyLimit }>,
 ): void {
-  // Feeds the list queue and the event buffer, which all clients share. Every role sees the same records.
+  // Feeds the list queue and the event buffer, which all clients that see the whole shop share.
   const shared = authorize(http.auth.workstation, OWNER);
   void app.register(async (scope) => {
     await registerOpenApi(scope, {

@@ -21,6 +21,7 @@ import type { State } from '#shared/domain/model.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { isTimeZone, knownZone, parseZonedTime } from '#shared/i18n/zoned-time.ts';
 import { truncateCommand } from '../../api/clients/truncate-command.ts';
+import { OWN_RECORDS } from '../plugins/authentication.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
@@ -130,6 +131,7 @@ export function registerWrites(app: ZodApp): void {
 
   const anyResult = writeResponseSchema(z.union([...Object.values(RECORDS), Settings]));
   app.post('/api/v2/commands', {
+    config: OWN_RECORDS,
     schema: {
       summary: 'Run any command, or an atomic batch of commands.',
       description: '`type` selects the command. A single command that creates a record returns 201.',
@@ -150,6 +152,7 @@ export function registerWrites(app: ZodApp): void {
     app.route({
       method,
       url: path,
+      config: OWN_RECORDS,
       schema: {
         summary,
         params,

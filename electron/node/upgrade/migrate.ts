@@ -7,6 +7,7 @@
 import { migrateAccess } from './migrate-access.ts';
 import { migrateBooks } from './migrate-books.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
+import { migrateOwners } from './migrate-owners.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
@@ -15,6 +16,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   dropRulesVersion,
   renameStoreFields,
   migrateBooks,
+  migrateOwners,
   assumeClearedPlates,
   migrateAccess,
 ];

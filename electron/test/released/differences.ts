@@ -142,6 +142,9 @@ const AFTER_12: Differences = {
   // The fixtures have sign-in on, and their tokens are the owner's.
   settings: [set('v1Enabled', false), set('approvalWaived', false)],
   tokens: [set('person', null)],
+  // `migrate-owners.test.ts` checks whose they become.
+  parts: [unchecked('submittedBy')],
+  files: [unchecked('senders')],
   // A created printer is logged with all its fields.
   activity: [unchecked('changes.after.usageFrom')],
   journals: ROWS,

@@ -95,6 +95,7 @@ const CASES: {
   fileDeleted: [[job, { code: 'fileDeleted', params: { job: 'J-1' } }, null]],
   otherPart: [[job, { code: 'otherPart', params: { name: 'Clip' } }, null]],
   plateQuantity: [[job, { code: 'plateQuantity', params: { name: 'Clip', quantity: 4 } }, null]],
+  notYours: [[job, { code: 'notYours', params: { kind: 'job', id: 'J-1' } }, null]],
   partShared: [[job, { code: 'partShared', params: { name: 'Clip' } }, null]],
   otherMaterial: [[job, { code: 'otherMaterial', params: { name: 'Clip' } }, null]],
   notForOrder: [[job, { code: 'notForOrder', params: { print: 'P-0001' } }, null]],

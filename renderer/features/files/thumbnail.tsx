@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { thumbnailPath } from '#shared/contract/uploads.ts';
 import type { Job, LibraryFile } from '#shared/domain/model.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
+import type { FilePlate } from '#shared/domain/parts/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { partOfPlate, useLibrary } from './parts.ts';
 
@@ -20,11 +21,22 @@ export function Thumbnail({ file: given, plateIndex = null }: ThumbnailProps) {
     const mesh = files.get(partOfPlate(parts, { fileId: given.id, plateIndex })?.model?.meshId);
     return mesh?.thumbnails.length ? mesh : undefined;
   });
-  // The record changes when another computer gets a copy, which is a reason to try again.
-  const [failedFor, setFailedFor] = useState<LibraryFile | null>(null);
+  return (
+    <PlatePicture plate={file ? { fileId: file.id, plateIndex: plate?.index ?? 1 } : null} version={file} />
+  );
+}
+
+type PictureProps = Readonly<{
+  plate: FilePlate | null;
+  /** A picture that has failed is tried again when this changes, as a file's record does when another computer gets a copy. */
+  version: object | undefined;
+}>;
+
+export function PlatePicture({ plate, version }: PictureProps) {
+  const [failedFor, setFailedFor] = useState<object | null | undefined>(null);
   return (
     <span className="thumbnail" aria-hidden>
-      {file === undefined || failedFor === file ? (
+      {plate === null || failedFor === version ? (
         <Box strokeWidth={1.25} />
       ) : (
         <img
@@ -32,8 +44,8 @@ export function Thumbnail({ file: given, plateIndex = null }: ThumbnailProps) {
           loading="lazy"
           decoding="async"
           draggable={false}
-          src={thumbnailPath(file.id, plate?.index ?? 1)}
-          onError={() => setFailedFor(file)}
+          src={thumbnailPath(plate.fileId, plate.plateIndex)}
+          onError={() => setFailedFor(version)}
         />
       )}
     </span>

@@ -45,10 +45,14 @@ export function SlicingStatus({
 
 /** As it would be printed: `40 × 20 × 10 mm`. */
 export function ModelSize({ part }: ModelProps) {
-  const { t, number } = useTranslator();
   const mesh = meshOf(useLibrary(), part);
-  if (mesh === null) return t('slicing.noSize');
-  const sides = printedSize(mesh, part.model.settings).map((mm) => Number(mm.toFixed(mm < 1 ? 3 : 1)));
+  return <Size sizeMm={mesh && printedSize(mesh, part.model.settings)} />;
+}
+
+export function Size({ sizeMm }: Readonly<{ sizeMm: readonly number[] | null }>) {
+  const { t, number } = useTranslator();
+  if (sizeMm === null) return t('slicing.noSize');
+  const sides = sizeMm.map((mm) => Number(mm.toFixed(mm < 1 ? 3 : 1)));
   return `${sides.map((mm) => number(mm)).join(' × ')}\u00a0mm`;
 }
 

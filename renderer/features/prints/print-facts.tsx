@@ -80,7 +80,7 @@ function AddToLibrary({ print }: Props) {
           {t('usage.inLibrary')}
         </a>
       ) : (
-        <Allowed needs="files.upload">
+        <Allowed needs="files.manage">
           <BusyButton busy={busy} icon={<FolderPlus size={14} />} onClick={() => void save()}>
             {t('usage.addToLibrary')}
           </BusyButton>

@@ -4,22 +4,29 @@ import { type Settings, settingsOf } from '../settings/schema.ts';
 import { Id, sameText } from '../text.ts';
 import { isIntegration, type Role, type Scope, type Token, type User } from './schema.ts';
 
-const VIEWER = [
-  'shop.view',
+const EVERYONE = [
+  // Connect, and read the records that `ownership.ts` allows.
+  'own.view',
   // Change one's own password and PIN.
   'account.edit',
 ] as const;
 
+// Read every record.
+const VIEWER = [...EVERYONE, 'shop.view'] as const;
+
 const SUBMITTER = [
-  ...VIEWER,
+  ...EVERYONE,
   // Create jobs, and edit, repeat and cancel one's own.
   'jobs.submit',
   'files.upload',
   'files.download',
 ] as const;
 
+export type SubmitterPermission = (typeof SUBMITTER)[number];
+
 const OPERATOR = [
   ...SUBMITTER,
+  'shop.view',
   // Change anyone's jobs, and the order of the queue.
   'jobs.manage',
   'jobs.approve',
@@ -57,8 +64,8 @@ export const ROLE_PERMISSIONS: Readonly<Record<Role, readonly Permission[]>> = {
 /** The authenticator also confines an integration's token to that API. */
 const SCOPE_PERMISSIONS: Readonly<Record<Scope, readonly Permission[]>> = {
   ...ROLE_PERMISSIONS,
-  slicer: ['shop.view', 'files.upload', 'jobs.submit'],
-  spoolman: ['shop.view', 'filament.manage'],
+  slicer: ['own.view', 'shop.view', 'files.upload', 'jobs.submit'],
+  spoolman: ['own.view', 'shop.view', 'filament.manage'],
 };
 
 const via = z.literal('v1').optional();
@@ -116,6 +123,10 @@ export function roleOf(shop: AccessTables, principal: Principal): Role | null {
   return scope === null || isIntegration(scope) ? null : scope;
 }
 
+/** The id of a person or token with the submitter's role. Null for anyone else, who acts for the shop. */
+export const submitterOf = (shop: AccessTables, principal: Principal = OWNER): Id | null =>
+  scopeOf(shop, principal) === 'submitter' ? principalId(principal) : null;
+
 /** The name of a person or token, and otherwise empty. */
 export function nameOf(shop: AccessTables, principal: Principal): string {
   if (!('id' in principal)) return '';
@@ -124,7 +135,7 @@ export function nameOf(shop: AccessTables, principal: Principal): string {
 
 const NONE: readonly Permission[] = [];
 /** The v1 client's writes are allowed one by one instead; see `missingPermission`. */
-const V1: readonly Permission[] = ['shop.view'];
+const V1: readonly Permission[] = ['own.view', 'shop.view'];
 
 /** Empty for a removed person, a revoked token, and the v1 client while v1 is turned off. */
 export function permissionsOf(shop: AccessTables, principal: Principal): readonly Permission[] {

@@ -7,7 +7,15 @@ import type { PlateRef } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, Tags } from '../text.ts';
-import { fileFields, FileMetadata, FileName, Sha256, type Thumbnail, Thumbnails } from './schema.ts';
+import {
+  fileFields,
+  FileMetadata,
+  FileName,
+  type LibraryFile,
+  Sha256,
+  type Thumbnail,
+  Thumbnails,
+} from './schema.ts';
 
 /** Eviction never leaves fewer copies than this. */
 export const MIN_COPIES = 2;
@@ -48,17 +56,23 @@ export const NewFile = z.object({
   holder: Holder,
 });
 
-/** Registers contents that `holder` has on disk. A known file only gains the holder. */
+/** Registers contents that `holder` has on disk. A known file only gains the holder and the sender. */
 export const addFile = command(
   { permission: 'files.upload' },
   NewFile,
   (draft, { metadata, holder, ...file }, { at }) => {
     if (!draft.isTaken('files', file.id))
       draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));
+    if (draft.submitter !== null) addSender(draft, file.id, { id: draft.submitter, name: file.name, at });
     setHolder(draft, file.id, holder, true);
     return accept(file.id);
   },
 );
+
+export function addSender(draft: Draft, id: Id, sender: LibraryFile['senders'][number]): void {
+  const others = draft.get('files', id)?.senders.filter((other) => other.id !== sender.id) ?? [];
+  edit(draft, 'files', id, { senders: [...others, sender] });
+}
 
 export const addHolder = command({ permission: null }, Holdings, (draft, { holder, ids }) => {
   for (const id of ids) setHolder(draft, id, holder, true);

@@ -185,11 +185,22 @@ export const fileFields = {
     description: 'Plates from a watched folder that wait for a person to create their job.',
     derived: true,
   }),
+  senders: managed(z.array(z.strictObject({ id: z.string(), name: FileName, at: z.number() })).default([]), {
+    description:
+      'The submitters who have sent these contents, with their name for them and when they last did.',
+    derived: true,
+  }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
 /** A sliced file or a model in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;
+
+/** The file with the name and the time that it has for a submitter who sent it. */
+export function fileAsSentBy(file: LibraryFile, submitter: string | null): LibraryFile {
+  const sender = file.senders.find(({ id }) => id === submitter);
+  return sender ? { ...file, name: sender.name, createdAt: sender.at } : file;
+}
 
 export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
 

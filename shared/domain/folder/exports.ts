@@ -5,13 +5,13 @@
  * the same printer model, is that plate's revision, and gets a job only if no copy waits. So if a project loses a plate
  * and the next one changes in the same export, that one is taken for the lost plate's revision.
  */
+import { isShared } from '../access/ownership.ts';
 import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts';
 import { variantsOf } from '../jobs/variants.ts';
-import { isShared } from '../parts/access.ts';
 import { putPlate, revise } from '../parts/handlers.ts';
 import { entryOf, latestRevision, type LibraryPlate, libraryOf, partOf, withFile } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PartPlate, type PlateRef, refOf } from '../parts/schema.ts';
@@ -57,7 +57,8 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const isSeen = draft.get('seenFiles', file.id) !== undefined;
   const plates = findAll(file.plates.map(({ index }) => ({ fileId: file.id, plateIndex: index })));
   const earlier = findAll(draft.get('seenFiles', key)?.plates ?? []);
-  const known = [...earlier, ...findAll([...draft.openJobs()].sort(inIdOrder))];
+  const shopJobs = [...draft.openJobs()].filter(({ part }) => !draft.get('parts', part)?.submittedBy);
+  const known = [...earlier, ...findAll(shopJobs.sort(inIdOrder))];
   // A plate that has only been renumbered is not corrected by the one that has its number now.
   const missing = earlier.filter((old) => !plates.some((plate) => isUnchanged(old, plate)));
   const work: number[] = [];

@@ -7,7 +7,7 @@ import { reviewOf } from './approval.ts';
 import { waitingJob, waitingJobs } from '../preflight/suggest.ts';
 import { undoHeavyLogs } from '../testing/commands.ts';
 import { file, fileId } from '../testing/files.ts';
-import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { recount } from '../testing/recount.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { V1_CLIENT, viaV1 } from '../access/permissions.ts';
@@ -34,7 +34,7 @@ describe('a submitter', () => {
     ['cancel', (id) => ({ type: 'job.cancel', id })],
   ])('can %s only their own jobs', (_, command) => {
     expect(withJobs().refusal(command('own'))).toBe('accepted');
-    expect(withJobs().refusal(command('other'))).toEqual(lacks('jobs.manage'));
+    expect(withJobs().refusal(command('other'))).toMatchObject({ code: 'notYours' });
   });
 
   it('cannot change or stop a job that is printing', () => {
@@ -65,8 +65,14 @@ describe('a submitter', () => {
 
 describe('approval', () => {
   const approve = { type: 'job.approve', id: 'J' } as const;
-  const submitted = (overrides: object = { spool: 'S' }) =>
-    shop(true).as(SUBMITTER).do(job('J', overrides)).as(OPERATOR);
+  const submitted = (
+    overrides: Readonly<{ spool?: string; copies?: number; approval?: null }> = { spool: 'S' },
+  ) =>
+    sentBy(SUBMITTER, shop(true))
+      .as(SUBMITTER)
+      .do(job('J', { ...overrides, spool: null }))
+      .as(OPERATOR)
+      .do({ type: 'job.edit', id: 'J', spool: overrides.spool });
   const freeMg = (fixture: ShopFixture) => stockOf(fixture)[0]?.freeMg;
 
   it.each([{ spool: 'S' }, { approval: null }])(

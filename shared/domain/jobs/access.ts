@@ -1,29 +1,11 @@
-/** The access rules that depend on the job. Handlers check them in log order, so a concurrent change cannot evade them. */
+/** The access rules that depend on a job's state. Handlers check them in log order, so a concurrent change cannot evade them. */
 import { forbidden, refuse } from '../handler.ts';
 import { awaitsApproval, type Job } from './schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import {
-  type AccessTables,
-  can,
-  OWNER,
-  type Permission,
-  type Principal,
-  principalId,
-  usesV1,
-} from '../access/permissions.ts';
+import { can, OWNER, usesV1 } from '../access/permissions.ts';
 import { isConnected } from '../machines/connected.ts';
 import { byId } from '../text.ts';
-
-/** Whether `principal` may repeat a job, and change it while it is not printing. */
-export const canUseJob = (shop: AccessTables, principal: Principal, job: Job): boolean =>
-  can(shop, principal, job.submittedBy === principalId(principal) ? 'jobs.submit' : 'jobs.manage');
-
-/** Returns the permission that `principal` lacks to edit or cancel a job, or null. */
-function missingJobPermission(shop: AccessTables, principal: Principal, job: Job): Permission | null {
-  if (!canUseJob(shop, principal, job)) return 'jobs.manage';
-  return job.running > 0 && !can(shop, principal, 'prints.control') ? 'prints.control' : null;
-}
 
 /** Returns a refusal if the actor may not change the job or its prints, otherwise null. */
 export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): CommandResult | null {
@@ -37,8 +19,8 @@ export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): Command
       .map(({ printer }) => printer)
       .sort(byId)[0];
   if (connected) return refuse({ code: 'connectedToV1', params: { printer: connected } });
-  const missing = principal.kind === 'v1' ? null : missingJobPermission(draft.access, principal, job);
-  return missing === null ? null : forbidden(missing);
+  const mayStop = principal.kind === 'v1' || can(draft.access, principal, 'prints.control');
+  return job.running > 0 && !mayStop ? forbidden('prints.control') : null;
 }
 
 /** `/api/v1` may change a job only if there is no file to send to a printer and no real print to stop. */

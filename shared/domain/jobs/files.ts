@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
-import type { LibraryFile } from '../files/schema.ts';
+import { fileAsSentBy, type LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
@@ -200,7 +200,8 @@ function hasOwnColour(draft: Draft, job: Job): (entry: JobMaterial) => boolean {
 export function withVariant(draft: Draft, job: Job, variant: Variant): Job {
   const { jobTools: _, materials, ...fields } = variant;
   const tools = jobToolsOf(variant);
-  const file = draft.get('files', variant.fileId);
+  const stored = draft.get('files', variant.fileId);
+  const file = stored && fileAsSentBy(stored, getPart(draft, job.part)?.submittedBy ?? null);
   return {
     ...job,
     ...fields,
@@ -236,9 +237,9 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const library = libraryOf(draft);
   // An order's job goes where its item goes.
   const named = given.order === null ? given.namedPlate : null;
-  const own = (named && partOf(draft, named)) ?? findPart(library, given.part);
+  const own = (named && partOf(draft, named, given.part)) ?? findPart(library, given.part);
   const isStranded = given.order === null && !hasMaterialOf(library, own, given);
-  const part = (isStranded ? partOf(draft, given) : undefined) ?? own;
+  const part = (isStranded ? partOf(draft, given, given.part) : undefined) ?? own;
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
   // A merge makes the job name its plate, so that it returns if the parts are separated again.
   const isMerged = given.namedPlate === null && part.id !== given.part;

@@ -38,9 +38,8 @@ import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } fr
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
-import { canUseJob, checkJobAccess } from './access.ts';
+import { checkJobAccess } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
-import { OWNER } from '../access/permissions.ts';
 import { isSamePlate } from '../parts/schema.ts';
 import { markQueued } from '../files/handlers.ts';
 
@@ -137,7 +136,7 @@ function addJob(
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', followShop(draft, { ...job, id }));
   adjustOpenJobs(draft, job.printer, 1);
-  markQueued(draft, given);
+  if (draft.submitter === null) markQueued(draft, given);
   return accept(id);
 }
 
@@ -174,7 +173,6 @@ export const repeatJob = command(
     const original = draft.getLiveOrArchived('jobs', old);
     if (original === undefined) return notFound('jobs', old);
     const job = withCurrentPlate(draft, original);
-    if (!canUseJob(draft.access, meta.actor.principal ?? OWNER, job)) return forbidden('jobs.manage');
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
     const copies = resolveCopies({ ...amount, parts }, job);

@@ -122,7 +122,14 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
     data: {
       printer: { id: printer.id, name: printer.name },
       ...(job && { job: summariseJob(job) }),
-      print: { id, name: printName(print, job, partOf(draft, print)), startedAt, endedAt, usedMg, source },
+      print: {
+        id,
+        name: printName(print, job, partOf(draft, print, job?.part)),
+        startedAt,
+        endedAt,
+        usedMg,
+        source,
+      },
       ...(before === undefined && endedAt !== null && { late: true }),
       ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
       ...(type === 'print.finished' && obstacle !== null && { obstacle }),

@@ -6,7 +6,7 @@ import { fileIdsOf } from '../jobs/variants.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { part, partOfFiles, plateFile } from '../testing/parts.ts';
-import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { spool } from '../testing/shop-fixture.ts';
 
 let shop: OrderShop;
@@ -181,7 +181,11 @@ it('finds a part that has been merged 15,000 times', () => {
 describe('in a shop that requires approval, a part to which a submitter has added a plate', () => {
   const OWN = fileId('own');
   beforeEach(
-    () => void shop.do(...PEOPLE, { type: 'settings.edit', approvalRequired: true }, plateFile('own')),
+    () =>
+      void sentBy(
+        SUBMITTER,
+        shop.do(...PEOPLE, { type: 'settings.edit', approvalRequired: true }, plateFile('own')),
+      ),
   );
 
   it.each<CommandInput>([

@@ -140,7 +140,10 @@ export function libraryBefore(draft: Draft): Library {
 
 /** A choice follows the plate or the model that it names, or else its part. */
 export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
-  const part = partOf(draft, choice) ?? partOfModel(draft, choice.fileId) ?? getPart(draft, choice.part);
+  const part =
+    partOf(draft, choice, choice.part) ??
+    partOfModel(draft, choice.fileId, choice.part) ??
+    getPart(draft, choice.part);
   return { ...choice, part: part?.id ?? choice.part };
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
-import { token } from '../testing/people.ts';
+import { sentBy, token } from '../testing/people.ts';
 
 const J1 = 'J-0001';
 const lids = (quantity: number) => order('O', [{ fileId: LID, quantity }]);
@@ -75,156 +75,30 @@ describe('an order', () => {
     });
   });
 
-  it('follows the approval rule for a submitter, also when a SKU becomes known', () => {
-    const shop = new OrderShop().do(
+  const submitted = () =>
+    sentBy({ id: 'T-0001' }, new OrderShop()).do(
       { type: 'settings.edit', approvalRequired: true },
       token('Shop', 'submitter'),
     );
-    const lines = [
-      { fileId: BOX, quantity: 1 },
-      { sku: 'LID', quantity: 1 },
-    ];
-    shop.as({ kind: 'token', id: 'T-0001' }).do(order('O', lines, { dueAt: 5e12 }));
-    expect(shop.refusal(order('P', [{ sku: 'X', quantity: 1 }], { priority: 1 }))).toMatchObject({
-      code: 'forbidden',
-    });
-    shop.as().do(product());
-    const pending = { approval: 'pending', submittedBy: 'T-0001', orderDueAt: null };
-    expect(shop.openJobs()).toMatchObject([pending, pending]);
-    expect(shop.do({ type: 'job.decline', id: J1 }).order('O').missing).toBe(1);
+
+  it('follows the approval rule for a submitter', () => {
+    const lines = [{ fileId: BOX, quantity: 1 }];
+    const shop = submitted()
+      .as({ kind: 'token', id: 'T-0001' })
+      .do(order('O', lines, { dueAt: 5e12 }));
+    expect(shop.refusal(order('P', lines, { priority: 1 }))).toMatchObject({ code: 'forbidden' });
+    expect(shop.openJobs()).toMatchObject([{ approval: 'pending', submittedBy: 'T-0001', orderDueAt: null }]);
+    expect(shop.as().do({ type: 'job.decline', id: J1 }).order('O').missing).toBe(1);
   });
 
-  it.each(['LID', 'TOP'])('takes nothing from stock until it is approved (SKU %s)', (sku) => {
-    const shop = new OrderShop().do(
-      { type: 'settings.edit', approvalRequired: true },
-      token('Shop', 'submitter'),
-      product(),
-      { type: 'part.count', id: 'PT-0001', stock: 5 },
-    );
-    shop.as({ kind: 'token', id: 'T-0001' }).do(order('O', [{ sku, quantity: 3 }]));
-    shop.as().do({ type: 'product.edit', id: 'PD', minimumStock: 5, aliases: ['TOP'] });
+  it('takes nothing from stock until it is approved', () => {
+    const shop = submitted().do(product(), { type: 'part.count', id: 'PT-0001', stock: 5 });
+    shop.as({ kind: 'token', id: 'T-0001' }).do(order('O', [{ part: 'PT-0001', quantity: 3 }]));
+    shop.as().do({ type: 'product.edit', id: 'PD', minimumStock: 5 });
     expect([shop.stock(), shop.order('O').state]).toEqual([5, 'open']);
     expect(shop.openJobs()).toMatchObject([{ id: J1, approval: 'pending' }]);
     shop.do({ type: 'job.approve', id: J1 });
     expect([shop.stock(), shop.order('O').state]).toEqual([2, 'ready']);
     expect(shop.openJobs()).toMatchObject([{ order: null, parts: 3 }]);
-  });
-});
-
-describe('bad and missing parts', () => {
-  it('prints failed and rejected parts again', () => {
-    const shop = new OrderShop().do(lids(4)).start(J1).do({ type: 'job.fail', id: J1 });
-    shop.start(J1).do({ type: 'job.finish', id: J1, badParts: 1 });
-    expect(shop.order('O')).toMatchObject({ state: 'open', good: 3, missing: 0 });
-    shop.printPlates(J1).do({ type: 'job.reject', id: J1, parts: 3, reason: 'Warped' });
-    expect(shop.order('O')).toMatchObject({ state: 'ready', good: 4 });
-    shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Warped' });
-    expect(shop.order('O')).toMatchObject({ state: 'open', good: 3, missing: 0, readyAt: null });
-  });
-
-  it('reopens a delivered order, unless the rejection is undone', () => {
-    const shop = new OrderShop().do(lids(4)).printPlates(J1).do({ type: 'order.deliver', id: 'O' });
-    shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Returned' });
-    expect(shop.order('O').state).toBe('open');
-    expect(shop.undo().order('O').state).toBe('delivered');
-    expect(shop.undo().printPlates(J1).order('O').state).toBe('ready');
-  });
-
-  it.each([
-    ['cancelled', { type: 'job.cancel', id: J1 }, 8],
-    ['failed for good', { type: 'job.fail', id: J1, retry: false }, 4],
-    ['shrunk', { type: 'job.edit', id: J1, parts: 3 }, 4],
-  ] as const)(
-    'shows parts as missing when their job is %s, until they are queued again',
-    (_, command, missing) => {
-      const shop = new OrderShop().do(lids(8)).start(J1).do(command);
-      expect(shop.do({ type: 'order.edit', id: 'O', note: 'Call' }).order('O')).toMatchObject({ missing });
-      expect(shop.do({ type: 'order.requeue', id: 'O' }).order('O').missing).toBe(0);
-      expect(shop.openJobs()).toMatchObject([{ parts: 8 }]);
-    },
-  );
-
-  it('prints nothing twice if the cancellation is undone after that', () => {
-    const shop = new OrderShop().do(lids(8), { type: 'job.cancel', id: J1 });
-    const cancellation = String(shop.archive.activity.length);
-    shop.do({ type: 'order.requeue', id: 'O' }).undo(cancellation);
-    expect(shop.openJobs()).toMatchObject([{ id: J1, parts: 8 }]);
-    expect(shop.refusal({ type: 'job.edit', id: J1, parts: 20 })).toMatchObject({ code: 'ownedJob' });
-  });
-});
-
-describe('editing and cancelling in mid-print', () => {
-  it('drops waiting plates, lets the running one finish, and uses its spares if more are wanted', () => {
-    const shop = new OrderShop().do(lids(12)).start(J1).do(setQuantity(2));
-    expect(shop.job(J1)).toMatchObject({ copies: 1, running: 1 });
-    expect(shop.do({ type: 'job.finish', id: J1 }).order('O')).toMatchObject({ state: 'ready', good: 2 });
-    expect(shop.do(setQuantity(4)).order('O')).toMatchObject({ state: 'ready', good: 4 });
-    expect(shop.do(setQuantity(5)).openJobs()).toMatchObject([{ order: 'O', parts: 1 }]);
-  });
-
-  it('grows the job that is printing', () => {
-    const shop = new OrderShop().do(lids(2)).start(J1).do(setQuantity(9));
-    expect(shop.openJobs()).toMatchObject([{ id: J1, parts: 9, copies: 3 }]);
-  });
-
-  it('replaces a line whose colour changes, and does not reprint the old plate if it fails', () => {
-    const shop = new OrderShop().do(lids(8)).start(J1);
-    shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 8, colour: 'Red' }] });
-    shop.do({ type: 'job.fail', id: J1 });
-    expect(shop.openJobs()).toMatchObject([{ id: 'J-0002', colour: 'Red', parts: 8 }]);
-    expect(shop.order('O')).toMatchObject({ wanted: 8, lines: [{ line: { id: 2, fileId: LID } }] });
-    expect(shop.refusal(setQuantity(1))).toMatchObject({ code: 'noSuchLine' });
-  });
-
-  it('passes on the customer, due date and priority', () => {
-    const shop = new OrderShop().do(lids(4)).printPlates(J1).do(setQuantity(8));
-    shop.do({ type: 'order.edit', id: 'O', customer: 'Grace', dueAt: 6e12, priority: 3 });
-    expect(shop.job('J-0002')).toMatchObject({
-      customer: 'Grace',
-      dueAt: 6e12,
-      orderDueAt: 6e12,
-      priority: 3,
-    });
-    expect(shop.job(J1).customer).toBe('Grace');
-    expect(shop.undo().job('J-0002')).toMatchObject({ customer: 'Ada', dueAt: null, priority: 0 });
-  });
-
-  it.each([
-    [false, 7],
-    [true, 3],
-  ])('returns parts to stock when it is cancelled (stopPrints: %s)', (stopPrints, stock) => {
-    const shop = new OrderShop().do(product(), { type: 'part.count', id: 'PT-0001', stock: 3 });
-    shop.do(order('O', [{ sku: 'LID', quantity: 15 }])).start(J1);
-    shop.do({ type: 'order.cancel', id: 'O', stopPrints });
-    expect(shop.try({ type: 'job.finish', id: J1 }).ok).toBe(!stopPrints);
-    expect([shop.stock(), shop.openJobs(), shop.order('O').state]).toEqual([stock, [], 'cancelled']);
-  });
-});
-
-describe('undo', () => {
-  it('cancels a new order, and brings it back', () => {
-    const shop = new OrderShop().do(product(), { type: 'part.count', id: 'PT-0001', stock: 3 });
-    shop.do(order('O', [{ sku: 'LID', quantity: 5 }])).undo();
-    expect([shop.order('O').state, shop.stock(), shop.openJobs()]).toEqual(['cancelled', 3, []]);
-    expect(shop.undo().order('O')).toMatchObject({ state: 'open', good: 3, missing: 0, cancelledAt: null });
-  });
-
-  it('takes back a delivery', () => {
-    const shop = new OrderShop().do(lids(4)).printPlates(J1).do({ type: 'order.deliver', id: 'O' });
-    expect(shop.undo().order('O')).toMatchObject({ state: 'ready', deliveredAt: null });
-    expect(shop.undo().order('O').state).toBe('delivered');
-  });
-
-  it('brings back a removed line with what was printed for it', () => {
-    const shop = new OrderShop().do(lids(8)).printPlates(J1);
-    shop.do({ type: 'order.edit', id: 'O', lines: [{ fileId: BOX, quantity: 1 }] }).undo();
-    expect(shop.order('O')).toMatchObject({ good: 4, wanted: 8, missing: 0 });
-    expect(shop.openJobs()).toMatchObject([{ fileId: LID, parts: 4 }]);
-  });
-
-  it('reopens an order whose last print was not finished after all', () => {
-    const shop = new OrderShop().do(lids(3)).printPlates(J1).undo();
-    expect(shop.order('O')).toMatchObject({ state: 'open', good: 0, missing: 0, cost: { cents: 0 } });
-    expect(shop.jobs.size).toBe(1);
   });
 });

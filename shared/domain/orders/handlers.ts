@@ -1,7 +1,6 @@
 /** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
 import { z } from 'zod';
 import { actorCan, needsApproval } from '../access/actor.ts';
-import { type AccessTables, can, OWNER, type Principal, principalId } from '../access/permissions.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import {
   accept,
@@ -60,6 +59,7 @@ export const createOrder = command(
   },
   createSchema(orderFields).extend({ lines: NewLines }),
   (draft, { id: requestedId, lines, ...fields }, meta) => {
+    if (fields.externalId !== null && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);
     if (requestedId !== undefined && draft.isTaken('orders', requestedId))
@@ -132,17 +132,9 @@ function activeOrder(draft: Draft, id: Id): Order | CommandResult {
   return isActive(order) ? order : wrongState(order);
 }
 
-/** @param jobs the order's open ones */
-export function canCancelOrder(
-  shop: AccessTables,
-  principal: Principal,
-  order: Order,
-  jobs: readonly Job[],
-): boolean {
-  const isStarted = order.items.some(({ printed }) => printed > 0) || jobs.some(({ running }) => running > 0);
-  const isOwn = order.submittedBy === principalId(principal);
-  return can(shop, principal, isOwn && !isStarted ? 'jobs.submit' : 'jobs.manage');
-}
+/** Whether any of an order is printed or printing, so that its submitter can no longer cancel it. */
+export const isStarted = (order: Order, jobs: readonly Job[]): boolean =>
+  order.items.some(({ printed }) => printed > 0) || jobs.some(({ running }) => running > 0);
 
 export const cancelOrder = command(
   {
@@ -158,7 +150,7 @@ export const cancelOrder = command(
   (draft, { id, stopPrints, declineReason = null }, meta) => {
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
-    if (!canCancelOrder(draft.access, meta.actor.principal ?? OWNER, order, jobsOf(draft, order)))
+    if (isStarted(order, jobsOf(draft, order)) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
     edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });

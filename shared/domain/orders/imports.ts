@@ -14,7 +14,7 @@ import type { Draft } from '../state/draft.ts';
 import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
 import { mergeInto } from '../parts/handlers.ts';
-import { entryOf, partOf, partOfModel } from '../parts/plates.ts';
+import { entryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import { isSamePlate, Name, partFields, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { withCurrentPart } from './choices.ts';
@@ -78,9 +78,11 @@ const Plates = z
   .refine((plates) => distinctBy(plates, formatPlateRef).length === plates.length, 'must not repeat a plate')
   .refine((plates) => plates.every(leadsToCurrent), 'must have the latest revision of each plate');
 
+const isShops = ({ submittedBy }: Readonly<{ submittedBy: string | null }>) => submittedBy === null;
+
 /** What this shop's people have said about a plate comes first, then the export, unless that only repeats the file. */
 function reconcile(draft: Draft, imported: PartPlate): PartPlate {
-  const owner = partOf(draft, imported);
+  const owner = partsWith(draft, imported).find(isShops);
   const own = entryOf(owner, imported);
   if (owner === undefined || own === undefined) return imported;
   const { quantity, quantityFrom } = [own, imported].find((one) => one.quantityFrom === 'person') ?? own;
@@ -111,9 +113,9 @@ export const importPart = command(
     const { id } = part;
     if (draft.isTaken('parts', id)) return duplicateId('parts', id);
     const owners = [
-      ...part.plates.flatMap((plate) => partOf(draft, plate) ?? []),
-      ...[partOfModel(draft, part.model?.fileId) ?? []].flat(),
-    ];
+      ...part.plates.flatMap((plate) => partsWith(draft, plate)),
+      ...partsWithModel(draft, part.model?.fileId),
+    ].filter(isShops);
     const plates = [
       ...part.plates.map((one) => reconcile(draft, one)),
       ...owners.flatMap((one) => one.plates),

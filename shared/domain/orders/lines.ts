@@ -112,10 +112,14 @@ function changesFilament(draft: Draft, choice: PartChoice, plate: FilePlate | un
 /** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
   const { quantity, name = old.name, priceCents = old.priceCents } = given;
-  const found = lookUpPart(draft, {
-    ...given,
-    fileId: given.fileId ?? (given.plateIndex ? old.fileId : null),
-  });
+  const found = lookUpPart(
+    draft,
+    {
+      ...given,
+      fileId: given.fileId ?? (given.plateIndex ? old.fileId : null),
+    },
+    given.part ?? old.part,
+  );
   const keepsPart =
     'code' in found
       ? !changes(old, given, ['part', 'fileId', 'plateIndex'])

@@ -7,7 +7,7 @@ import { dispatch } from '../testing/dispatch.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
-import { token } from '../testing/people.ts';
+import { sentBy, token } from '../testing/people.ts';
 import { spool } from '../testing/shop-fixture.ts';
 
 const J1 = 'J-0001';
@@ -337,7 +337,9 @@ describe("an edit of an order's job", () => {
     const shop = newShop().do(token('Store', 'submitter'), plateFile('petg', { material: 'PETG' }));
     shop.do(file('red', { plates: [plate({ filaments: red })] }));
     for (const name of ['petg', 'red']) shop.do({ type: 'part.setPlate', id: PART, fileId: fileId(name) });
-    return shop.as({ kind: 'token', id: 'T-0001' }).do(lids(4));
+    return sentBy({ id: 'T-0001' }, shop)
+      .as({ kind: 'token', id: 'T-0001' })
+      .do(order('O', [{ part: PART, quantity: 4 }]));
   };
   const material = (fields: object) => ({ material: 'PLA', weightMg: 100_000, ...fields });
   const OTHER_THINGS = [
@@ -374,7 +376,7 @@ describe("an edit of an order's job", () => {
 
   it.each(ALLOWED)('is for an operator only: %j', (fields) => {
     const shop = withPlates();
-    expect(shop.refusal(edit(fields))).toMatchObject({ code: 'forbidden' });
+    expect(shop.refusal(edit(fields))).toMatchObject({ code: 'spool' in fields ? 'notYours' : 'forbidden' });
     expect(shop.as().refusal(edit(fields))).toBe('accepted');
   });
 
@@ -384,8 +386,8 @@ describe("an edit of an order's job", () => {
       { type: 'settings.edit', approvalRequired: false },
       product({ parts: [{ fileId: BOX, quantity: 1 }] }),
     );
-    shop.as({ kind: 'token', id: 'T-0001' });
-    for (let n = 0; n < 14; n += 1) shop.do(lids(1, undefined, `O${n}`));
+    sentBy({ id: 'T-0001' }, shop).as({ kind: 'token', id: 'T-0001' });
+    for (let n = 0; n < 14; n += 1) shop.do(order(`O${n}`, [{ fileId: BOX, quantity: 1 }]));
     shop.try(edit({ fileId: LID, partsPerPlate: 500 }));
     shop.try({ type: 'part.setPlate', id: 'PT-0002', fileId: BOX, quantity: 500 });
     shop.try({ type: 'part.setPlate', id: 'PT-0002', fileId: LID });

@@ -28,7 +28,7 @@ import {
   type Library,
   libraryOf,
   mainMaterial,
-  partOf,
+  partsWith,
   platesFor,
 } from './plates.ts';
 import { AS_DRAWN, isPrintable, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
@@ -42,7 +42,8 @@ const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' 
     : { quantity: partCount, quantityFrom: 'file' };
 
 function addPart(draft: Draft, fields: Pick<Part, 'name' | 'plates' | 'model'>): void {
-  draft.put('parts', newRecord(partFields, { ...fields, id: draft.newId('parts'), createdAt: draft.at }));
+  const { submitter: submittedBy, at: createdAt } = draft;
+  draft.put('parts', newRecord(partFields, { ...fields, id: draft.newId('parts'), submittedBy, createdAt }));
 }
 
 function adoptPlate(draft: Draft, file: LibraryFile, plate: Plate): void {
@@ -57,7 +58,20 @@ function adoptModel(draft: Draft, { id, name, mesh }: LibraryFile): void {
   addPart(draft, { name: partName(name), plates: [], model });
 }
 
-/** Call after each command. It gives each new plate or model a part, and each scanned plate the quantity that the scan found. */
+/** Call after `file.add`. The sender gets parts of their own, under their own name, whoever else has these contents. */
+export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' | 'name'>): void {
+  const stored = draft.get('files', id);
+  if (stored === undefined) return;
+  const file = { ...stored, name };
+  const own = draft.find('parts', byFile(id)).filter(({ submittedBy }) => submittedBy === draft.submitter);
+  if (own.length === 0 && draft.submitter === null) edit(draft, 'files', id, { name });
+  if (own.length === 0 && isModel(file)) adoptModel(draft, file);
+  for (const plate of file.plates)
+    if (!own.some((part) => entryOf(part, { fileId: id, plateIndex: plate.index })))
+      adoptPlate(draft, file, plate);
+}
+
+/** Call after each command. It gives each plate or model without a part one, and each scanned plate the quantity that the scan found. */
 export function adoptPlates(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
     const file = table === 'files' ? draft.get(table, id) : undefined;
@@ -65,12 +79,14 @@ export function adoptPlates(draft: Draft): void {
     if (isModel(file) && draft.find('parts', byFile(id)).length === 0) adoptModel(draft, file);
     for (const plate of file.plates) {
       const ref = { fileId: id, plateIndex: plate.index };
-      const part = partOf(draft, ref);
-      const entry = entryOf(part, ref);
-      if (part === undefined || entry === undefined) adoptPlate(draft, file, plate);
-      // The copies on a plate that PrintRaft sliced were counted before it was added.
-      else if (entry.quantityFrom !== 'person' && entry.slice === undefined)
-        putPlate(draft, part.id, { ...entry, ...statedQuantity(plate) });
+      const parts = partsWith(draft, ref);
+      if (parts.length === 0) adoptPlate(draft, file, plate);
+      for (const part of parts) {
+        const entry = entryOf(part, ref);
+        // The copies on a plate that PrintRaft sliced were counted before it was added.
+        if (entry && entry.quantityFrom !== 'person' && entry.slice === undefined)
+          putPlate(draft, part.id, { ...entry, ...statedQuantity(plate) });
+      }
     }
   }
 }

@@ -5,7 +5,7 @@ import { CONNECTED_SETUP, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';
 import { partOfFiles, plateFile } from '../testing/parts.ts';
-import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { checkDeletable } from './files.ts';
 import { countOf } from './stock.ts';
@@ -286,14 +286,14 @@ describe('a submitter', () => {
     setPlate('Hook', CLIP),
     job('Mine', { fileId: GUESS, partsPerPlate: 500 }),
   ];
-  beforeEach(() => void shop.do(...PEOPLE, setPlate('Clip', GUESS)));
+  beforeEach(() => void sentBy(SUBMITTER, shop.do(...PEOPLE, setPlate('Clip', GUESS))));
 
   it.each([
     ["someone else's job", job('J', { part: 'Clip' })],
     ["someone else's order", order('O', [{ part: 'Clip', quantity: 1 }])],
     ['a product', product({ parts: [{ part: 'Clip', quantity: 1 }] })],
     ['the stock', { type: 'part.count', id: 'Clip', stock: 1 } as const],
-  ])('cannot change a part that %s uses', (_, command) => {
+  ])('cannot change their own part once %s uses it', (_, command) => {
     shop.as(OPERATOR).do(command).as(SUBMITTER);
     const before = part('Clip');
     for (const route of ROUTES) {
@@ -319,7 +319,8 @@ describe('a submitter', () => {
   describe('in a shop that requires approval', () => {
     beforeEach(() => {
       shop.do({ type: 'settings.edit', approvalRequired: true });
-      shop.as(SUBMITTER).do(job('J', { part: 'Clip', spool: 'S' }));
+      shop.as(SUBMITTER).do(job('J', { part: 'Clip' }));
+      shop.as(OPERATOR).do({ type: 'job.edit', id: 'J', spool: 'S' }).as(SUBMITTER);
     });
 
     it.each([

@@ -59,7 +59,8 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const target = getPart(draft, targetId);
   if (source === undefined || target === undefined || source === target) return;
   edit(draft, 'parts', target.id, {
-    plates: [...target.plates, ...source.plates],
+    // Two people's parts can have the same plate.
+    plates: [...target.plates, ...source.plates.filter((plate) => !entryOf(target, plate))],
     model: target.model ?? source.model,
     stock: withEntries(target.stock, source.stock),
   });
@@ -80,13 +81,14 @@ export function unmerge(draft: Draft, id: Id): void {
  * part that is left without plates or a model is merged.
  */
 export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
-  const source = partOf(draft, plate);
+  const source = partOf(draft, plate, id);
   const leadsToPlate = (entry?: PartPlate | null): boolean =>
     entry
       ? isSamePlate(entry, plate) || leadsToPlate(entry.replacedBy && entryOf(source, entry.replacedBy))
       : false;
   const moved = source?.id === id ? [] : (source?.plates.filter(leadsToPlate) ?? []);
-  const plates = [...(draft.get('parts', id)?.plates ?? []), ...moved];
+  const target = draft.get('parts', id);
+  const plates = [...(target?.plates ?? []), ...moved.filter((entry) => !entryOf(target, entry))];
   const position = plates.findIndex((entry) => isSamePlate(entry, plate));
   edit(draft, 'parts', id, { plates: position < 0 ? [...plates, plate] : plates.with(position, plate) });
   if (source === undefined || source.id === id) return;
@@ -106,7 +108,7 @@ function takePlate(
   id: Id,
   { fileId, plate, quantity, weightMg }: z.output<typeof DescribedPlate>,
 ): PartPlate | CommandResult {
-  const found = lookUpPart(draft, { fileId, plateIndex: plate });
+  const found = lookUpPart(draft, { fileId, plateIndex: plate }, id);
   if ('code' in found) return refuse(found);
   if (found.entry === undefined) return notFound('files', fileId);
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
@@ -139,7 +141,8 @@ export const createPart = command(
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
     const id = requestedId ?? draft.newId('parts');
-    draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], createdAt: meta.at }));
+    const origin = { submittedBy: draft.submitter, createdAt: meta.at };
+    draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], ...origin }));
     for (const plate of plates) {
       const taken = takePlate(draft, id, plate);
       if (isResult(taken)) return taken;

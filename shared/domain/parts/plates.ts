@@ -1,7 +1,7 @@
 /** Looks up a part's plates, and a plate's part. */
 import { distinct } from '../../lib/arrays.ts';
 import { materialFamily } from '../filaments/matching.ts';
-import { isModel, type LibraryFile, type Plate, type PlateFilament } from '../files/schema.ts';
+import { fileAsSentBy, isModel, type LibraryFile, type Plate, type PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -71,20 +71,39 @@ export const isSamePart = (library: Pick<Library, 'parts'>, a: Id | null, b: Id 
 export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | undefined =>
   part?.plates.find((entry) => isSamePlate(entry, plate));
 
-export const partOf = (draft: Draft, plate: PlateRef): Part | undefined =>
-  plate.fileId ? draft.find('parts', byFile(plate.fileId)).find((part) => entryOf(part, plate)) : undefined;
+/** The parts that have a plate. Each submitter who has sent it has one, and so may the shop. */
+export const partsWith = (draft: Draft, plate: PlateRef): Part[] =>
+  plate.fileId ? draft.find('parts', byFile(plate.fileId)).filter((part) => entryOf(part, plate)) : [];
 
-/** The part that a model belongs to. */
-export const partOfModel = (draft: Draft, fileId: OptionalId): Part | undefined =>
-  fileId ? draft.find('parts', byFile(fileId)).find(({ model }) => model?.fileId === fileId) : undefined;
+export const partsWithModel = (draft: Draft, fileId: OptionalId): Part[] =>
+  fileId ? draft.find('parts', byFile(fileId)).filter(({ model }) => model?.fileId === fileId) : [];
+
+/** Among parts with the same contents: the one that belongs to whoever has `near`, or else the shop's, or else the oldest. */
+function nearest(draft: Draft, parts: readonly Part[], near: OptionalId): Part | undefined {
+  const of = (submitter: Id | null) => parts.find(({ submittedBy }) => submittedBy === submitter);
+  const known = getPart(draft, near);
+  return (known && of(known.submittedBy)) ?? of(null) ?? parts[0];
+}
+
+/** @param near the part of the job, order or product that asks */
+export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
+  nearest(draft, partsWith(draft, plate), near);
+
+/** Like `partOf`, for a model. */
+export const partOfModel = (draft: Draft, fileId: OptionalId, near?: OptionalId): Part | undefined =>
+  nearest(draft, partsWithModel(draft, fileId), near);
 
 /** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
   if (part === undefined) return [];
   const latest = part.plates.map((one) => (one.replacedBy ? entryOf(part, latestRevision(part, one)) : one));
-  return distinct(latest).flatMap((entry) =>
+  const plates = distinct(latest).flatMap((entry) =>
     entry && isPrintable(part, entry) ? (withFile(library, entry) ?? []) : [],
   );
+  const { submittedBy } = part;
+  return submittedBy === null
+    ? plates
+    : plates.map((one) => ({ ...one, file: fileAsSentBy(one.file, submittedBy) }));
 }
 
 /** The plate itself, unless a revision has replaced it. */
@@ -154,10 +173,15 @@ export function platesFor(library: Library, choice: Partial<PartChoice>): Librar
   );
 }
 
-/** Finds the part that a command names by its id, by one of its plates or its model, or by both. */
+/**
+ * Finds the part that a command names by its id, by one of its plates or its model, or by both. A submitter's file means
+ * their own part.
+ * @param near as for `partOf`
+ */
 export function lookUpPart(
   draft: Draft,
   given: Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>,
+  near = given.part,
 ): Readonly<{ part: Part; entry: PartPlate | undefined }> | Refusal {
   const named = getPart(draft, given.part);
   if (given.part && named === undefined)
@@ -167,11 +191,15 @@ export function lookUpPart(
   const file = draft.get('files', given.fileId);
   if (file === undefined) return { code: 'notFound', params: { kind: 'file', id: given.fileId } };
   const plate = { fileId: file.id, plateIndex: findPlate(file, given.plateIndex)?.index ?? null };
-  const part = isModel(file) ? partOfModel(draft, file.id) : partOf(draft, plate);
+  const { submitter } = draft;
+  const parts = (isModel(file) ? partsWithModel(draft, file.id) : partsWith(draft, plate)).filter(
+    (one) => submitter === null || one.submittedBy === submitter || one.id === named?.id,
+  );
+  const part = nearest(draft, parts, near);
   if (part === undefined)
     return {
       code: 'noSuchPlate',
-      params: { file: file.name, plates: file.plates.map(({ index }) => index) },
+      params: { file: fileAsSentBy(file, submitter).name, plates: file.plates.map(({ index }) => index) },
     };
   if (named !== undefined && named.id !== part.id) return { code: 'otherPart', params: { name: named.name } };
   return { part, entry: entryOf(part, plate) };

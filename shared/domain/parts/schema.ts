@@ -107,7 +107,8 @@ export const partFields = {
     description: 'A person says that it is not an older part with a similar name, so no merge is suggested.',
   }),
   plates: managed(z.array(PartPlate), {
-    description: 'Every sliced plate in the library belongs to one part.',
+    description:
+      'A sliced plate belongs to one part of each submitter who has sent it, and to at most one of the shop.',
   }),
   model: managed(PartModel.nullable().default(null)),
   stock: managed(z.array(StockEntry).default([]), {
@@ -125,6 +126,9 @@ export const partFields = {
     description:
       'Someone who needs approval has put its plates together. New jobs are pending until one is approved.',
     derived: true,
+  }),
+  submittedBy: managed(z.string().nullable().default(null), {
+    description: "The ID of the submitter whose part it is. Null if it is the shop's.",
   }),
   mergedInto: managed(z.string().nullable().default(null), {
     description: 'The part that has taken its plates and stock. Its ID now means that part.',

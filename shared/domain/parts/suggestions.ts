@@ -49,13 +49,21 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
     .filter(({ plates, model }) => plates.length > 0 || model !== null)
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
+  // Only a person's own files are versions of each other, but the shop may have sliced a submitter's model.
+  const forShop = new Map<string, Part>();
+  const olderThan = ({ submittedBy }: Part, key: string) =>
+    submittedBy === null ? forShop.get(key) : known.get(`${submittedBy}/${key}`);
   const newer = new Map<Part, Part[]>();
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
     // Customers send different models under one name, such as `part.stl`.
-    const older = part.distinct || part.model ? undefined : known.get(keys[0] ?? '');
+    const older = part.distinct || part.model ? undefined : olderThan(part, keys[0] ?? '');
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
-    else for (const key of keys) known.set(key, part);
+    else
+      for (const key of keys) {
+        known.set(`${part.submittedBy}/${key}`, part);
+        if (part.model || part.submittedBy === null) forShop.set(key, part);
+      }
   }
   const addedAt = (parts: readonly Part[]) => parts.at(-1)?.createdAt ?? 0;
   const matches = [...newer]
@@ -64,7 +72,12 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
       const added = others.flatMap((other) => platesOf(shop, other));
       return { part: older, others, revisions: revisionsOf(platesOf(shop, older), added) };
     });
-  return [...Map.groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
+  return [
+    ...Map.groupBy(
+      matches,
+      ({ others: [first] }) => first && `${first.submittedBy}/${partKey(first)}`,
+    ).values(),
+  ];
 }
 
 export type Setup = Pick<LibraryPlate, 'file' | 'filaments'>;

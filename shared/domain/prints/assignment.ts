@@ -54,7 +54,7 @@ export function checkMove(draft: Draft, print: Print, next: Print): CommandResul
   if (next.job === null) return null;
   const job = draft.get('jobs', next.job);
   if (job === undefined) return refuse({ code: 'jobEnded', params: { job: next.job } });
-  if (isOwned(job) && (partOf(draft, print)?.id ?? job.part) !== job.part)
+  if (isOwned(job) && (partOf(draft, print, job.part)?.id ?? job.part) !== job.part)
     return refuse({ code: 'otherPart', params: { name: job.name } });
   if (!isCopy(next)) return null;
   if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });

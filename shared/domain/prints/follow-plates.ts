@@ -49,7 +49,7 @@ function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
 function followOpenJob(draft: Draft, job: Job, next: Job): void {
   for (const print of runningPrints(draft, job))
     edit(draft, 'prints', print.id, {
-      parts: entryOf(partOf(draft, print), print)?.quantity,
+      parts: entryOf(partOf(draft, print, next.part), print)?.quantity,
       // A print without an estimate has its job's, which is about to be another plate's.
       estimateSeconds: print.estimateSeconds ?? (isSamePlate(job, next) ? null : job.estimateSeconds),
     });

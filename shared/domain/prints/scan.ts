@@ -6,7 +6,7 @@ import { weightOf } from '../files/weight.ts';
 import { accept, command, edit, notFound } from '../handler.ts';
 import { withMaterials } from '../jobs/materials.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
-import { findPlate, partOf } from '../parts/plates.ts';
+import { findPlate, partsWith } from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
 import { byPart } from '../state/keys.ts';
 import type { Job, Print } from '../model.ts';
@@ -53,9 +53,7 @@ function followWeight(
 
 function followScan(draft: Draft, fileId: Id, summary: Plate, scanned: Plate): void {
   const plate = { fileId, plateIndex: scanned.index };
-  const part = partOf(draft, plate);
-  if (part === undefined) return;
-  for (const job of draft.find('jobs', byPart(part.id))) {
+  for (const job of partsWith(draft, plate).flatMap(({ id }) => draft.find('jobs', byPart(id)))) {
     for (const print of runningPrints(draft, job))
       if (isSamePlate(print, plate)) updatePrint(draft, print, job, summary, scanned);
     if (job.completedAt !== null || !isSamePlate(job, plate)) continue;

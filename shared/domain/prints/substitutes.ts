@@ -16,7 +16,7 @@ export const isSubstitute = (job: Job, blockers: readonly Blocker[]): boolean =>
  * is what the person who assigned it took it for.
  */
 export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefined {
-  const part = partOf(draft, print);
+  const part = partOf(draft, print, job.part);
   const isLater = print.outside !== null && part !== undefined && part.createdAt > print.startedAt;
   return isLater || part?.id === getPart(draft, job.part)?.id ? undefined : part;
 }

@@ -5,7 +5,7 @@ import { actorCan } from '../access/actor.ts';
 import { isSameValue } from '../canonical.ts';
 import { omitUndefined } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { addFile, Holder, NewFile } from '../files/handlers.ts';
+import { addFile, addSender, Holder, NewFile } from '../files/handlers.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
@@ -248,6 +248,9 @@ export const finishSlice = command(
     if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
+    // A conversion may be in the library already, under another person's name.
+    if (part.submittedBy !== null)
+      addSender(draft, file.id, { id: part.submittedBy, name: file.name, at: meta.at });
     saveSlicing(draft, part.id, { attempts: problem ? [...others, { ...attempt, problem }] : others });
     if (profile === undefined)
       return edit(draft, 'parts', part.id, { model: { ...part.model, meshId: file.id } });

@@ -4,7 +4,7 @@ import { MESH_LOSSES } from '../files/schema.ts';
 import { file, fileId, model, NO_SLICER } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
-import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { printer } from '../testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
 import { mainMaterial, materialOf } from '../parts/plates.ts';
@@ -263,7 +263,7 @@ describe('automatic slicing', () => {
   });
 
   it('holds a submitter’s parts for approval, and lets them withdraw the request', () => {
-    const shop = new ModelShop().addProfile('automatic');
+    const shop = sentBy(SUBMITTER, new ModelShop()).addProfile('automatic');
     shop.do(...PEOPLE, {
       type: 'settings.edit',
       approvalRequired: true,
@@ -275,9 +275,9 @@ describe('automatic slicing', () => {
     for (const command of [
       approve,
       { type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 500 } },
-      { type: 'order.cancel', id: 'theirs' },
     ] as const)
       expect(shop.refusal(command)).toMatchObject({ code: 'forbidden' });
+    expect(shop.refusal({ type: 'order.cancel', id: 'theirs' })).toMatchObject({ code: 'notYours' });
     shop.as().sliceAll();
     expect(shop.openJobs()).toMatchObject([{ approval: 'pending', submittedBy: SUBMITTER.id }]);
     expect(shop.as(SUBMITTER).do({ type: 'order.cancel', id: 'O' }).openJobs()).toEqual([]);
@@ -318,7 +318,10 @@ describe('a model in two materials', () => {
 
 describe('a submitter', () => {
   it('needs approval again after giving an approved part a model', () => {
-    const shop = new ModelShop().do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
+    const shop = sentBy(SUBMITTER, new ModelShop()).do(...PEOPLE, {
+      type: 'settings.edit',
+      approvalRequired: true,
+    });
     shop.as(SUBMITTER).do({ type: 'job.create', id: 'J', fileId: fileId('lid'), parts: 8 });
     shop.as().do({ type: 'job.approve', id: 'J' });
     shop.as(SUBMITTER).do({ type: 'part.merge', id: 'PT-0001', parts: [CLIP_PART] });
@@ -329,7 +332,7 @@ describe('a submitter', () => {
 
 describe('a submitter’s model with a first slice', () => {
   function submitted() {
-    const shop = new ModelShop().addProfile('review');
+    const shop = sentBy(SUBMITTER, new ModelShop()).addProfile('review');
     shop.do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
     shop.as(SUBMITTER).do(clips(1)).as().sliceAll();
     return shop.as(OPERATOR);

@@ -42,6 +42,9 @@ export class Draft {
   /** Set by a handler to replace the current command's usual entry in the activity log. */
   event: PrinterEvent | 'unlogged' | null = null;
 
+  /** The submitter who sent the current command, or null if it is the shop's. */
+  submitter: Id | null = null;
+
   /** The time of the command, in epoch milliseconds. */
   readonly at: number;
 
@@ -81,7 +84,8 @@ export class Draft {
   }
 
   /** Starts tracking the next command of a batch. */
-  beginCommand(): void {
+  beginCommand(submitter: Id | null = null): void {
+    this.submitter = submitter;
     this.event = null;
     if (this.#touched.length > 0) this.#touched = [];
   }

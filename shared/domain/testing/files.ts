@@ -71,6 +71,7 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   thumbnails: [],
   holders: ['node-1'],
   unqueuedPlates: [],
+  senders: [],
   createdAt: 0,
   ...overrides,
 });

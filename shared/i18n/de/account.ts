@@ -60,6 +60,7 @@ export const account: Translation<typeof english> = {
     hint: 'Optional. 4 bis 8 Ziffern, für den schnellen Wechsel in der Desktop-App.',
   },
   permissions: {
+    own: { view: 'die eigenen Drucke ansehen' },
     shop: { view: 'die Werkstatt ansehen' },
     account: { edit: 'das eigene Passwort oder die PIN ändern' },
     jobs: {

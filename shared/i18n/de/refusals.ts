@@ -3,6 +3,7 @@ import type { refusals as english } from '../en/refusals.ts';
 
 export const refusals: Translation<typeof english> = {
   duplicateId: 'Es gibt schon {{a}} mit der Kennung {{id}}.',
+  notYours: 'Unter den eigenen Einträgen gibt es {{no}} {{id}}.',
   notFound: 'Es gibt {{no}} {{id}}.',
   retired: '{{the}} {{id}} ist ausgemustert.',
   notRetired: '{{the}} {{id}} ist nicht ausgemustert.',

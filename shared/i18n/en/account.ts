@@ -58,6 +58,7 @@ export const account = {
   },
   /** Each completes `refusals.forbidden`. */
   permissions: {
+    own: { view: 'see your own prints' },
     shop: { view: 'view the shop' },
     account: { edit: 'change your password or PIN' },
     jobs: {

@@ -1,6 +1,7 @@
 /** One sentence per refusal. `{{the}}`, `{{a}}` and `{{no}}` come from `kinds`. */
 export const refusals = {
   duplicateId: 'There is already {{a}} with the ID {{id}}.',
+  notYours: 'You have {{no}} {{id}}.',
   notFound: 'There is {{no}} {{id}}.',
   retired: '{{the}} {{id}} is retired.',
   notRetired: '{{the}} {{id}} is not retired.',

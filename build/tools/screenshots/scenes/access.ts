@@ -26,10 +26,12 @@ export async function addPeople(origin: string): Promise<void> {
   await send('PUT', 'lan/integrations', { enabled: true, port: (await freePorts(1))[0] });
   const { token } = await send('POST', 'tokens', { name: 'Classroom iPad', scope: 'submitter' });
   const jobs = ['rocket', 'dragon'].map(
-    (id) => ({ type: 'job.create', id, file: `${id}.gcode`, weightMg: 42_000, material: 'PLA' }) as const,
+    (name) => ({ type: 'job.create', file: `${name}.gcode`, weightMg: 42_000, material: 'PLA' }) as const,
   );
   await seedShop(origin, jobs, { headers: { authorization: `Bearer ${token}` } });
-  await seedAsOwner(origin, [{ type: 'job.decline', id: 'dragon', reason: 'Needs supports.' }]);
+  const own = await fetch(`${origin}/api/v2/jobs`, { headers: { authorization: `Bearer ${token}` } });
+  const { items } = (await own.json()) as Readonly<{ items: readonly Readonly<{ id: string }>[] }>;
+  await seedAsOwner(origin, [{ type: 'job.decline', id: items[1]?.id ?? '', reason: 'Needs supports.' }]);
 }
 
 async function signOut({ page, see }: PageDriver): Promise<void> {

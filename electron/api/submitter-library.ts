@@ -1,0 +1,38 @@
+/** The library as a submitter uses it. Another person's file gets the same answers as one that does not exist. */
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
+import { fileIdsIn } from '#shared/domain/parts/schema.ts';
+import { type Library, LibraryError } from './library-interface.ts';
+import type { Workstation } from './workstation-interface.ts';
+
+/** @param view returns the shop as the submitter sees it */
+export function submitterLibrary(
+  workstation: Pick<Workstation, 'library' | 'barrier'>,
+  view: () => Pick<Shop, 'files' | 'parts'>,
+): Library {
+  const find = async (id: string): Promise<LibraryFile> => {
+    // They may just have sent it to another workstation.
+    if (!view().files.has(id)) await workstation.barrier().catch(() => undefined);
+    const file = view().files.get(id);
+    if (file === undefined) throw new LibraryError('fileNotFound');
+    return file;
+  };
+  return {
+    async add(name, source, options) {
+      const earlier = [...view().parts.values()].flatMap(fileIdsIn);
+      const { id } = (await workstation.library.add(name, source, options)).file;
+      return { file: await find(id), created: !earlier.includes(id) };
+    },
+    async openContent(id) {
+      const file = await find(id);
+      return { ...(await workstation.library.openContent(id)), file };
+    },
+    async openGeometry(id, placement) {
+      const file = await find(id);
+      return { ...(await workstation.library.openGeometry(id, placement)), file };
+    },
+    async openThumbnail(id, plateIndex) {
+      await find(id);
+      return workstation.library.openThumbnail(id, plateIndex);
+    },
+  };
+}

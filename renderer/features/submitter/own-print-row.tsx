@@ -1,0 +1,79 @@
+import type { OwnPrint } from '#shared/contract/own-work.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { StatusBadge } from '../../components/status-badge.tsx';
+import { useNow } from '../../components/time.tsx';
+import { formatJobProgress } from '../../lib/format-job.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { PlatePicture } from '../files/thumbnail.tsx';
+import { Size, SlicingStatus, Warning } from '../models/model-facts.tsx';
+
+const BADGES = {
+  toSlice: 'starting',
+  pending: 'starting',
+  held: 'paused',
+  queued: 'Queued',
+  printing: 'Running',
+  ready: 'Done',
+  declined: 'failed',
+  cancelled: 'Cancelled',
+} as const;
+
+export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
+  const translator = useTranslator();
+  const { t, upcoming, dateAndTime } = translator;
+  const run = useRunCommand();
+  const now = useNow();
+  const { kind, id, name, stage, endsAt, progress, model, withdrawal } = print;
+  const busy = usePendingCommands((pending) => pendingFor(pending, kind, id) !== undefined);
+  const hasEnded = stage === 'ready' || stage === 'declined' || stage === 'cancelled';
+  const when =
+    endsAt === null
+      ? t('submitter.noTime')
+      : hasEnded
+        ? dateAndTime(endsAt)
+        : t('submitter.readyAt', { time: upcoming(endsAt, now) });
+  return (
+    <li aria-label={name} data-stage={stage}>
+      <PlatePicture plate={print.picture} version={print} />
+      <div>
+        <h3>{name}</h3>
+        <p role="status">
+          <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
+        </p>
+        <p className="muted">
+          {print.declineReason || joinFacts(when, progress ? formatJobProgress(translator, progress) : '')}
+        </p>
+        {model && <ModelNotes {...model} />}
+      </div>
+      {withdrawal && (
+        <BusyButton busy={busy} onClick={() => run(withdrawal, 'page')}>
+          {t('submitter.withdraw')}
+        </BusyButton>
+      )}
+      {kind === 'job' && stage === 'cancelled' && (
+        <BusyButton busy={busy} onClick={() => run({ type: 'job.repeat', job: id }, 'page')}>
+          {t('submitter.sendAgain')}
+        </BusyButton>
+      )}
+    </li>
+  );
+}
+
+function ModelNotes({ sizeMm, warnings, problem }: NonNullable<OwnPrint['model']>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <p className="muted">
+        <Size sizeMm={sizeMm} />
+      </p>
+      {problem ? (
+        <SlicingStatus state={{ code: 'failed', problem }} material={null} />
+      ) : (
+        warnings.map((warning) => <Warning key={warning} text={t(`slicing.warnings.${warning}`)} />)
+      )}
+    </>
+  );
+}

@@ -1,0 +1,151 @@
+/** A submitter's own prints, where each stands, and which printers are busy. */
+import type { OwnPrint, OwnWork, PrinterUse, Stage } from '../contract/own-work.ts';
+import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
+import type { Job, Order, Part, Printer, Shop } from '../domain/model.ts';
+import { isStarted } from '../domain/orders/handlers.ts';
+import { partsToSlice } from '../domain/orders/schema.ts';
+import { findPart, type Library, platesOf } from '../domain/parts/plates.ts';
+import { refOf } from '../domain/parts/schema.ts';
+import { getPrinterState } from '../domain/printers/state.ts';
+import { meshOf, modelWarnings, printedSize } from '../domain/slicing/models.ts';
+import { hasModel, slicingState, slicingStep } from '../domain/slicing/tasks.ts';
+import { compareNatural } from '../lib/strings.ts';
+import type { Forecast } from './forecast.ts';
+import type { PlanInput } from './model.ts';
+
+/** Bytes of JSON. Together they keep the page's first load below 50 kB. */
+const PRINTS_BYTES = 30_000;
+const NAMES_BYTES = 4_000;
+
+type Input = Pick<PlanInput, 'statuses'> &
+  Readonly<{
+    /** The whole shop. Only what concerns a model or a printer's use is taken from it. */
+    shop: Shop;
+    /** The shop as the submitter sees it. */
+    own: Shop;
+    outlooks: Forecast['jobs'];
+  }>;
+
+function stageOf(job: Job): Stage {
+  if (job.status === 'Done') return 'ready';
+  if (job.status === 'Cancelled') return job.approval === 'declined' ? 'declined' : 'cancelled';
+  if (job.running > 0) return 'printing';
+  if (awaitsApproval(job)) return 'pending';
+  return isOnHold(job) ? 'held' : 'queued';
+}
+
+function stageOfOrder(library: Library, order: Order): Stage {
+  if (order.state === 'cancelled') return order.declineReason === null ? 'cancelled' : 'declined';
+  if (order.state !== 'open') return 'ready';
+  return slicingStep(library, order, order.items)?.code === 'toReview' ? 'pending' : 'toSlice';
+}
+
+const hasNoJob = (order: Order) =>
+  order.items.some((item) => item.jobs.length === 0 || partsToSlice(order, item) > 0);
+
+function pictureOf(library: Library, part: Part | undefined): OwnPrint['picture'] {
+  const plate = platesOf(library, part).find((one) => one.plate.thumbnail);
+  const mesh = library.files.get(part?.model?.meshId);
+  if (plate) return refOf(plate);
+  return mesh?.thumbnails.length ? { fileId: mesh.id, plateIndex: 1 } : null;
+}
+
+function describePart({ shop, own }: Input, id: string | null | undefined, stage: Stage) {
+  const part = findPart(own, id);
+  const picture = pictureOf(own, part);
+  if (!hasModel(part) || (stage !== 'toSlice' && stage !== 'pending')) return { picture, model: null };
+  const mesh = meshOf(own, part);
+  const { settings } = part.model;
+  const state = slicingState(shop, { part, material: null }, () => true);
+  const model = {
+    sizeMm: mesh && printedSize(mesh, settings),
+    warnings: mesh ? modelWarnings(mesh, settings, own.printers.values()) : [],
+    problem: state?.code === 'failed' ? state.problem : null,
+  };
+  return { picture, model };
+}
+
+function describeJob(input: Input, job: Job): OwnPrint {
+  const { id, name, completedAt, declineReason, copies, done, failed, parts, goodParts, rejectedParts } = job;
+  const stage = stageOf(job);
+  const order = input.own.orders.get(job.order);
+  // An order would go on lacking the parts of a cancelled job.
+  const withdrawal: OwnPrint['withdrawal'] =
+    order?.items.length === 1 && !isStarted(order, [job])
+      ? { type: 'order.cancel', id: order.id }
+      : { type: 'job.cancel', id };
+  return {
+    kind: 'job',
+    ...{ id, name, stage, declineReason },
+    ...describePart(input, job.part, stage),
+    endsAt: completedAt ?? input.outlooks.get(id)?.finishAt ?? null,
+    progress: { copies, done, failed, parts, goodParts, rejectedParts },
+    withdrawal: completedAt === null && stage !== 'printing' ? withdrawal : null,
+  };
+}
+
+function describeOrder(input: Input, order: Order): OwnPrint {
+  const { id, state, lines, items } = order;
+  const stage = stageOfOrder(input.own, order);
+  return {
+    kind: 'order',
+    id,
+    name: lines
+      .map(({ name }) => name)
+      .join(', ')
+      .slice(0, 300),
+    stage,
+    declineReason: order.declineReason ?? '',
+    ...describePart(input, items[0]?.part, stage),
+    endsAt: order.cancelledAt ?? order.readyAt,
+    progress: null,
+    withdrawal: state === 'open' && !isStarted(order, []) ? { type: 'order.cancel', id } : null,
+  };
+}
+
+function useOf({ statuses }: Input, printer: Printer): PrinterUse {
+  const state = getPrinterState(printer);
+  if (state === 'printing') return state;
+  const isReady = printer.connection === null || statuses.get(printer.id)?.state !== 'offline';
+  return state === 'free' && printer.fault === null && isReady ? 'free' : 'unavailable';
+}
+
+/** The first items, for as long as their descriptions fit. */
+function within<T, D>(bytes: number, items: readonly T[], describe: (item: T) => D): Map<T, D> {
+  const taken = new Map<T, D>();
+  let left = bytes;
+  for (const item of items) {
+    const description = describe(item);
+    // One character for each byte of UTF-8.
+    left -= encodeURI(JSON.stringify(description)).replaceAll(/%../g, '.').length + 1;
+    if (left < 0) break;
+    taken.set(item, description);
+  }
+  return taken;
+}
+
+const isOpen = (work: Job | Order) => ('lines' in work ? work.state === 'open' : work.completedAt === null);
+
+export function ownWork(input: Input): OwnWork {
+  const { shop, own } = input;
+  const all = [...own.jobs.values(), ...[...own.orders.values()].filter(hasNoJob)].sort(
+    (a, b) => b.createdAt - a.createdAt,
+  );
+  const shown = within(
+    PRINTS_BYTES,
+    all.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a))),
+    (work) => ('lines' in work ? describeOrder(input, work) : describeJob(input, work)),
+  );
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const listOf = (use: PrinterUse) => {
+    const some = printers
+      .filter((one) => useOf(input, one) === use)
+      .sort((a, b) => compareNatural(a.name, b.name));
+    return { count: some.length, names: [...within(NAMES_BYTES, some, ({ name }) => name).values()] };
+  };
+  return {
+    prints: all.flatMap((work) => shown.get(work) ?? []),
+    morePrints: all.length - shown.size,
+    printers: { free: listOf('free'), printing: listOf('printing'), unavailable: listOf('unavailable') },
+  };
+}

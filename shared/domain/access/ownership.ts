@@ -1,0 +1,135 @@
+/**
+ * Whose a record is. The files, parts, jobs and orders that a submitter makes are theirs, and the rest are the shop's.
+ * Other roles are limited only by their permissions.
+ */
+import { type Entities, isPublicTable, type PublicTable, type TableName } from '../entities.ts';
+import { newRecord } from '../fields.ts';
+import { fileAsSentBy } from '../files/schema.ts';
+import type { Part } from '../parts/schema.ts';
+import { printerFields } from '../printers/schema.ts';
+import { DEFAULT_SETTINGS } from '../settings/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { byFile, byPart } from '../state/keys.ts';
+import type { Id } from '../text.ts';
+
+/** For a `State`, use a new `Draft` of it. */
+type Records = Pick<Draft, 'find'>;
+type Test<R> = (record: R, submitter: Id, records: Records) => boolean;
+
+/** What a submitter may do with a table's records. Without a test, they may not. */
+type Rule<R> = Readonly<{
+  read?: Test<R>;
+  change?: Test<R>;
+  /** Leaves out what a readable record says about the shop and other people. */
+  show?: (record: R, submitter: Id) => R;
+}>;
+
+const SHOP_ONLY = {};
+const always = () => true;
+const isOwn = ({ submittedBy }: Readonly<{ submittedBy: Id | null }>, submitter: Id) =>
+  submittedBy === submitter;
+
+const pick = <R, K extends keyof R>(record: R, ...names: K[]) =>
+  Object.fromEntries(names.map((name) => [name, record[name]])) as Pick<R, K>;
+
+const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
+  // A printer's reason for a failed start may name what it was printing.
+  jobs: { read: isOwn, change: isOwn, show: (job) => ({ ...job, failedStarts: [] }) },
+  orders: { read: isOwn, change: isOwn },
+  parts: {
+    read: isOwn,
+    change: (part, submitter, records) => isOwn(part, submitter) && !isShared(records, part, submitter),
+  },
+  files: {
+    read: ({ id }, submitter, records) =>
+      records.find('parts', byFile(id)).some((part) => isOwn(part, submitter)),
+    show: (file, submitter) => ({
+      ...fileAsSentBy(file, submitter),
+      folder: '',
+      tags: [],
+      ejects: false,
+      acceptedAsWhole: false,
+      profile: null,
+      holders: [],
+      unqueuedPlates: [],
+      senders: [],
+    }),
+  },
+  printers: {
+    read: always,
+    // What to slice for, and whether it is busy.
+    show: (printer) =>
+      newRecord(printerFields, {
+        ...pick(printer, 'id', 'name', 'maker', 'model', 'slicerModels', 'nozzlesUm', 'createdAt'),
+        ...pick(printer, 'widthMm', 'depthMm', 'heightMm', 'retired', 'state', 'print'),
+      }),
+  },
+  settings: {
+    read: always,
+    show: (settings) => ({
+      ...DEFAULT_SETTINGS,
+      ...pick(settings, 'timeZone', 'currency', 'approvalRequired', 'anyColour'),
+    }),
+  },
+  users: { read: ({ id }, submitter) => id === submitter },
+  tokens: SHOP_ONLY,
+  formerNames: SHOP_ONLY,
+  filaments: SHOP_ONLY,
+  spools: SHOP_ONLY,
+  tasks: SHOP_ONLY,
+  products: SHOP_ONLY,
+  prints: SHOP_ONLY,
+  counters: SHOP_ONLY,
+  firstPrices: SHOP_ONLY,
+  vendors: SHOP_ONLY,
+  extraFields: SHOP_ONLY,
+  spoolmanSettings: SHOP_ONLY,
+  watchedFolders: SHOP_ONLY,
+  slicers: SHOP_ONLY,
+  slicings: SHOP_ONLY,
+  stores: SHOP_ONLY,
+};
+
+// Each table is paired with its rule, but TypeScript cannot correlate them across a union.
+const ruleOf = <T extends TableName>(table: T) =>
+  (isPublicTable(table) ? RULES[table] : SHOP_ONLY) as Rule<Entities[T]>;
+
+/**
+ * Whether a submitter may read or change a record. Every way in decides by this. A missing record gets the same answer
+ * as someone else's.
+ */
+export const may = <T extends TableName>(
+  records: Records,
+  submitter: Id,
+  action: 'read' | 'change',
+  table: T,
+  record: Entities[T] | undefined,
+): boolean => record !== undefined && ruleOf(table)[action]?.(record, submitter, records) === true;
+
+/** The record as a submitter sees it, or undefined if they may not read it. */
+export function shownTo<T extends TableName>(
+  records: Records,
+  submitter: Id,
+  table: T,
+  record: Entities[T] | undefined,
+): Entities[T] | undefined {
+  if (record === undefined || !may(records, submitter, 'read', table, record)) return undefined;
+  return ruleOf(table).show?.(record, submitter) ?? record;
+}
+
+/** Whether submitters may read any of a table's records. */
+export const isOpenToSubmitters = (table: TableName): boolean => ruleOf(table).read !== undefined;
+
+/**
+ * Whether a part is in stock, or a product or someone else's order or open job uses it.
+ * @param submitter null for a watched folder, whose jobs have no submitter and which has no orders
+ */
+export function isShared(records: Records, { id, stock }: Part, submitter: Id | null): boolean {
+  const key = byPart(id);
+  return (
+    stock.length > 0 ||
+    records.find('products', key).length > 0 ||
+    records.find('orders', key).some((order) => submitter === null || order.submittedBy !== submitter) ||
+    records.find('jobs', key).some((job) => job.completedAt === null && job.submittedBy !== submitter)
+  );
+}
