@@ -87,6 +87,10 @@ function isRestart(track: Track, sample: Sample, mark: Mark | null): boolean {
   return ending === null && !wasWrong && share < last / 2;
 }
 
+/** A printer passes a file's thumbnails at once, and they can be a tenth of a small part's bytes. */
+const isAtStart = ({ elapsedSeconds }: PrinterReport, mark: Mark | null): boolean =>
+  shareOf(mark) <= SLACK || (mark?.fileShare !== null && elapsedSeconds !== null && elapsedSeconds <= 1);
+
 /** Returns the track after a report of its run. A second ending may tell more than the first. */
 export function follow(track: Track, sample: Sample): Track {
   const { report, ending, previous, at } = sample;
@@ -123,7 +127,7 @@ export function follow(track: Track, sample: Sample): Track {
     counter: counter && { ...counter, ...placedCount(counter, sample, known) },
     coldSeconds: coldSecondsAfter(track, sample),
     seenAt: isSeen ? at : track.seenAt,
-    hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || shareOf(mark) > SLACK)),
+    hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || !isAtStart(report, mark))),
     inDoubt: track.inDoubt || hasLostFlow || hasOldCount || (restart && previous === null),
     end: ending && {
       kind: ending,
