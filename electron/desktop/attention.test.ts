@@ -131,6 +131,7 @@ it('notifies once of a self-clearing printer that stops, however its reason come
     type: 'printer.edit',
     id: 'P1',
     selfClearing: true,
+    clears: 'plate',
   });
   vi.setSystemTime(shop.now);
   const { seen, report } = setup({ shop });

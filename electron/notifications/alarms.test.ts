@@ -471,6 +471,7 @@ describe('a self-clearing printer that stops', () => {
         autoDispatch: true,
         selfClearing,
         ejectSnippet: 'M400',
+        clears: 'plate',
         maxCycles: 1,
       },
       { type: 'printer.clear', id: 'P1' },

@@ -26,6 +26,7 @@ const ATTENTIONS = {
   waiting: 'waiting',
   plate: 'waiting',
   stack: 'waiting',
+  reach: 'waiting',
   spoolChange: 'waiting',
   slots: 'waiting',
   held: 'waiting',

@@ -19,6 +19,7 @@ const selfClearing = (fields: object) =>
     type: 'printer.edit',
     id: 'P1',
     selfClearing: true,
+    clears: 'plate',
     ejectSnippet: 'M400',
     ...fields,
   });
@@ -60,4 +61,25 @@ it('warns of a low stack, and asks for plates once it is empty', () => {
   expect(today(print(shop))).toEqual(['notice: Few spare plates (1 left)']);
   expect(today(print(shop))).toEqual(['task: No spare plates ()']);
   expect(today(print(shop))).toEqual(['task: Plate to clear (No spare plate)', 'task: No spare plates ()']);
+});
+
+it('asks once what a macro clears, and lets no plate count as clear until then', () => {
+  const shop = selfClearing({ ejectSnippet: 'EJECT', clears: null });
+  const question: unknown = expect.stringContaining('task: What does the ejection clear?');
+  expect(today(shop)).toEqual([question]);
+  expect(today(print(shop))).toEqual([
+    'task: Plate to clear (Nobody has said what the ejection clears)',
+    question,
+  ]);
+  shop.do(
+    { type: 'printer.edit', id: 'P1', clears: 'plate' },
+    { type: 'printer.clear', id: 'P1', after: 'P-0001' },
+  );
+  expect(today(print(shop))).toEqual([]);
+  expect(today(shop.do({ type: 'printer.edit', id: 'P1', ejectSnippet: 'SCRAPE' }))).toEqual([question]);
+});
+
+it('lets a printer go on that cleared its plate before the question existed', () => {
+  const shop = selfClearing({ ejectSnippet: 'EJECT', clears: 'assumed' });
+  expect(today(print(print(shop)))).toEqual([expect.stringContaining('What does the ejection clear?')]);
 });

@@ -88,6 +88,15 @@ export const ITEM_SCHEMAS = [
     text: z.string(),
     print,
   }),
+  item(
+    'overrun',
+    ['cancel', 'emergencyStop', 'openPrinter'],
+    'An ejection or a cancellation takes too long.',
+    {
+      of: z.enum(['ejection', 'cancellation']),
+      print: PrintSummary,
+    },
+  ),
   item('offline', ['reconnect'], 'The connection was lost during a print, or will not return by itself.', {
     problem: PrinterProblem,
     newAddress: z.string().nullable(),
@@ -187,6 +196,7 @@ export const ITEM_SCHEMAS = [
       }),
     ),
   }),
+  item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
   item('colour', ['allowAnyColour'], 'Jobs wait for their file’s colour, which the shop does not keep.', {
     ...Content.shape,
     jobs: z.array(Named),

@@ -160,6 +160,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           .filter(Boolean)
           .join(' · '),
       ];
+    case 'overrun':
+      return [
+        t(`ejection.overrun.titles.${item.of}`),
+        `${t(`ejection.overrun.causes.${item.of}`)} ${t(`ejection.overrun.cures.${item.action}`)}`,
+      ];
+    case 'reach':
+      return [t('ejection.reach.title'), t('ejection.reach.detail')];
     case 'stack':
       return item.platesLeft === 0
         ? [t('ejection.stack.empty')]

@@ -20,6 +20,7 @@ import { usageQuestions } from '../domain/prints/questions.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { byId } from '../domain/text.ts';
+import { overrunItem, reachItem } from './ejection.ts';
 import {
   about,
   type AttentionItem,
@@ -119,6 +120,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
   const items = [
     fault,
     unknownItem(facts) ?? reportedItem(facts, fault !== null),
+    fault ? null : overrunItem(facts),
     notStartedItem(facts),
     plugItem(printer, subject, facts.status),
   ].filter((item) => item !== null);
@@ -131,7 +133,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
   const next = isPrinting || isUndecided ? null : nextItem(facts);
   const slots = slotsItem(facts, next?.kind === 'spoolChange' ? next : null, hasKind(items, 'runout'));
-  const others = [...items, plate, slots, stackItem(facts)].filter((item) => item !== null);
+  const others = [...items, plate, slots, stackItem(facts), reachItem(facts)].filter((item) => item !== null);
   return next === null || others.some((item) => explains(item, next)) ? others : [...others, next];
 }
 

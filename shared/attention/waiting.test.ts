@@ -286,7 +286,7 @@ it('has no item for a wait that the shop chose', () => {
 
 it('counts a hold as a stop only if PrintRaft chose it', () => {
   const stops = (shop: ShopFixture) => {
-    shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true, ejectSnippet: 'M400' });
+    shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true, clears: 'plate', ejectSnippet: 'M400' });
     const statuses = new Map([...shop.printers.keys()].map((id) => [id, IDLE]));
     const input = { shop, statuses, now: shop.now, health: null };
     return findStops({ ...input, plan: drain(attentionPlan(input)) }).map(({ item }) => item.id);

@@ -3,6 +3,7 @@ import { jobBlock } from '../domain/preflight/automatic.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { contradicts, describedAs, isBlank, type SlotState } from '../domain/machines/slot-states.ts';
 import { ejectionMs } from '../domain/ejection/duration.ts';
+import { reachKey } from '../domain/ejection/reach.ts';
 import { snippetFault } from '../domain/ejection/snippet.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
@@ -156,7 +157,12 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
   JSON.stringify([
     facts.about(printer).profile,
     [printer.materials, isAutomatic(printer), printer.state === 'maintenance'],
-    printer.selfClearing && [printer.maxEjectHeightMm, printer.ejectSnippet, snippetFault(printer)],
+    printer.selfClearing && [
+      printer.maxEjectHeightMm,
+      printer.ejectSnippet,
+      snippetFault(printer),
+      reachKey(printer),
+    ],
     printer.openJobs > 0 && printer.id,
   ]);
 

@@ -104,7 +104,7 @@ it('starts at once exactly what dispatch starts, and nothing on a printer that i
 const nightShop = () =>
   automaticShop('P1').do(
     { type: 'printer.retire', id: 'P2' },
-    { type: 'printer.edit', id: 'P1', selfClearing: true, ejectSnippet: 'M400' },
+    { type: 'printer.edit', id: 'P1', selfClearing: true, clears: 'plate', ejectSnippet: 'M400' },
     { type: 'settings.edit', staffedHours: [{ days: EVERY_DAY, from: '08:00', to: '18:00' }] },
     fileJob('A', { copies: 2, estimateSeconds: 3_600 }),
   );

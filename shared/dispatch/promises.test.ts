@@ -186,7 +186,7 @@ describe('a self-clearing printer', () => {
   const minutes = () => timeline().map(({ startAt, endAt }) => (endAt - startAt) / 60_000);
 
   beforeEach(() => {
-    set({ selfClearing: true, ejectSnippet: 'EJECT', maxEjectHeightMm: 50, slots: 1 });
+    set({ selfClearing: true, clears: 'plate', ejectSnippet: 'EJECT', maxEjectHeightMm: 50, slots: 1 });
   });
 
   it('is expected to go on at night, until its cycle limit', () => {
@@ -204,7 +204,7 @@ describe('a self-clearing printer', () => {
     ['TEMPERATURE_WAIT SENSOR=heater_bed MAXIMUM=35\nG4 P60000', 81],
     ['M190 R25\nM190 R25', 80],
   ])('is expected to take the time that its snippet waits: %s', (ejectSnippet, expected) => {
-    set({ ejectSnippet });
+    set({ ejectSnippet, clears: 'plate' });
     addJob('A', 1, { copies: 2 });
     begin('A');
     expect(minutes()).toEqual([expected, expected]);
@@ -218,7 +218,7 @@ describe('a self-clearing printer', () => {
     begin('A');
     ejectAt(0, 11, { ejectSeconds: 1_200 });
     expect(minutes()).toEqual([75]);
-    set({ ejectSnippet: 'G1 Y0' });
+    set({ ejectSnippet: 'G1 Y0', clears: 'plate' });
     expect(minutes()).toEqual([60]);
   });
 

@@ -56,7 +56,13 @@ export const PRINT_LENGTHS = {
 /** Percent of orders by their number of files. */
 const LINES = { 1: 30, 2: 30, 3: 25, 4: 15 };
 /** Every printer pushes its parts off with a snippet. Parts grow by 10 mm an hour, so those over 15 hours are too tall. */
-const SELF_CLEARING = { selfClearing: true, ejectSnippet: 'EJECT', maxEjectHeightMm: 150, maxCycles: 20 };
+const SELF_CLEARING = {
+  selfClearing: true,
+  clears: 'plate',
+  ejectSnippet: 'EJECT',
+  maxEjectHeightMm: 150,
+  maxCycles: 20,
+} as const;
 const heightMm = (hours: number) => Math.min(170, Math.ceil(10 * hours));
 
 export type Input = CommandInput | InternalCommand;

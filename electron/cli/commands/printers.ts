@@ -5,6 +5,7 @@ import type { z } from 'zod';
 import { Print, Printer } from '#shared/contract/v2.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand, PRINTER } from '../declare.ts';
 import { openUpload } from '../files.ts';
@@ -128,6 +129,12 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       height: countOption('--max-height <mm>', 'tallest part that it can eject, or 0 for any', 0),
       maxCycles: 'prints in a row without a person',
       stack: countOption('--stack <count>', 'spare plates that its changer holds, or 0 for no changer', 0),
+      pusherWidthMm: 'width of the head or scraper that pushes parts off, in mm',
+      clears: parsedOption(
+        '--clears <area>',
+        'what a macro or plate changer clears: plate, or X and Y ranges in mm, as in 20-200,0-180',
+        parseClearedArea,
+      ),
       gcode: parsedOption(
         '--gcode <path>',
         'file with the G-code to add to each print (admins only)',
@@ -136,7 +143,9 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       // Sets `gcode` to false.
       noGcode: new Option('--no-gcode', 'remove that G-code'),
     },
-    input: async ({ selfClearing, height, maxCycles, stack, gcode }) => ({
+    input: async ({ selfClearing, height, maxCycles, stack, gcode, pusherWidthMm, clears }) => ({
+      pusherWidthMm,
+      ...clears,
       selfClearing,
       maxEjectHeightMm: height === 0 ? null : height,
       maxCycles,
@@ -152,6 +161,15 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
   });
 
   addConnectionCommands(printers, context);
+}
+
+function parseClearedArea(text: string) {
+  if (text === 'plate') return { clears: 'plate' } as const;
+  const edges = /^(\d+)-(\d+),(\d+)-(\d+)$/.exec(text)?.slice(1).map(Number);
+  if (edges === undefined)
+    throw new UsageError(`--clears must be plate, or ranges such as 20-200,0-180, not "${text}".`);
+  const [clearsFromXMm, clearsToXMm, clearsFromYMm, clearsToYMm] = edges;
+  return { clears: 'area', clearsFromXMm, clearsToXMm, clearsFromYMm, clearsToYMm } as const;
 }
 
 async function readSnippet(path: string): Promise<string> {

@@ -11,6 +11,7 @@ import {
   type FileMetadata,
   isModel,
   isScanned,
+  lacksObjects,
   lacksPicture,
   type LibraryFile,
   type Thumbnail,
@@ -145,7 +146,11 @@ export class FileLibrary implements Library {
   scan(id: string): Promise<void> {
     return this.#locked(`scan ${id}`, async () => {
       const file = await this.#find(id);
-      if (isScanned(file) && (this.#scanned.has(id) || !file.plates.some(lacksPicture))) return;
+      if (
+        isScanned(file) &&
+        (this.#scanned.has(id) || !file.plates.some((plate) => lacksPicture(plate) || lacksObjects(plate)))
+      )
+        return;
       const { plates, pictures } = await this.#profiles.scan(file);
       // Jobs wait for the scan, so a full disk must not hold it up.
       const thumbnails = await this.#storeThumbnails(id, pictures).catch(() => []);

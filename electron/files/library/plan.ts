@@ -1,6 +1,6 @@
 /** Decides what a workstation should fetch and delete. Pure. */
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned, lacksPicture } from '#shared/domain/files/schema.ts';
+import { isScanned, lacksObjects, lacksPicture } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
@@ -13,6 +13,8 @@ export type Situation = Readonly<{
   files: ReadonlyMap<string, LibraryFile>;
   /** The files of open jobs. */
   needed: ReadonlySet<string>;
+  /** Whether an ejection depends on where the objects of their plates are. */
+  needsObjects?: boolean;
   /** The names in the blob store. */
   stored: ReadonlySet<string>;
   quotaBytes: number;
@@ -51,10 +53,16 @@ export function plan(situation: Situation): readonly Step[] {
     .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
     .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
+  const isAwaited = (file: LibraryFile) =>
+    needed.has(file.id) &&
+    (!isScanned(file) || (situation.needsObjects === true && file.plates.some(lacksObjects)));
   const scans = (isUrgent: boolean) =>
     files
-      .filter((file) => stored.has(file.id) && (!isScanned(file) || file.plates.some(lacksPicture)))
-      .filter((file) => (needed.has(file.id) && !isScanned(file)) === isUrgent)
+      .filter(
+        (file) =>
+          stored.has(file.id) && (isAwaited(file) || !isScanned(file) || file.plates.some(lacksPicture)),
+      )
+      .filter((file) => isAwaited(file) === isUrgent)
       .map(({ id }): Step => ({ type: 'scan', id }));
   // Open jobs wait for their files' scans.
   return [...steps, ...scans(true), ...planContents(situation, files), ...thumbnails, ...scans(false)];

@@ -1,4 +1,5 @@
 /** The library's background work: carries out the `plan`, and looks for damaged copies. */
+import { dependsOnPlaces } from '#shared/domain/ejection/reach.ts';
 import { MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
 import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
 import type { Change, LibraryFile } from '#shared/domain/model.ts';
@@ -141,6 +142,7 @@ export class Replicator {
       [...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap((job) => fileIdsOf(shop(), job)),
     );
     return plan({
+      needsObjects: [...shop().printers.values()].some(dependsOnPlaces),
       self,
       members: members(),
       reachable: channel.connected(),

@@ -9,7 +9,7 @@
  *   length, only the objects and parts are.
  */
 import { createHash } from 'node:crypto';
-import { Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
+import { lacksObjects, Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { countSets } from '../slicer/objects.ts';
@@ -120,12 +120,15 @@ function digestOf({ filaments }: Plate, { checksum, commandedMm }: Scan): string
 }
 
 /**
- * Returns the plate with its `scan`, and with the figures that follow from it. A scanned plate stays as it is.
+ * Returns the plate with its `scan`, and with the figures that follow from it. A scanned plate only gets the objects that it lacks.
  * @param scan null if the moves could not be read, which leaves the height unknown
  */
 export function withScan(summary: Plate, scan: Scan | null): Plate {
-  if (summary.scan !== undefined) return summary;
-  const { heightMm = null, repeats = 1, footprint } = scan ?? {};
+  if (summary.scan !== undefined)
+    return lacksObjects(summary)
+      ? { ...summary, scan: { ...summary.scan, objects: scan?.objects ?? [] } }
+      : summary;
+  const { heightMm = null, repeats = 1, footprint, objects } = scan ?? {};
   const digest = scan && digestOf(summary, scan);
   const changedByHand = scan?.pauses.changedByHand(summary.filaments.map(({ tool }) => tool));
   const scanned: Plate = {
@@ -134,6 +137,7 @@ export function withScan(summary: Plate, scan: Scan | null): Plate {
       heightMm,
       repeats,
       ...(footprint && { footprint }),
+      ...(objects && { objects }),
       ...(digest && { digest }),
       ...(changedByHand && { changedByHand }),
     },

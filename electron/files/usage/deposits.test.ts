@@ -43,6 +43,51 @@ it('finds where the parts are, apart from priming, travel and a wipe tower', () 
   expect(scan('G1 X9 Y9 Z1 E1').footprint).toBeUndefined();
 });
 
+describe('the objects', () => {
+  /** Two layers of a square of 10 mm. */
+  const square = (x: number, top = 5) =>
+    [0.2, top]
+      .map((z) => `;LAYER_CHANGE|G1 X${x} Y20 Z${z}|G1 X${x + 10} E1|G1 Y30 E1|G1 X${x} E1|G1 Y20 E1`)
+      .join('|');
+  const label = (name: string) => `; printing object ${name}`;
+
+  it.each([
+    [
+      'stand apart, each with its height',
+      `${square(20)}|${square(60, 9)}`,
+      ['20,31 20,31 5', '60,71 20,31 9'],
+    ],
+    ['are one if they touch', `${square(20)}|${square(31)}`, ['20,42 20,31 5']],
+    [
+      'are told apart by labels',
+      `${label('a')}|${square(20)}|${label('b')}|${square(31)}`,
+      ['20,31 20,31 5', '31,42 20,31 5'],
+    ],
+    [
+      'are several under one label',
+      `${label('a')}|${square(20)}|${square(60)}`,
+      ['20,31 20,31 5', '60,71 20,31 5'],
+    ],
+    [
+      'are not joined by a brim',
+      `${square(20)}|${square(60)}|;TYPE:Skirt/Brim|G1 X20 E1`,
+      ['20,31 20,31 5', '60,71 20,31 5'],
+    ],
+    [
+      'include a wipe tower',
+      `${square(20)}|;TYPE:Wipe tower|G1 X90|G1 X95 E1`,
+      ['20,31 20,31 5', '90,96 20,21 5'],
+    ],
+    ['follow arcs, also around the origin', ';LAYER:0|G1 X-9.5 Y0 Z3|G2 I9.5 E1', ['-10,10 -10,10 3']],
+    ['are unknown without comments', 'G1 X9 Y9 Z1 E1', []],
+    ['are unknown on a plate that no printer has', `${square(20)}|${square(2000)}`, []],
+  ])('%s', (_, gcode, expected) => {
+    expect(scan(gcode).objects?.map(({ x, y, heightMm }) => `${x.join()} ${y.join()} ${heightMm}`)).toEqual(
+      expected,
+    );
+  });
+});
+
 describe('repeats', () => {
   const plate = `${box(0, 0.2, 0.4)}|${box(50, 0.2, 0.4)}`;
   const program = `;TYPE:Custom|G28|G1 Z0.3|G1 X99 E9|${plate}|;TYPE:Custom|G1 Z50`;

@@ -5,6 +5,7 @@
  * height, but not for the end of the last layer.
  */
 import type { PlateScan } from '#shared/domain/files/schema.ts';
+import { Footprints } from './footprints.ts';
 import type { Head } from './head.ts';
 
 /** More filament than the start and end code of one print lay down. Bambu Lab's calibration lines take 110 mm. */
@@ -100,11 +101,13 @@ class Deposit {
 
 export class Deposits {
   section: Section = 'custom';
+  readonly footprints = new Footprints();
   readonly #parts = new Deposit();
   readonly #custom = new Deposit();
 
   /** Records an extruding move that takes `mm` of new filament, ends where `head` is, and is followed by the offset `byte`. */
   add(head: Head, mm: number, byte: number): void {
+    if (this.section !== 'custom' && mm > 0) this.footprints.add(head);
     if (this.section !== 'tower') (this.section === 'part' ? this.#parts : this.#custom).add(head, mm, byte);
     else if (mm > 0) this.#parts.raise(head);
   }
@@ -123,6 +126,7 @@ export class Deposits {
       repeats,
       // Without comments, a priming line would count as a part.
       ...(isMarked && footprint.flat().every(Number.isFinite) && { footprint }),
+      objects: isMarked ? this.footprints.finish() : [],
       passes: isFlat ? null : passes,
       isContinuous: largestRiseMm > 0 && largestRiseMm <= MAX_LAYER_MM,
       lastLayerEnd: end > 0 ? Math.min(end / sizeBytes, 1) : null,

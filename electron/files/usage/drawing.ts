@@ -7,16 +7,12 @@
 import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import type { Thumbnail } from '../slicer/thumbnails.ts';
 import type { Section } from './deposits.ts';
-import type { Head } from './head.ts';
+import { type Head, MAX_REACH_MM } from './head.ts';
 import { HeightMap } from './height-map.ts';
 import { paint } from './picture.ts';
 
-/** No printer reaches this far from its origin. */
-const MAX_MM = 3000;
 /** Purge lines and skirts are no higher than this. */
 const FIRST_LAYER_MM = 0.4;
-const CIRCLE = 2 * Math.PI;
-const RADIANS_PER_LINE = 0.1;
 /** The work that drawing may take, in pixels: a few seconds, and some more for each move. */
 const BUDGET = { initial: 5e8, perMove: 50, perLine: 20 };
 const AIDS = /skirt|brim|raft|support|tower|pillar|shield/i;
@@ -36,9 +32,9 @@ export class Drawing {
 
   /** Draws the move that `head` has just made. */
   add(head: Head, section: Section, tool: number): void {
-    const { fromX, fromY, x, y, heightMm: z, turn, i, j } = head;
+    const { fromX, fromY, x, y, heightMm: z } = head;
     const reach = Math.max(Math.abs(fromX), Math.abs(fromY), Math.abs(x), Math.abs(y), z);
-    if (this.#feature === 'aid' || !(reach < MAX_MM && z > 0)) return;
+    if (this.#feature === 'aid' || !(reach < MAX_REACH_MM && z > 0)) return;
     const isInLayer = section === 'part';
     const certainty =
       2 * Number(isInLayer) + Number(z > FIRST_LAYER_MM || (isInLayer && this.#feature === 'part'));
@@ -47,23 +43,8 @@ export class Drawing {
     if (certainty > this.#certainty || this.#map === null) this.#map = new HeightMap();
     this.#certainty = certainty;
 
-    let lastX = fromX;
-    let lastY = fromY;
-    const radius = turn === 0 ? 0 : Math.hypot(i, j);
-    if (radius > 0 && radius < MAX_MM) {
-      const start = Math.atan2(-j, -i);
-      const between = (turn * (Math.atan2(y - fromY - j, x - fromX - i) - start) + 2 * CIRCLE) % CIRCLE;
-      // An arc that ends where it starts is a full circle.
-      const sweep = between > 1e-9 ? between : CIRCLE;
-      for (let angle = RADIANS_PER_LINE; angle < sweep; angle += RADIANS_PER_LINE) {
-        const nextX = fromX + i + radius * Math.cos(start + turn * angle);
-        const nextY = fromY + j + radius * Math.sin(start + turn * angle);
-        this.#budget -= BUDGET.perLine + this.#map.line(lastX, lastY, nextX, nextY, z, tool);
-        lastX = nextX;
-        lastY = nextY;
-      }
-    }
-    this.#budget -= BUDGET.perLine + this.#map.line(lastX, lastY, x, y, z, tool);
+    const map = this.#map;
+    head.trace((x0, y0, x1, y1) => (this.#budget -= BUDGET.perLine + map.line(x0, y0, x1, y1, z, tool)));
   }
 
   /** Undefined if nothing was drawn. */

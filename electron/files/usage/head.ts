@@ -1,3 +1,8 @@
+/** No printer reaches this far from its origin. */
+export const MAX_REACH_MM = 3000;
+const CIRCLE = 2 * Math.PI;
+const RADIANS_PER_LINE = 0.1;
+
 /** Where G-code has put the nozzle. NaN stands for a coordinate that is unknown, or that a command leaves out. */
 export class Head {
   /** In the file's own coordinates, which `G92` may have shifted. */
@@ -31,6 +36,28 @@ export class Head {
     if (!Number.isNaN(x)) this.x = this.isRelative ? this.x + x : x;
     if (!Number.isNaN(y)) this.y = this.isRelative ? this.y + y : y;
     if (!Number.isNaN(z)) this.z = this.isRelative ? this.z + z : z;
+  }
+
+  /** Calls `line` with the last move, or with the straight lines that stand for it if it was an arc. */
+  trace(line: (fromX: number, fromY: number, x: number, y: number) => void): void {
+    const { fromX, fromY, x, y, turn, i, j } = this;
+    let lastX = fromX;
+    let lastY = fromY;
+    const radius = turn === 0 ? 0 : Math.hypot(i, j);
+    if (radius > 0 && radius < MAX_REACH_MM) {
+      const start = Math.atan2(-j, -i);
+      const between = (turn * (Math.atan2(y - fromY - j, x - fromX - i) - start) + 2 * CIRCLE) % CIRCLE;
+      // An arc that ends where it starts is a full circle.
+      const sweep = between > 1e-9 ? between : CIRCLE;
+      for (let angle = RADIANS_PER_LINE; angle < sweep; angle += RADIANS_PER_LINE) {
+        const nextX = fromX + i + radius * Math.cos(start + turn * angle);
+        const nextY = fromY + j + radius * Math.sin(start + turn * angle);
+        line(lastX, lastY, nextX, nextY);
+        lastX = nextX;
+        lastY = nextY;
+      }
+    }
+    line(lastX, lastY, x, y);
   }
 
   /** `G92`. */

@@ -399,6 +399,7 @@ export class Scanner {
     if (layerComment !== undefined) this.#readLayer(line, layerComment, start);
     else if (SECTION_COMMENTS.some((prefix) => line.startsWith(prefix))) {
       this.#deposits.section = sectionOf(line);
+      this.#deposits.footprints.setFeature(line);
       this.#drawing?.setFeature(line);
     } else if (TIME_COMMENTS.some((prefix) => line.startsWith(prefix)))
       this.#statedSeconds.push(secondsOf(line));
@@ -447,7 +448,9 @@ export class Scanner {
   #label(labels: number, name: string | null | undefined): void {
     if (labels < this.#labels) return;
     this.#labels = labels;
-    this.#recording.selectObject(name ? name.toUpperCase() : null);
+    const object = name ? name.toUpperCase() : null;
+    this.#recording.selectObject(object);
+    this.#deposits.footprints.setLabel(object);
   }
 
   #announceLayer(layer: number, offset: number): void {

@@ -89,6 +89,7 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   readOnly: 503,
   timeout: 504,
   noEffect: 504,
+  notStopped: 504,
 };
 
 export function problemToHttpError(problem: PrinterProblem): HttpError {

@@ -208,6 +208,9 @@ export class Controller {
       sending.then(isReported ? check : () => resolve(true), reject);
     });
     if (!(await within(EFFECT_MS, effect, false).finally(() => this.#watchers.delete(check))))
-      throw new DriverError('noEffect', faultDetail(this.#ports.report().faults[0]));
+      throw new DriverError(
+        request.action === 'cancel' ? 'notStopped' : 'noEffect',
+        faultDetail(this.#ports.report().faults[0]),
+      );
   }
 }

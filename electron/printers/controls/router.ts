@@ -25,6 +25,9 @@ import { valuesOf } from './rules.ts';
 
 /** A cancellation that takes longer to commit is sent to the printer directly. */
 const COMMIT_MS = 1_000;
+/** How long a printer then has to stop. Clients give up on a request after 10 s. */
+const STOP_MS = 7_000;
+const STOP_POLL_MS = 100;
 /** How long another workstation has to carry out an urgent control, before this one connects to the printer itself. */
 const URGENT_MS = 700;
 const URGENT_POLL_MS = 20;
@@ -112,7 +115,10 @@ export class ControlRouter {
       this.#requireSupport(id, request, status);
       if (!CONTROLS[request.action].stops) await this.#requireMajority(author);
       const stopping = request.action === 'cancel' ? this.#printToStop(id, file, isActive) : undefined;
-      if (stopping && (await this.#commitCancel(stopping, isActive, author))) return { ok: true };
+      if (stopping && (await this.#commitCancel(stopping, isActive, author))) {
+        if (isActive) await this.#awaitStop(id, file);
+        return { ok: true };
+      }
       this.#requireControl(request);
       const { controls, clock, submit } = this.#ports;
       const { inPanel } = CONTROLS[request.action];
@@ -271,6 +277,22 @@ export class ControlRouter {
     const stopping = this.#ports.submit({ type: 'job.stop', id: print.job, print: print.id }, author);
     if (!isActive) return (await stopping).ok;
     return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;
+  }
+
+  /** A printer that is out of sight gets the recorded cancellation later, so only one that is seen to go on has failed. */
+  async #awaitStop(id: string, file: string | null): Promise<void> {
+    for (let waited = 0; waited < STOP_MS; waited += STOP_POLL_MS) {
+      const status = this.#ports.statuses.get(id);
+      if (
+        !status ||
+        status.stale ||
+        status.file !== file ||
+        !CONTROLS.cancel.states.some((one) => one === status.state)
+      )
+        return;
+      await sleep(STOP_POLL_MS);
+    }
+    throw new DriverError('notStopped');
   }
 
   /** Refuses a control while printer control is off. An emergency stop is always allowed. */

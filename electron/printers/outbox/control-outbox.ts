@@ -12,7 +12,7 @@ export type ControlEntry = Readonly<z.output<typeof ControlEntry>>;
 type Submit = (command: InternalCommand, context: Readonly<{ key: string }>) => Promise<unknown>;
 
 const mayHaveArrived = (cause: unknown) =>
-  cause instanceof DriverError && (cause.code === 'timeout' || cause.code === 'noEffect');
+  cause instanceof DriverError && ['timeout', 'noEffect', 'notStopped'].includes(cause.code);
 
 export class ControlOutbox {
   /** The controls that are not committed yet, oldest first. */

@@ -42,7 +42,14 @@ beforeEach(async () => {
   farm.shop.do(
     { type: 'spool.move', id: 'S', printer: 'P' },
     { type: 'job.edit', id: 'J', copies: 2 },
-    { type: 'printer.edit', id: 'P', autoDispatch: true, selfClearing: true, ejectSnippet: 'M190 R25' },
+    {
+      type: 'printer.edit',
+      id: 'P',
+      autoDispatch: true,
+      selfClearing: true,
+      clears: 'plate',
+      ejectSnippet: 'M190 R25',
+    },
   );
   await heat(0, 0);
 });

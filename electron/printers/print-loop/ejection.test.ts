@@ -56,7 +56,7 @@ async function cutOff(seconds: number) {
 
 beforeEach(async () => {
   farm = new Farm('octoprint');
-  farm.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true, ejectSnippet: SNIPPET });
+  farm.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true, clears: 'plate', ejectSnippet: SNIPPET });
   lead('a');
   await wait(3);
   await farm.start();

@@ -25,7 +25,13 @@ class Farm extends UsageFixture {
   /** Confirmations do not lapse, since no observer renews them. */
   async startEjecting(ejectSnippet: string | null): Promise<void> {
     this.hasClock = false;
-    this.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true, ejectSnippet: ejectSnippet ?? '' });
+    this.shop.do({
+      type: 'printer.edit',
+      id: 'P',
+      selfClearing: true,
+      clears: 'plate',
+      ejectSnippet: ejectSnippet ?? '',
+    });
     this.shop.do({ type: 'file.edit', id: fileId('part'), ejects: ejectSnippet === null });
     await this.start();
   }

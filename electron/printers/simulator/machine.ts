@@ -12,6 +12,7 @@
  * - A cancel during a wait takes effect after it on Klipper, and at once on Marlin.
  */
 import type { BusyWith, PrinterFault } from '#shared/contract/printer-status.ts';
+import { BuildPlate } from './plate.ts';
 import type { Axis, Cue, Position } from './program.ts';
 import type { Run } from './run.ts';
 
@@ -59,6 +60,9 @@ export class Machine {
   readonly bed = { actual: ROOM_CELSIUS, target: 0 };
   /** The time constant with which a heater cools. A real bed's is several minutes. */
   coolingMs = HEATING_MS;
+  /** No heater cools below this. */
+  roomCelsius = ROOM_CELSIUS;
+  readonly plate = new BuildPlate();
   readonly homed = new Set<Axis>();
   /** In mm. An axis is missing if the file has not told where it is. */
   position: Position = {};
@@ -135,7 +139,7 @@ export class Machine {
   awaitTemperature(name: HeaterName, minimum: number, maximum: number): void {
     const { actual, target } = this[name];
     if (actual >= minimum && actual <= maximum) return;
-    const goal = Math.max(target, ROOM_CELSIUS);
+    const goal = Math.max(target, this.roomCelsius);
     const share = ((actual < minimum ? minimum : maximum) - goal) / (actual - goal);
     const ms = share > 0 && share < 1 ? -Math.log(share) * this.#timeConstant(name) : Infinity;
     this.#hold('heating', Math.ceil(ms), Infinity);
@@ -144,7 +148,7 @@ export class Machine {
   /** Lets the heaters approach their targets. */
   advance(ms: number): void {
     for (const name of ['nozzle', 'bed'] as const) {
-      const goal = Math.max(this[name].target, ROOM_CELSIUS);
+      const goal = Math.max(this[name].target, this.roomCelsius);
       const gap = (this[name].actual - goal) * Math.exp(-ms / this.#timeConstant(name));
       this[name].actual = goal + Math.trunc(gap * 100) / 100;
     }
@@ -163,9 +167,10 @@ export class Machine {
       this.#isEnding = true;
       this.position = { ...after.position };
       this.isRelative = after.isRelative;
+      this.plate.put(this.#printer.active?.program.extents, after.position.Z);
       // However short the print was, it could only have come this far homed and hot.
       for (const axis of AXES) this.homed.add(axis);
-      for (const heater of [this.nozzle, this.bed]) heater.actual = Math.max(heater.target, ROOM_CELSIUS);
+      for (const heater of [this.nozzle, this.bed]) heater.actual = Math.max(heater.target, this.roomCelsius);
     }
     if (this.#isEnding) this.say(line, true);
     this.#pending.push(line);
@@ -174,8 +179,11 @@ export class Machine {
   /** Runs the file's command until it is done or has to wait. An error fails the print. */
   proceed(): void {
     try {
-      while (this.wait === null && (this.#line = this.#pending.shift() ?? null) !== null)
+      while (this.wait === null && (this.#line = this.#pending.shift() ?? null) !== null) {
+        const from = { ...this.position };
         this.#pending.unshift(...(this.#printer.firmware.run(this.#printer, this.#line) ?? []));
+        if (this.#isEnding) this.plate.sweep(from, this.position);
+      }
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       this.#line = null;

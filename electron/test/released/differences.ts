@@ -104,7 +104,12 @@ function after8({ stored, at }: Fixture): Differences {
       derived('clears', ({ selfClearing }) => (selfClearing ? 'assumed' : null)),
       ...['FromX', 'ToX', 'FromY', 'ToY'].map((edge) => set(`clears${edge}Mm`, null)),
     ],
-    files: [set('acceptedAsWhole', false), set('profile', null), set('mesh', null)],
+    files: [
+      set('acceptedAsWhole', false),
+      set('inheritsEjection', false),
+      set('profile', null),
+      set('mesh', null),
+    ],
     settings: [set('markupPercent', 100)],
     // A camera's query has become a secret.
     secrets: [andMore],

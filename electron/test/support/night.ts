@@ -40,7 +40,14 @@ async function beginNight(kind: DriverKind, printer: Target, ejectSnippet: strin
   const { send, execute } = shop;
   const id = await shop.connect(kind, printer.url, printer.secret);
   await shop.expectStatus(id, { state: 'idle' });
-  await execute({ type: 'printer.edit', id, autoDispatch: true, selfClearing: true, ejectSnippet });
+  await execute({
+    type: 'printer.edit',
+    id,
+    autoDispatch: true,
+    selfClearing: true,
+    clears: 'plate',
+    ejectSnippet,
+  });
   const filament = { product: { material: 'PLA', colour: 'Black' } };
   const spool = await execute({ type: 'spool.create', filament, totalMg: SPOOL_MG, remainingMg: SPOOL_MG });
   await execute({ type: 'spool.move', id: spool, printer: id });

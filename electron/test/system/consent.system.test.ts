@@ -22,6 +22,7 @@ it.each(['moonraker', 'octoprint'] as const)(
       id,
       autoDispatch: true,
       selfClearing: true,
+      clears: 'plate',
       ejectSnippet: 'G1 Y0',
     });
     await expectStatus(id, { state: 'idle' });

@@ -32,7 +32,14 @@ it('keeps the parts and a photo whatever the ejection does, and goes on only aft
   await expectStatus(id, { state: 'idle' });
   const fileId = Written.parse(await send('POST', '/files?name=lid', FILE)).id;
   const eject = (ejectSnippet: string) =>
-    execute({ type: 'printer.edit', id, autoDispatch: true, selfClearing: true, ejectSnippet });
+    execute({
+      type: 'printer.edit',
+      id,
+      autoDispatch: true,
+      selfClearing: true,
+      clears: 'plate',
+      ejectSnippet,
+    });
 
   await eject('G1 Y0');
   await execute({ type: 'printer.clear', id, after: null });
@@ -58,4 +65,32 @@ it('keeps the parts and a photo whatever the ejection does, and goes on only aft
     const photo = await fetchAsOwner(`${shop.url(1)}/api/v2/prints/${print}/photo`);
     expect(await photo.text()).toContain('part');
   }
+});
+
+it('says that a cancellation has not worked while Klipper waits for the bed, and keeps the parts', async () => {
+  const { shop, send, execute, connect, expectRecord, expectStatus } = await openPrinterShop({
+    workstations: 1,
+  });
+  const simulated = await startSimulatedPrinter('moonraker', { printMs: 2_000 });
+  onTestFinished(() => simulated.close());
+  simulated.printer.machine.roomCelsius = 35;
+  const id = await connect('moonraker', simulated.url, simulated.secret);
+  const filament = { product: { material: 'PLA', colour: 'Black' } };
+  await execute({ type: 'spool.create', id, filament, totalMg: SPOOL_MG, remainingMg: SPOOL_MG });
+  await execute({ type: 'spool.move', id, printer: id });
+  await expectStatus(id, { state: 'idle' });
+  const ejectSnippet = 'TEMPERATURE_WAIT SENSOR=heater_bed MAXIMUM=30\nG1 X105 Y200\nG1 Z1\nG1 Y0';
+  await execute({ type: 'printer.edit', id, autoDispatch: true, selfClearing: true, ejectSnippet });
+  await execute({ type: 'printer.clear', id, after: null });
+  await execute({
+    type: 'job.create',
+    fileId: Written.parse(await send('POST', '/files?name=lid', FILE)).id,
+  });
+  await expectRecord('/prints/P-0001', { reading: { track: { madeAt: expect.any(Number) as number } } });
+
+  const answer = await fetchAsOwner(`${shop.url(1)}/api/v2/printers/${id}/cancel`, { method: 'POST' });
+  expect([answer.status, await answer.text()]).toEqual([504, expect.stringContaining('emergency stop')]);
+  await send('POST', `/printers/${id}/emergency-stop`);
+  await expectRecord('/prints/P-0001', { outcome: 'done', stoppedAtEnd: true });
+  await expectRecord(`/printers/${id}`, { state: 'plate' });
 });

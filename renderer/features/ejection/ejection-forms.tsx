@@ -1,10 +1,11 @@
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
+import { isFollowed } from '#shared/domain/ejection/reach.ts';
 import { printerEjectionFields } from '#shared/domain/ejection/schema.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
-import { CheckboxField, Field, TextField } from '../../components/forms/fields.tsx';
+import { CheckboxField, Field, SelectField, TextField } from '../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../components/forms/parse-input.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import type { Values } from '../../components/forms/resolver.ts';
@@ -35,14 +36,24 @@ export function EjectionSettings({ printer }: PrinterProps) {
       description={t('ejection.settings.description')}
       submit={t('forms.save')}
       schema={formSchema(printerEjectionFields, decimal)}
-      defaults={formValues(printerEjectionFields, decimal, printer)}
-      command={(body, changed) => ({ type: 'printer.edit', id, ...pickChanged(body, changed) })}
+      defaults={formValues(printerEjectionFields, decimal, {
+        ...printer,
+        clears: printer.clears === 'assumed' ? 'plate' : printer.clears,
+      })}
+      // The answer is on screen beside the G-code, so saving confirms it.
+      command={(body, changed) => ({
+        type: 'printer.edit',
+        id,
+        ...pickChanged(body, changed),
+        clears: body.clears,
+      })}
     >
       <CheckboxField name="selfClearing" label={t('ejection.settings.selfClearing')} />
       {limit('maxEjectHeightMm', t('ejection.settings.noLimit'))}
       {limit('maxCycles')}
       {limit('stackSize', t('ejection.settings.noChanger'))}
       <SnippetField printer={printer} />
+      <ReachFields printer={printer} />
     </CommandForm>
   );
 }
@@ -77,6 +88,47 @@ function SnippetField({ printer }: PrinterProps) {
         </>
       )}
     </Field>
+  );
+}
+
+const AREA_EDGES = ['clearsFromXMm', 'clearsToXMm', 'clearsFromYMm', 'clearsToYMm'] as const;
+
+/** Asks for the width of what pushes if the moves can be followed, and otherwise for what is cleared. */
+function ReachFields({ printer }: PrinterProps) {
+  const { t } = useTranslator();
+  const { ejectSnippet = '', stackSize = '', clears } = useWatch<Record<string, string>>();
+  if (isFollowed({ ...printer, ejectSnippet, stackSize: Number(stackSize) || null }))
+    return (
+      <TextField
+        name="pusherWidthMm"
+        label={t('ejection.settings.pusherWidthMm')}
+        hint={t('ejection.settings.pusherHint')}
+        numeric
+      />
+    );
+  return (
+    <>
+      <SelectField
+        name="clears"
+        label={t('ejection.settings.clears')}
+        hint={t('ejection.settings.clearsHint')}
+      >
+        <option value="">{t('ejection.clears.unknown')}</option>
+        <option value="plate">{t('ejection.clears.plate')}</option>
+        <option value="area">{t('ejection.clears.area')}</option>
+      </SelectField>
+      {clears === 'area' &&
+        AREA_EDGES.map((name) => (
+          <TextField
+            key={name}
+            name={name}
+            label={t(`ejection.settings.${name}`)}
+            placeholder={t('ejection.settings.edge')}
+            width={3}
+            numeric
+          />
+        ))}
+    </>
   );
 }
 

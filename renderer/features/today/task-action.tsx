@@ -18,6 +18,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { EndOverrun, ReachAnswers } from '../ejection/ejection-actions.tsx';
 import { PlateQuantity } from '../files/plate-quantity.tsx';
 import { SuggestionButtons } from '../files/suggestions.tsx';
 import { setFilter } from '../filters-store.ts';
@@ -107,6 +108,10 @@ function Action({ item, roomy = false }: Props): ReactNode {
           {t('components.dismiss')}
         </Runs>
       );
+    case 'overrun':
+      return <EndOverrun item={item} />;
+    case 'reach':
+      return <ReachAnswers printer={id} />;
     case 'stack':
       return (
         <DialogButton needs="printer.refill" dialog={{ form: 'printer.refill', id }}>

@@ -45,7 +45,9 @@ describe('a printer with an experimental driver', () => {
     expect(isAutomatic(shop.printer('P1'))).toBe(false);
     expect(printerBlock(shop.printer('P1'), DEFAULT_SETTINGS, 0)).toEqual({ code: 'onTrial' });
     expect(shop.refusal(dispatch(shop, 'J2'))).toMatchObject({ code: 'staleReport' });
-    print(shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true, ejectSnippet: 'G1 Y0' }));
+    print(
+      shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true, clears: 'plate', ejectSnippet: 'G1 Y0' }),
+    );
     expect(shop.printer('P1').state).toBe('ready');
     expect(shop.refusal(dispatch(shop, 'J2'))).toMatchObject({ code: 'staleReport' });
     shop.do(clearPlate(shop, 'P1')).do(dispatch(shop, 'J2'));

@@ -9,6 +9,7 @@ it('adds the ejection to the time left, and counts only the ejection after the l
     type: 'printer.edit',
     id: 'P1',
     selfClearing: true,
+    clears: 'plate',
     ejectSnippet: 'G4 S1200',
   });
   const printer = shop.do(dispatch(shop, 'A')).printer('P1');

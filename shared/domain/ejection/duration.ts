@@ -1,11 +1,14 @@
 /** How long a printer takes to eject a part, from the end of the last layer. Slicers' estimates leave that out. */
 import { sumBy } from '../../lib/arrays.ts';
+import { MINUTE_MS } from '../../lib/time.ts';
 import { upperCase } from '../letter-case.ts';
 import type { Print, Printer } from '../model.ts';
 import { type Ejection, withoutComments } from './schema.ts';
 
 /** About how long a bed takes to cool from 60 °C to 30 °C. */
 const COOLING_SECONDS = 1_200;
+/** A warmer room or a hotter bed slows the next ejection down. */
+const SPARE_MS = 10 * MINUTE_MS;
 const COOLING = /^\s*(?:M19[01]|TEMPERATURE_WAIT)\b/im;
 /** `P` is in milliseconds and `S` in seconds. Bambu Lab's firmware takes both after `M400` too. */
 const DWELL = /^\s*(?:G0?4|M400) *([PS])(\d+(?:\.\d+)?)/gim;
@@ -21,6 +24,15 @@ function statedSeconds(snippet: string): number {
 export function ejectionMs({ ejectSeconds, ejectSnippet }: Printer, source: Ejection['source']): number {
   if (source === null) return 0;
   return 1_000 * (ejectSeconds[source] ?? (source === 'snippet' ? statedSeconds(ejectSnippet) : 0));
+}
+
+/** How long an ejection may take before it is an alarm. One that has never been timed may wait for the bed to cool. */
+export function ejectionLimitMs(printer: Printer, source: Ejection['source']): number {
+  const expectedMs = ejectionMs(printer, source);
+  const isTimed = source !== null && printer.ejectSeconds[source] !== null;
+  return (
+    1.5 * (isTimed ? expectedMs : Math.max(expectedMs, 1_000 * COOLING_SECONDS)) + (isTimed ? SPARE_MS : 0)
+  );
 }
 
 /** When a print that ejects its part finished its last layer, in epoch milliseconds. Null until then, and for others. */

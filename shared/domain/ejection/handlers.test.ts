@@ -6,7 +6,7 @@ import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
 import { printer, type ShopFixture } from '../testing/shop-fixture.ts';
-import { planEjection } from './rules.ts';
+import { ejectionObstacle, planEjection } from './rules.ts';
 import { type KnownCommands, Snippet } from './schema.ts';
 
 let shop: ShopFixture;
@@ -46,7 +46,13 @@ function print(job = 'low', outcome: 'done' | 'failed' | 'cancelled' = 'done') {
 
 beforeEach(() => {
   shop = automaticShop('P1').do(
-    set({ selfClearing: true, maxEjectHeightMm: 50, maxCycles: 3, ejectSnippet: 'G1 Z{max_layer_z + 5}' }),
+    set({
+      selfClearing: true,
+      clears: 'plate',
+      maxEjectHeightMm: 50,
+      maxCycles: 3,
+      ejectSnippet: 'G1 Z{max_layer_z + 5}',
+    }),
   );
   addJob('low', 12.4);
   addJob('tall', 50.1);
@@ -290,7 +296,7 @@ describe('the snippet', () => {
   });
 
   it('runs with the heaters off, and leaves none on', () => {
-    shop.do(set({ ejectSnippet: 'M191 S30\nM190 R25\nG0 Y0' }));
+    shop.do(set({ ejectSnippet: 'M191 S30\nM190 R25\nG0 Y0', clears: 'plate' }));
     begin();
     expect(ejection()?.addedText).toBe(
       'M104 S0\nM140 S0\nM191 S30\nM190 R25\nG0 Y0\nM400\nG90\nM104 S0\nM140 S0\nM141 S0',
@@ -301,7 +307,7 @@ describe('the snippet', () => {
     const generation = shop.printer('P1').connection?.generation ?? 0;
     const list = (commands: KnownCommands) =>
       ({ type: 'printer.commands', printer: 'P1', generation, commands }) as const;
-    shop.do(set({ ejectSnippet: 'EJECT' }), list({ G1: null, EJECT: ['moveXY'] }));
+    shop.do(set({ ejectSnippet: 'EJECT', clears: 'plate' }), list({ G1: null, EJECT: ['moveXY'] }));
     begin();
     expect(ejection()?.macros).toEqual({ EJECT: ['moveXY'] });
     shop.do(report().end('done'));
@@ -321,5 +327,33 @@ describe('the snippet', () => {
 
   it('may have any comment, and is stored with plain line endings', () => {
     expect(Snippet.parse('M400 ; {wait}\r\n\tG28\r\n')).toBe('M400 ; {wait}\n\tG28');
+  });
+});
+
+describe('what a person says that the ejection clears', () => {
+  const objects = [{ x: [150, 170], y: [20, 40], heightMm: 10 } as const];
+  const LEFT = set({ clears: 'area', clearsToXMm: 100 });
+  const obstacle = () => shop.prints.get('P-0001')?.attempt?.ejection?.obstacle;
+  beforeEach(() => {
+    const filaments = [{ tool: 0, material: 'PLA', colourHex: '#000000', weightMg: 1_000, lengthMm: 335 }];
+    addJob('right', 10, { plates: [plate({ filaments, scan: { heightMm: 10, repeats: 1, objects } })] });
+  });
+
+  it('also applies to the print that is running', () => {
+    begin('right');
+    shop.do(LEFT).do(report().end('done'));
+    expect([obstacle(), shop.printer('P1').state]).toEqual(['outOfReach', 'plate']);
+  });
+
+  it('limits a slice with the end code of a marked profile, but not a file that a person has marked', () => {
+    shop.do(LEFT, mark('right'));
+    const marked = shop.files.get(fileId('right')) ?? expect.unreachable();
+    const verdicts = [false, true].map((inheritsEjection) =>
+      ejectionObstacle(shop.printer('P1'), {
+        file: { ...marked, inheritsEjection },
+        plate: marked.plates[0],
+      }),
+    );
+    expect(verdicts).toEqual([null, 'outOfReach']);
   });
 });

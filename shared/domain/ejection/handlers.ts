@@ -20,6 +20,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
 import { withEjection } from './duration.ts';
+import { isFollowed, statedObstacle } from './reach.ts';
 import { ejectionObstacle, ejectionsLeft, type FilePlate, hasSkipped, planEjection } from './rules.ts';
 import { KnownCommands, type Obstacle } from './schema.ts';
 import { snippetFault } from './snippet.ts';
@@ -71,12 +72,18 @@ export const recordCommands = command(
   },
 );
 
-/** Call after a printer's inputs have changed. */
-export function followEjectionSettings(draft: Draft, before: Printer): void {
+/**
+ * Call after a printer's inputs have changed.
+ * @param isAnswered whether the edit says what the ejection clears. An earlier answer was about another snippet.
+ */
+export function followEjectionSettings(draft: Draft, before: Printer, isAnswered: boolean): void {
   const { id, stackSize, platesLeft, ejectSnippet, ejectSeconds } =
     draft.get('printers', before.id) ?? before;
   if (ejectSnippet !== before.ejectSnippet)
-    edit(draft, 'printers', id, { ejectSeconds: { ...ejectSeconds, snippet: null } });
+    edit(draft, 'printers', id, {
+      ejectSeconds: { ...ejectSeconds, snippet: null },
+      ...(!isAnswered && { clears: null }),
+    });
   edit(draft, 'printers', id, { platesLeft: Math.min(platesLeft, stackSize ?? 0) });
   reviewNextStart(draft, id);
 }
@@ -108,7 +115,12 @@ function plateOf(draft: Draft, { fileId, plateIndex }: Print): FilePlate {
 function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left = ejectionsLeft(printer)) {
   const { file, plate } = plateOf(draft, print);
   if (print.attempt?.ejection?.source === 'file' && !file?.ejects) return 'notMarked';
-  return ejectionObstacle(printer, { file: file && { ...file, ejects: true }, plate }, left);
+  // A snippet has been sent as it was, but a person may since have said that it clears less.
+  const isSnippet = print.attempt?.ejection?.source === 'snippet';
+  const isNarrowed = isSnippet && printer.clears === 'area' && !isFollowed(printer);
+  const marked = file && { ...file, ejects: true, inheritsEjection: !isSnippet && file.inheritsEjection };
+  const obstacle = ejectionObstacle(printer, { file: marked, plate }, left);
+  return obstacle ?? (isNarrowed ? statedObstacle(printer, plate) : null);
 }
 
 /** Counts a plate off the stack, for a run that did or may have changed it. */

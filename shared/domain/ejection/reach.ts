@@ -38,6 +38,10 @@ function sampleMoves(printer: Printer): readonly Push[] {
 /** Whether the printer's snippet is plain moves that push, so that nobody has to say what it clears. */
 export const isFollowed = (printer: Printer): boolean => sampleMoves(printer).length > 0;
 
+/** Whether it matters to the printer's ejection where the parts stand. */
+export const dependsOnPlaces = (printer: Printer): boolean =>
+  printer.selfClearing && (printer.clears === 'area' || isFollowed(printer));
+
 /** Whether a person has yet to say what the printer's snippet or plate changer clears. */
 export const isReachOpen = (printer: Printer): boolean =>
   printer.selfClearing &&
@@ -48,6 +52,12 @@ export const isReachOpen = (printer: Printer): boolean =>
 const statedArea = (printer: Printer): Rectangle => [
   [printer.clearsFromXMm ?? -Infinity, printer.clearsToXMm ?? Infinity],
   [printer.clearsFromYMm ?? -Infinity, printer.clearsToYMm ?? Infinity],
+];
+
+/** Equal for two printers with one snippet and size that reach the same parts. */
+export const reachKey = (printer: Printer) => [
+  isFollowed(printer) && printer.pusherWidthMm,
+  printer.clears === 'area' ? statedArea(printer) : printer.clears !== null,
 ];
 
 /** Where the plate's parts are, or undefined if its moves do not tell. */

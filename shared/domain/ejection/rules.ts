@@ -2,6 +2,7 @@
 import type { Plate } from '../files/schema.ts';
 import type { LibraryFile, Print, Printer } from '../model.ts';
 import { commandsIn } from './gcode.ts';
+import { reachObstacle, statedObstacle } from './reach.ts';
 import { type Ejection, type Obstacle, type SnippetFault, SURROUNDING_BYTES } from './schema.ts';
 import { buildSize, snippetFor } from './snippet.ts';
 
@@ -34,9 +35,9 @@ export function ejectionObstacle(
   if (file === undefined || (!file.ejects && ejectSnippet === '')) return 'notMarked';
   if (heightMm === null && maxEjectHeightMm !== null) return 'heightUnknown';
   if ((heightMm ?? 0) > (maxEjectHeightMm ?? Infinity)) return 'tooTall';
-  const gcode = file.ejects ? '' : gcodeFor(printer, subject);
-  if (typeof gcode === 'string') return limitReached(left);
-  return heightMm === null && /noNumber|belowBed/.test(gcode.problem) ? 'heightUnknown' : gcode.problem;
+  if (!file.ejects) return prepare(printer, subject).obstacle ?? limitReached(left);
+  // A person's mark speaks for the file's own plates, but not for other parts that are sliced with its end code.
+  return (file.inheritsEjection ? statedObstacle(printer, subject.plate) : null) ?? limitReached(left);
 }
 
 const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
@@ -48,7 +49,7 @@ export function planEjection(printer: Printer, subject: FilePlate): Ejection | u
   // A marked file runs its ejection, and takes a plate, even if that does not count as clearing the plate.
   if (subject.file?.ejects) return { source: 'file', addedText: '', obstacle, cleared: false };
   if (obstacle === 'off') return undefined;
-  const gcode = obstacle === null && gcodeFor(printer, subject);
+  const gcode = obstacle === null && prepare(printer, subject).gcode;
   if (typeof gcode !== 'string') return { source: null, addedText: '', obstacle, cleared: false };
   const maxHeightMm = buildSize(printer, subject.plate, 'heightMm');
   const macros = Object.entries(printer.connection?.commands ?? {}).filter(([, effects]) => effects !== null);
@@ -81,14 +82,25 @@ export function obstacleOf({ outcome, attempt, stoppedAtEnd }: Print): Obstacle 
   return outcome === 'done' && obstacle !== 'off' ? obstacle : null;
 }
 
-/** Caches each printer's G-code by plate, because the planner asks about every job. Records are immutable. */
-const prepared = new WeakMap<Printer, Map<Plate | undefined, string | SnippetFault>>();
+/** A snippet as filled in for a plate, and why it would not clear that plate. */
+type Prepared = Readonly<{ gcode: string | SnippetFault; obstacle: Obstacle | null }>;
 
-function gcodeFor(printer: Printer, subject: FilePlate): string | SnippetFault {
-  const byPlate = prepared.get(printer) ?? new Map<Plate | undefined, string | SnippetFault>();
-  const gcode = byPlate.get(subject.plate) ?? snippetFor(printer, subject.plate, heightOf(subject));
-  prepared.set(printer, byPlate.set(subject.plate, gcode));
-  return gcode;
+/** Caches each printer's G-code by plate, because the planner asks about every job. Records are immutable. */
+const prepared = new WeakMap<Printer, Map<Plate | undefined, Prepared>>();
+
+function prepare(printer: Printer, subject: FilePlate): Prepared {
+  const byPlate = prepared.get(printer) ?? new Map<Plate | undefined, Prepared>();
+  const result = byPlate.get(subject.plate) ?? judgeSnippet(printer, subject);
+  prepared.set(printer, byPlate.set(subject.plate, result));
+  return result;
+}
+
+function judgeSnippet(printer: Printer, subject: FilePlate): Prepared {
+  const heightMm = heightOf(subject);
+  const gcode = snippetFor(printer, subject.plate, heightMm);
+  if (typeof gcode === 'string') return { gcode, obstacle: reachObstacle(printer, subject.plate, gcode) };
+  const needsHeight = heightMm === null && /noNumber|belowBed/.test(gcode.problem);
+  return { gcode, obstacle: needsHeight ? 'heightUnknown' : gcode.problem };
 }
 
 /**

@@ -177,6 +177,11 @@ export const fileFields = {
   mesh: managed(Mesh.nullable().default(null), { derived: true }),
   thumbnails: parsed(Thumbnails.default([])),
 
+  inheritsEjection: managed(z.boolean().default(false), {
+    description:
+      'PrintRaft sliced it with a profile that ejects, so it clears only what its printer is said to.',
+    derived: true,
+  }),
   holders: managed(z.array(z.string()).default([]), {
     description: 'The IDs of the workstations that have a verified copy on disk.',
     derived: true,
@@ -215,6 +220,9 @@ export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);
 
 export const isScanned = ({ plates }: LibraryFile): boolean => plates.every(({ scan }) => scan !== undefined);
+
+/** Whether an earlier release scanned the plate, which did not note where its objects are. */
+export const lacksObjects = ({ scan }: Plate): boolean => Boolean(scan?.heightMm) && !scan?.objects;
 
 /** Whether a plate has no picture, although its scan found moves from which to draw one. */
 export const lacksPicture = ({ thumbnail, scan }: Plate): boolean => !thumbnail && Boolean(scan?.heightMm);

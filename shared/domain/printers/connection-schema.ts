@@ -42,6 +42,7 @@ export const PRINTER_PROBLEMS = [
   'trayMissing',
   'refused',
   'noEffect',
+  'notStopped',
   'notConnected',
   'notPrinting',
   'controlOff',

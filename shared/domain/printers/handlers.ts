@@ -61,7 +61,7 @@ export const editPrinter = command(
     const isStartedByHand = draft.get('prints', printer.print)?.decision === null;
     if (fields.autoDispatch === false && !isStartedByHand) editConnection(draft, id, { confirmation: null });
     edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
-    followEjectionSettings(draft, printer);
+    followEjectionSettings(draft, printer, fields.clears !== undefined);
     return accept(id);
   },
 );

@@ -327,7 +327,10 @@ export const stopPrint = attemptCommand(
     if (!isConnected(draft.get('printers', print.printer)))
       return refuse({ code: 'manualPrint', params: { job: job.id } });
     if (!draft.settings.printerControl) return CONTROL_OFF;
-    editAttempt(draft, print, { cancelRequested: true });
+    editAttempt(draft, print, {
+      cancelRequested: true,
+      cancelRequestedAt: print.attempt.cancelRequestedAt ?? meta.at,
+    });
     return accept(job.id);
   },
 );

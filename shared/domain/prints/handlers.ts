@@ -296,7 +296,11 @@ function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): Comm
     return endByHand(draft, print, 'cancelled', usage, meta);
   if (print.attempt.state === 'uploading') discardPrint(draft, print);
   else if (draft.settings.printerControl)
-    editAttempt(draft, print, { cancelRequested: true, cancelsJob: true });
+    editAttempt(draft, print, {
+      cancelRequested: true,
+      cancelRequestedAt: print.attempt.cancelRequestedAt ?? meta.at,
+      cancelsJob: true,
+    });
   else return CONTROL_OFF;
   return null;
 }

@@ -85,7 +85,13 @@ describe('a scan', () => {
   });
 
   it("updates a print that was started by hand, which gets no ejection from the summary's height", () => {
-    shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true, ejectSnippet: 'G1 Z{max_layer_z + 5}' });
+    shop.do({
+      type: 'printer.edit',
+      id: 'P1',
+      selfClearing: true,
+      clears: 'plate',
+      ejectSnippet: 'G1 Z{max_layer_z + 5}',
+    });
     queue();
     expect(start()).toBe(true);
     shop.do(scan());
@@ -119,4 +125,11 @@ describe('an automatic start', () => {
 it('lets a person start a file that may be cut, after a warning', () => {
   queue().do(scan({ ...LOOPED, mayBeCut: true }));
   expect([start(), start(true)]).toEqual([false, true]);
+});
+
+it('adds only the objects to an earlier release’s scan', () => {
+  const objects = [{ x: [1, 9], y: [1, 9], heightMm: 35 } as const];
+  const old = automaticShop('P1').do(file('loop', { plates: [LOOPED] }));
+  old.do(scan(plate({ scan: { heightMm: 1, repeats: 1, objects } })));
+  expect(old.files.get(ID)?.plates).toEqual([{ ...LOOPED, scan: { ...LOOPED.scan, objects } }]);
 });

@@ -1,7 +1,7 @@
 /** Records the scan of a library file, and updates the jobs and prints that took their figures from its summary. */
 import { z } from 'zod';
 import { addThumbnail } from '../files/handlers.ts';
-import { FileMetadata, type Plate, Sha256, Thumbnails } from '../files/schema.ts';
+import { FileMetadata, lacksObjects, type Plate, Sha256, Thumbnails } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { accept, command, edit, notFound } from '../handler.ts';
 import { withMaterials } from '../jobs/materials.ts';
@@ -15,7 +15,7 @@ import type { Id } from '../text.ts';
 import { runningPrints } from './lookup.ts';
 import { changePlate } from './follow-plates.ts';
 
-/** The first scan of a plate stands, and so does its first picture, so every workstation that has the file may send one. */
+/** The first scan of a plate stands, and so do its first objects and picture, so every workstation that has the file may send one. */
 export const scanFile = command(
   { permission: null },
   z.object({ id: Sha256, plates: FileMetadata.shape.plates, thumbnails: Thumbnails.optional() }),
@@ -25,9 +25,15 @@ export const scanFile = command(
       const file = draft.get('files', id);
       if (file === undefined) return notFound('files', id);
       const summary = findPlate(file, scanned.index);
-      if (summary === undefined || summary.scan !== undefined) continue;
-      edit(draft, 'files', id, { plates: file.plates.map((one) => (one === summary ? scanned : one)) });
-      followScan(draft, id, summary, scanned);
+      if (summary === undefined) continue;
+      const replace = (plate: Plate) =>
+        edit(draft, 'files', id, { plates: file.plates.map((one) => (one === summary ? plate : one)) });
+      const objects = scanned.scan?.objects;
+      if (summary.scan === undefined) {
+        replace(scanned);
+        followScan(draft, id, summary, scanned);
+      } else if (lacksObjects(summary) && objects)
+        replace({ ...summary, scan: { ...summary.scan, objects } });
     }
     for (const thumbnail of thumbnails) addThumbnail(draft, id, thumbnail);
     return accept(id);

@@ -62,6 +62,10 @@ const Attempt = z.strictObject({
    * printer has stopped.
    */
   cancelRequested: z.boolean(),
+  cancelRequestedAt: z
+    .number()
+    .optional()
+    .meta({ description: 'When it was first asked, in epoch milliseconds.' }),
   /** Never reset. Implies `cancelRequested`. */
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
   /** Set on entering `unknown` or on release. Cleared when the printer reports the print or its ending. */

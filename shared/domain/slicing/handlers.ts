@@ -255,7 +255,7 @@ export const finishSlice = command(
     if (profile === undefined)
       return edit(draft, 'parts', part.id, { model: { ...part.model, meshId: file.id } });
     // The profile's end code comes with its settings.
-    edit(draft, 'files', file.id, { ejects: profile.ejects });
+    edit(draft, 'files', file.id, { ejects: profile.ejects, inheritsEjection: profile.ejects });
     const doubt = doubtAbout(meshOf(libraryOf(draft), part), part.model.settings);
     const needsReview = profile.profile === 'review' || doubt !== undefined;
     const plate: PartPlate = {

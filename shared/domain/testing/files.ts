@@ -62,6 +62,7 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   name,
   folder: '',
   ejects: false,
+  inheritsEjection: false,
   acceptedAsWhole: false,
   profile: null,
   tags: [],

@@ -16,7 +16,37 @@ export const ejection: Translation<typeof english> = {
     ejectSnippet: 'G-Code zum Auswerfen',
     snippetHint:
       'Läuft nach jedem Druck, solange der Drucker seine Position kennt, außer die Datei wirft selbst aus. {max_layer_z} ist die Höhe des Teils; Rechnen und {if} gehen wie im Slicer.',
+    pusherWidthMm: 'Breite von Druckkopf oder Schieber (mm)',
+    pusherHint:
+      'PrintRaft verfolgt diese Bewegungen. Würden sie ein Teil verfehlen, wartet die Platte auf Sie.',
+    clears: 'Was geräumt wird',
+    clearsHint:
+      'Ein Makro oder einen Plattenwechsler kann PrintRaft nicht verfolgen. Teile außerhalb warten auf Sie.',
+    clearsFromXMm: 'Von X (mm)',
+    clearsToXMm: 'Bis X (mm)',
+    clearsFromYMm: 'Von Y (mm)',
+    clearsToYMm: 'Bis Y (mm)',
+    edge: 'Rand des Betts',
     adminOnly: 'Das kann nur ein Admin ändern.',
+  },
+  clears: { unknown: 'Noch unbekannt', plate: 'Ganze Platte', area: 'Nur ein Bereich' },
+  reach: {
+    title: 'Was räumt der Auswurf?',
+    detail: 'PrintRaft kann seine Bewegungen nicht verfolgen und fragt deshalb einmal.',
+  },
+  overrun: {
+    titles: { ejection: 'Auswurf dauert zu lange', cancellation: 'Abbruch ohne Wirkung' },
+    causes: {
+      ejection:
+        'Die Teile sind fertig. Womöglich wartet das Bett auf eine Temperatur unter der des Raums: Kühlen Sie es oder erhöhen Sie den Wert für den nächsten Druck.',
+      cancellation: 'Der Drucker wartet womöglich auf eine Temperatur und nimmt bis dahin keinen Befehl an.',
+    },
+    cures: {
+      cancel: 'Um gleich weiterzumachen, stoppen Sie den Auswurf und räumen Sie die Platte.',
+      emergencyStop: 'Sofort beendet nur der Not-Halt das Warten.',
+      openPrinter: 'Stoppen Sie ihn am Drucker oder schalten Sie ihn aus.',
+    },
+    stop: 'Auswurf stoppen',
   },
   refill: {
     action: 'Auffüllen',

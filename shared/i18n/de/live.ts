@@ -45,6 +45,8 @@ export const live: Translation<typeof english> = {
     trayMissing: 'Ein benötigtes Filament liegt in keinem Fach.',
     refused: 'Der Drucker hat den Befehl abgelehnt.',
     noEffect: 'Der Drucker hat den Befehl noch nicht ausgeführt. Bitte am Drucker nachsehen.',
+    notStopped:
+      'Der Drucker hat noch nicht angehalten und wartet womöglich auf eine Temperatur. Sofort hält ihn der Not-Halt oder das Ausschalten an.',
     unsupportedControl: 'Dieser Drucker unterstützt diesen Befehl nicht.',
     printing: 'Das ist während eines Drucks nicht möglich.',
     held: 'Der Drucker ist nach einer Störung gesperrt. Bitte zuerst prüfen und freigeben.',

@@ -14,7 +14,35 @@ export const ejection = {
     ejectSnippet: 'Ejection G-code',
     snippetHint:
       'Runs after each print, while the printer is still homed, unless the file is marked as ejecting. {max_layer_z} is the part’s height; arithmetic and {if} work as in a slicer.',
+    pusherWidthMm: 'Width of the head or scraper (mm)',
+    pusherHint: 'PrintRaft follows these moves. A plate with a part that they would miss waits for you.',
+    clears: 'What it clears',
+    clearsHint: 'PrintRaft cannot follow a macro or a plate changer. Parts elsewhere wait for you.',
+    clearsFromXMm: 'From X (mm)',
+    clearsToXMm: 'To X (mm)',
+    clearsFromYMm: 'From Y (mm)',
+    clearsToYMm: 'To Y (mm)',
+    edge: 'Edge of the bed',
     adminOnly: 'Only an admin can change this.',
+  },
+  clears: { unknown: 'Not known yet', plate: 'Whole plate', area: 'Only an area' },
+  reach: {
+    title: 'What does the ejection clear?',
+    detail: 'PrintRaft cannot follow its moves, so it has to be told once.',
+  },
+  overrun: {
+    titles: { ejection: 'Ejection takes too long', cancellation: 'Cancel has not worked' },
+    causes: {
+      ejection:
+        'The parts are made. The bed may be waiting for a temperature below the room’s: cool it, or raise that temperature for the next print.',
+      cancellation: 'The printer may be waiting for a temperature, and takes no command until then.',
+    },
+    cures: {
+      cancel: 'To go on now, stop the ejection and clear the plate.',
+      emergencyStop: 'Only the emergency stop ends the wait now.',
+      openPrinter: 'Stop it at the printer, or switch it off.',
+    },
+    stop: 'Stop ejection',
   },
   refill: {
     action: 'Refill',

@@ -39,6 +39,8 @@ export const live = {
     trayMissing: 'No tray holds a filament that this print needs.',
     refused: 'The printer refused the command.',
     noEffect: 'The printer has not carried out the command yet. Check the printer.',
+    notStopped:
+      'The printer has not stopped yet, and may be waiting for a temperature. To stop it at once, use the emergency stop or switch it off.',
     unsupportedControl: 'This printer does not support that command.',
     printing: 'This is not possible during a print.',
     held: 'The printer is held after a fault. Check it first.',

@@ -1,4 +1,4 @@
-/** A printer that clears its own plate, and whose stack is low. */
+/** A printer that clears its own plate, whose stack is low, and of which nobody has said what it clears. */
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { menu, type Scene } from './scene.ts';
 
@@ -6,7 +6,15 @@ const id = 'MK4S-2';
 const ejectSnippet = '; Your own macro\nEJECT_PART HEIGHT={max_layer_z}';
 
 export const SELF_CLEARING: readonly CommandInput[] = [
-  { type: 'printer.edit', id, selfClearing: true, maxEjectHeightMm: 60, stackSize: 8, ejectSnippet },
+  {
+    type: 'printer.edit',
+    id,
+    selfClearing: true,
+    clears: 'assumed',
+    maxEjectHeightMm: 60,
+    stackSize: 8,
+    ejectSnippet,
+  },
   { type: 'printer.refill', id, plates: 2 },
 ];
 

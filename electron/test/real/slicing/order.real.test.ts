@@ -38,7 +38,15 @@ async function openFarm(options: ShopOptions = {}) {
     const id = await farm.connect('moonraker', url, secret);
     await farm.expectStatus(id, { state: 'idle' });
     const ejectSnippet = 'G1 Z{max_layer_z + 1}\nG1 Y0';
-    await execute({ type: 'printer.edit', id, model, autoDispatch: true, selfClearing: true, ejectSnippet });
+    await execute({
+      type: 'printer.edit',
+      id,
+      model,
+      autoDispatch: true,
+      selfClearing: true,
+      clears: 'plate',
+      ejectSnippet,
+    });
     const filament = { product: { material: 'PLA', colour: 'Red' } };
     const spool = await execute({ type: 'spool.create', filament, totalMg: SPOOL_MG, remainingMg: SPOOL_MG });
     await execute({ type: 'spool.move', id: spool, printer: id });

@@ -71,6 +71,7 @@ export class Ejector {
     this.settings = own && {
       ...own,
       selfClearing: true,
+      clears: 'plate' as const,
       maxEjectHeightMm: MAX_HEIGHT_MM,
       maxCycles: MAX_CYCLES,
     };

@@ -143,7 +143,7 @@ function Speed({
 
 type ConfirmProps = Props & Readonly<{ action: Question; sender: Sender; onClose: () => void }>;
 
-function Confirm({ printer, action, sender, onClose }: ConfirmProps) {
+export function Confirm({ printer, action, sender, onClose }: ConfirmProps) {
   const { t } = useTranslator();
   const isStop = action === 'emergency-stop';
   const confirm = () => {

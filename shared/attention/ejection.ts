@@ -1,0 +1,57 @@
+/** What a printer needs whose ejection or cancellation does not end, or whose ejection nobody has described. */
+import type { PrinterStatus } from '../contract/printer-status.ts';
+import { ejectingSince, ejectionLimitMs } from '../domain/ejection/duration.ts';
+import { isReachOpen } from '../domain/ejection/reach.ts';
+import { obstacleOf } from '../domain/ejection/rules.ts';
+import type { Printer, Shop } from '../domain/model.ts';
+import { MINUTE_MS } from '../lib/time.ts';
+import { about, type ItemOf, type PrintSummary, type Subject } from './item.ts';
+
+/** Enough for a cancel macro to park the head. */
+const CANCEL_LIMIT_MS = MINUTE_MS;
+
+type Facts = Readonly<{
+  shop: Shop;
+  printer: Printer;
+  subject: Subject;
+  status: PrinterStatus | undefined;
+  running: PrintSummary | null;
+  now: number;
+}>;
+
+export function overrunItem({
+  shop,
+  printer,
+  subject,
+  status,
+  running,
+  now,
+}: Facts): ItemOf<'overrun'> | null {
+  const print = shop.prints.get(printer.print);
+  if (!running || !print?.attempt || !status || !['printing', 'paused', 'busy'].includes(status.state))
+    return null;
+  const { cancelRequested, cancelRequestedAt = print.startedAt, ejection } = print.attempt;
+  const limitMs = ejectionLimitMs(printer, ejection?.source ?? null);
+  const isStuck = status.state !== 'paused' && now - (ejectingSince(print) ?? now) > limitMs;
+  const isIgnored = cancelRequested && now - cancelRequestedAt >= CANCEL_LIMIT_MS;
+  if (!isStuck && !isIgnored) return null;
+  // Klipper, which lists its commands, takes a cancellation only after the command that it is stuck in.
+  const mayCancel = !cancelRequested && printer.connection?.commands === undefined;
+  const halt = status.controls.includes('emergency-stop') ? 'emergencyStop' : 'openPrinter';
+  return {
+    ...about('overrun', 'trouble', subject),
+    action: mayCancel ? 'cancel' : halt,
+    of: isStuck ? 'ejection' : 'cancellation',
+    print: running,
+  };
+}
+
+/** Without a snippet, the question arises only once a slice has relied on the ejection in its profile. */
+export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach'> | null {
+  if (printer.connection === null || !printer.selfClearing) return null;
+  const last = shop.prints.get(printer.connection.lastPrint);
+  const isAwaited = printer.clears === null && last !== undefined && obstacleOf(last) === 'reachUnknown';
+  const isAssumed = printer.clears === 'assumed' && printer.ejectSnippet === '';
+  if (!isReachOpen(printer) && !isAwaited && !isAssumed) return null;
+  return { ...about('reach', 'task', subject), action: 'describeEjection' };
+}
