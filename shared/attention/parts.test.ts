@@ -261,3 +261,35 @@ describe('a model that an order waits for', () => {
     expect(suggestionItems(ordered().do(model('clip (1).stl')))).toEqual([]);
   });
 });
+
+describe('a project with named plates', () => {
+  const caddy = (name: string, ...names: (string | undefined)[]) =>
+    file(name, { plates: names.map((own, n) => plate({ index: n + 1, ...(own && { name: own }) })) });
+
+  it.each([
+    ['caddy.gcode.3mf', ['Tray', 'Cover'], ['caddy Tray', 'caddy Cover']],
+    ['caddy.gcode.3mf', ['Clip', 'Clip', undefined], ['caddy Clip #1', 'caddy Clip #2', 'caddy #3']],
+    ['caddy.gcode.3mf', ['Cover'], ['caddy Cover']],
+    ['caddy_cover.gcode.3mf', ['Cover'], ['caddy cover']],
+  ])('names the parts of %s after %j', (name, names, expected) => {
+    const { parts } = new ShopFixture().do(caddy(name, ...names));
+    expect([...parts.values()].map((part) => part.name)).toEqual(expected);
+  });
+
+  it.each([[['Tray', 'Cover']], [[undefined, undefined]]])('is one question as a revision of %j', (names) => {
+    const shop = new ShopFixture().do(
+      caddy('caddy.gcode.3mf', ...names),
+      caddy('caddy v2.gcode.3mf', 'Tray', 'Cover'),
+    );
+    expect(library(answer(shop, 'yes'))).toHaveLength(2);
+  });
+});
+
+it('asks how many a plate makes once its doubtful count matters', () => {
+  const shop = new ShopFixture().do(
+    file('clips', { plates: [plate({ objectCount: 13, partCount: 1, countInDoubt: true })] }),
+  );
+  expect(partItems(shop)).toEqual([]);
+  shop.do({ type: 'order.create', customer: 'Ada', lines: [{ fileId: fileId('clips'), quantity: 24 }] });
+  expect(partItems(shop)).toMatchObject([{ kind: 'quantity' }]);
+});

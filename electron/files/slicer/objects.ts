@@ -3,6 +3,7 @@
  *
  * Objects with the same name count as copies, even if one was scaled or mirrored.
  */
+import type { Plate } from '#shared/domain/files/schema.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
 
 /** The ways to label an object. Each match is unique to one copy, and captures its name. */
@@ -46,20 +47,29 @@ export class LabelLines {
   }
 }
 
+type Count = Pick<Plate, 'partCount' | 'countInDoubt'>;
+
 const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
 
 /**
  * How many whole sets the objects make: 4 for four nuts, and 2 for two boxes and two lids. Undefined if the names do
  * not tell, because they are only numbers or there are fewer than `objectCount`.
+ *
+ * Unequal numbers may be a box and its feet, or clips and a test cube. Names that differ only in a number may be the
+ * pieces of one thing, or copies that were split from one model. Both leave the count in doubt.
  */
-export function countSets(names: readonly string[], objectCount: number): number | undefined {
+export function countSets(names: readonly string[], objectCount: number): Count | undefined {
   const isNamed = names.length >= objectCount && names.every((name) => /[^\d_]/.test(name));
-  if (!isNamed) return objectCount === 1 ? 1 : undefined;
+  if (!isNamed) return objectCount === 1 ? { partCount: 1 } : undefined;
   const unmarked = names.map((name) => name.replace(COPY_MARK, ''));
   const present = new Set(unmarked);
   const copies = Map.groupBy(unmarked, (name) => {
     const original = name.replace(NUMBER, '');
     return present.has(original) ? original : name;
   });
-  return [...copies.values()].reduce((sets, { length }) => gcd(sets, length), 0) || undefined;
+  const counts = [...copies.values()].map(({ length }) => length);
+  if (counts.length === 0) return undefined;
+  const stems = new Set([...copies.keys()].map((name) => name.replace(/[\d\s_()#-]/g, '').toLowerCase()));
+  const isSure = new Set(counts).size === 1 && stems.size === copies.size;
+  return { partCount: counts.reduce(gcd), ...(!isSure && { countInDoubt: true }) };
 }

@@ -2,7 +2,13 @@
 import type { z } from 'zod';
 import { isColourless } from '#shared/domain/filaments/matching.ts';
 import { refineMaterial } from '#shared/domain/filaments/materials.ts';
-import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
+import {
+  FileMetadata,
+  MAX_PLATE_NAME,
+  MAX_TOOLS,
+  Plate,
+  PlateFilament,
+} from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { Density, Diameter } from '#shared/domain/quantities.ts';
 import { countSets } from './objects.ts';
@@ -65,6 +71,7 @@ export interface RawPrint {
 }
 
 export interface RawPlate extends RawPrint {
+  name?: string;
   index: number;
   thumbnail: Thumbnail | undefined;
 }
@@ -148,13 +155,14 @@ function toPlate(plate: RawPlate, fileNozzleUm: number | null): Plate {
   const { shape } = Plate;
   const plateType = valid(shape.plateType, plate.plateType);
   const objectCount = valid(shape.objectCount, plate.objectCount);
-  const partCount = objectCount && countSets(plate.objectNames ?? [], objectCount);
+  const name = valid(shape.name, plate.name?.slice(0, MAX_PLATE_NAME).toWellFormed());
   return {
     index: plate.index,
+    ...(name && { name }),
     estimateSeconds: valid(shape.estimateSeconds, round(plate.seconds)),
     filaments: usedFilaments(plate).map((raw) => toFilament(raw, plate, fileNozzleUm)),
     objectCount,
-    ...(partCount && { partCount }),
+    ...(objectCount && countSets(plate.objectNames ?? [], objectCount)),
     thumbnail: plate.thumbnail !== undefined,
     ...(plateType && { plateType }),
     ...volumes(plate.bed, plate.extent),

@@ -191,6 +191,19 @@ async function readSummaries(archive: Archive) {
   return (index: number) => summaries.find((plate) => property(plate, 'index') === String(index));
 }
 
+/** Returns a function that finds a plate's name by its index. Nothing depends on names, so a damaged list gives none. */
+async function readNames(archive: Archive) {
+  const settings = await archive
+    .xml('metadata/model_settings.config', ['plate', 'metadata'])
+    .catch(() => undefined);
+  const plates = SliceInfo.safeParse(settings).data?.config.plate ?? [];
+  return (index: number) =>
+    property(
+      plates.find((plate) => property(plate, 'plater_id') === String(index)),
+      'plater_name',
+    );
+}
+
 /** The objects that a printer can skip. None if the plate's G-code has no labels. */
 export async function readObjects(archive: Archive, index: number): Promise<{ id: string; name: string }[]> {
   const summary = (await readSummaries(archive))(index);
@@ -223,8 +236,9 @@ export async function read3mf(archive: Archive): Promise<RawFile> {
     throw new SlicedFileError('unsafeArchive', { detail: 'It has too many plates.' });
   const summaryOf = await readSummaries(archive);
   const settings = await readJson(archive, 'metadata/project_settings.config', Settings);
+  const nameOf = await readNames(archive);
   const plates: RawPlate[] = [];
   for (const index of indexes.sort((a, b) => a - b))
-    plates.push(await readPlate(archive, index, summaryOf(index), settings));
+    plates.push({ ...(await readPlate(archive, index, summaryOf(index), settings)), name: nameOf(index) });
   return { format: '3mf', plates, project: await readProject(archive, settings) };
 }

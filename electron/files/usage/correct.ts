@@ -101,13 +101,14 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
   // If every pass is a known repeat, only the length was wrong. Otherwise there are more plates than the summary has.
   const growth = copies * (scan.passes === scan.repeats ? 1 : Math.max(factor, 1));
   const repeats = countRepeats(scan, growth);
-  const partCount = countSets(scan.objectNames, summary.objectCount ?? 0) ?? summary.partCount;
+  const { partCount, countInDoubt } = countSets(scan.objectNames, summary.objectCount ?? 0) ?? summary;
   return {
     scan: summary.scan && { ...summary.scan, repeats },
     filaments: isContinuous ? filaments.map((one) => complete(one, movedBy(one.tool))) : filaments,
     estimateSeconds: correctSeconds(summary.estimateSeconds, scan, growth),
     objectCount: repeats > 1 ? repeats * (summary.objectCount ?? 1) : summary.objectCount,
     ...(partCount && { partCount: partCount * repeats }),
+    ...(countInDoubt && { countInDoubt }),
   };
 }
 

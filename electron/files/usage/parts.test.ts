@@ -71,6 +71,20 @@ describe('the count of parts', () => {
     expect(await counts(header + program(layers(labels)))).toEqual([count, count]);
   });
 
+  it.each<[string, string[], true | undefined]>([
+    ['copies', ['Clip', 'Clip'], undefined],
+    ['a filled bed', ['Clip', 'Clip 2', 'Clip 3'], undefined],
+    ['boxes and as many lids', ['Box', 'Lid', 'Box', 'Lid'], undefined],
+    ['clips and a test cube', ['Clip', 'Clip', 'Clip', 'Cube'], true],
+    ['clips and two test cubes', ['Clip', 'Clip', 'Clip', 'Clip', 'Cube', 'Cube'], true],
+    ['the pieces of a split model', ['clips.stl_1', 'clips.stl_2', 'clips.stl_3'], true],
+    ['numbered bodies', ['Body1.stl', 'Body2.stl'], true],
+  ])('is in doubt or not for %s', async (_, names, countInDoubt) => {
+    const labels = comments(...names.map((name, n) => `${name} id:${n} copy 0`));
+    for (const content of [project({ gcode: program(layers([''])), names }), program(layers(labels))])
+      expect((await read(content)).scanned[0]?.countInDoubt).toBe(countInDoubt);
+  });
+
   it('comes from a project’s list if its labels do not tell the copies apart', async () => {
     const gcode = program(layers(comments('nut id:0 copy 0', 'nut id:0 copy 0')));
     expect(await counts(project({ gcode, names: ['nut', 'nut'] }))).toEqual([2, 2]);
@@ -87,6 +101,20 @@ describe('the count of parts', () => {
     expect(await counts(program(layers(m486('nut', 'nut'))).repeat(3))).toEqual([2, 6]);
     expect(await counts(program(layers([''])).repeat(3))).toEqual([undefined, undefined]);
   });
+});
+
+it('reads the names of a project’s plates', async () => {
+  const plate = (id: number, name: string) =>
+    `<plate><metadata key="plater_id" value="${id}"/><metadata key="plater_name" value="${name}"/></plate>`;
+  const gcode = program(layers(['']));
+  const { scanned } = await read(
+    zip({
+      'Metadata/model_settings.config': `<config>${plate(1, '')}${plate(2, 'Unsliced')}${plate(3, 'Nuts &amp; bolts')}</config>`,
+      'Metadata/plate_1.gcode': gcode,
+      'Metadata/plate_3.gcode': gcode,
+    }),
+  );
+  expect(scanned.map(({ name }) => name)).toEqual([undefined, 'Nuts & bolts']);
 });
 
 describe('the digest', () => {

@@ -100,6 +100,7 @@ export function QueueFile({ file, plateIndex, printer }: QueueFileProps) {
       {missing.map(({ name, detail, plate, tool }) => {
         const label = joinFacts(
           plates.length > 1 && t('files.plate', { number: plate.index }),
+          plate.name,
           plate.filaments.length > 1 && t('files.missing.filament', { number: tool + 1 }),
           t(`files.missing.${detail}`),
         );

@@ -8,6 +8,7 @@ export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
 /** A 3MF is a model too, if it has no sliced plate. */
 export const MODEL_FORMATS = ['stl', 'obj', 'step'] as const;
 export const MAX_PLATES = 64;
+export const MAX_PLATE_NAME = 60;
 export const MAX_TOOLS = 32;
 
 /** Why a file cannot be read. Only a model can have `noShape` or be `tooComplex`. */
@@ -75,12 +76,16 @@ export type PlateScan = z.output<typeof PlateScan>;
 export const Plate = z.strictObject({
   /** The plate's number in the slicer, counted from 1. Unsliced plates are left out, so there can be gaps. */
   index: Count.min(1),
+  /** What a person called it in the slicer. */
+  name: requiredLine(MAX_PLATE_NAME).optional(),
   estimateSeconds: Seconds.nullable(),
   /** The filaments that the plate uses, in tool order. */
   filaments: z.array(PlateFilament).max(MAX_TOOLS),
   objectCount: Count.min(1).nullable(),
   /** How many of one thing its labelled objects make. A box and its lid are one. Absent if the labels do not tell. */
   partCount: Count.min(1).optional(),
+  /** The labels can be read in another way too, so `partCount` is only a guess. */
+  countInDoubt: z.literal(true).optional(),
   /** Whether the plate has a picture. */
   thumbnail: z.boolean(),
   /** The build plate that it was sliced for, such as `Textured PEI Plate`. */

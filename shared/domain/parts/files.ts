@@ -18,7 +18,7 @@ import type { Draft } from '../state/draft.ts';
 import { byFile, byPart } from '../state/keys.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { putPlate, withoutSlice } from './handlers.ts';
-import { partName } from './name.ts';
+import { partName, platePartName } from './name.ts';
 import {
   awaitsSlicing,
   defaultPlate,
@@ -36,10 +36,14 @@ import { inMainMaterial } from './stock.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
-const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
+const statedQuantity = ({
+  partCount,
+  countInDoubt,
+  scan,
+}: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
   partCount === undefined
     ? { quantity: scan?.repeats ?? 1, quantityFrom: 'guess' }
-    : { quantity: partCount, quantityFrom: 'file' };
+    : { quantity: partCount, quantityFrom: countInDoubt ? 'guess' : 'file' };
 
 function addPart(draft: Draft, fields: Pick<Part, 'name' | 'plates' | 'model'>): void {
   const { submitter: submittedBy, at: createdAt } = draft;
@@ -47,8 +51,7 @@ function addPart(draft: Draft, fields: Pick<Part, 'name' | 'plates' | 'model'>):
 }
 
 function adoptPlate(draft: Draft, file: LibraryFile, plate: Plate): void {
-  const name =
-    partName(file.name, { ...file, plates: [plate] }) + (file.plates.length > 1 ? ` #${plate.index}` : '');
+  const name = platePartName(file, plate);
   const entry = { fileId: file.id, plateIndex: plate.index, weightMg: null, replacedBy: null };
   addPart(draft, { name, plates: [{ ...entry, ...statedQuantity(plate) }], model: null });
 }

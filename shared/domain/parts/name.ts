@@ -1,5 +1,5 @@
 /** Names a part after its file. Runs in the state machine, so it uses nothing that depends on the Unicode version. */
-import type { LibraryFile } from '../files/schema.ts';
+import type { LibraryFile, Plate } from '../files/schema.ts';
 import { POLYMERS } from '../filaments/vocabulary.ts';
 import { lowerCase, upperCase } from '../letter-case.ts';
 
@@ -68,6 +68,19 @@ export function partName(fileName: string, file?: Slicing): string {
   if (words.length > 1 && prefix.length > 3 && model.startsWith(prefix)) words.shift();
   while (words.length > 1 && describesPlate(words.at(-1) ?? '', file)) words.pop();
   return words.join(' ') || whole;
+}
+
+/** The name of the thing on one plate: `caddy Cover`, or `caddy #2` if the plate has no name that tells it from the others. */
+export function platePartName(file: Slicing & Pick<LibraryFile, 'name'>, plate: Plate): string {
+  const { name: own, index } = plate;
+  const thing = partName(file.name, { ...file, plates: [plate] });
+  // A slicer may put the plate's name into that of its file.
+  const isSaid =
+    own === undefined || ` ${lowerCase(thing)}`.endsWith(` ${lowerCase(own.replaceAll('_', ' '))}`);
+  const isAlone =
+    file.plates.length === 1 ||
+    (own !== undefined && file.plates.every((one) => one.index === index || one.name !== own));
+  return thing + (isSaid ? '' : ` ${own}`) + (isAlone ? '' : ` #${index}`);
 }
 
 /** A name's first word is never one, as in `fixed jaw`. */

@@ -4,8 +4,15 @@ import { weakMemo } from '../../lib/weak-memo.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { isSameModel } from '../machines/models.ts';
 import type { Shop } from '../model.ts';
-import { nameKey, partName } from './name.ts';
-import { isInMaterial, type Library, type LibraryPlate, mainMaterial, platesOf } from './plates.ts';
+import { nameKey, partName, platePartName } from './name.ts';
+import {
+  findPlate,
+  isInMaterial,
+  type Library,
+  type LibraryPlate,
+  mainMaterial,
+  platesOf,
+} from './plates.ts';
 import type { Part } from './schema.ts';
 
 /** Newer parts that are probably `part`, for another printer or in a later version. */
@@ -43,6 +50,14 @@ function keysOf({ files }: Library, part: Part): string[] {
   return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles, ...ofModel];
 }
 
+/** Where a part comes from, if it still has the name that it got from a named plate. */
+function originOf({ files }: Library, { name, plates: [ref] }: Part) {
+  const file = ref && files.get(ref.fileId);
+  const plate = file && findPlate(file, ref.plateIndex);
+  if (!file || plate?.name === undefined || name !== platePartName(file, plate)) return undefined;
+  return { project: fileKey(file), key: `${fileKey(file)}#${plate.index}` };
+}
+
 /** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */
 export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
@@ -57,7 +72,8 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
     // Customers send different models under one name, such as `part.stl`.
-    const older = part.distinct || part.model ? undefined : olderThan(part, keys[0] ?? '');
+    const namesake = olderThan(part, keys[0] ?? '') ?? olderThan(part, originOf(shop, part)?.key ?? '');
+    const older = part.distinct || part.model ? undefined : namesake;
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else
       for (const key of keys) {
@@ -75,7 +91,8 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   return [
     ...Map.groupBy(
       matches,
-      ({ others: [first] }) => first && `${first.submittedBy}/${partKey(first)}`,
+      ({ others: [first] }) =>
+        first && `${first.submittedBy}/${originOf(shop, first)?.project ?? partKey(first)}`,
     ).values(),
   ];
 }
