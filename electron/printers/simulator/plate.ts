@@ -18,7 +18,8 @@ export class BuildPlate {
   /** Takes off each object whose middle the head passes, below the top of the print. */
   sweep(from: Position, to: Position): void {
     const { X: x = NaN, Y: y = NaN, Z: z = NaN } = from;
-    const [dx, dy] = [(to.X ?? NaN) - x, (to.Y ?? NaN) - y];
+    const dx = (to.X ?? NaN) - x;
+    const dy = (to.Y ?? NaN) - y;
     const length = Math.hypot(dx, dy);
     if (!(z < this.#topMm && length > 0)) return;
     for (const [name, { left, right, front, back }] of this.standing)

@@ -28,7 +28,8 @@ const dot = (a: Point, b: Point) => a[0] * b[0] + a[1] * b[1];
 const cross = (a: Point, b: Point) => a[0] * b[1] - a[1] * b[0];
 
 function continues({ from, to }: Push, next: Push): boolean {
-  const [step, nextStep] = [minus(to, from), minus(next.to, next.from)];
+  const step = minus(to, from);
+  const nextStep = minus(next.to, next.from);
   return to.join() === next.from.join() && cross(step, nextStep) === 0 && dot(step, nextStep) > 0;
 }
 
