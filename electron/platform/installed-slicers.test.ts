@@ -1,5 +1,14 @@
 import { expect, it } from 'vitest';
-import { usualPaths } from './installed-slicers.ts';
+import { usualPaths, workingCommand } from './installed-slicers.ts';
+
+it('runs the slicer in a Flatpak itself, with access to its folder', () => {
+  const command = workingCommand('/var/lib/flatpak/exports/bin/com.prusa3d.PrusaSlicer', '/srv/a:b');
+  expect(command.join(' ')).toMatch(
+    /^flatpak run .*--die-with-parent --command=\/app\/bin\/prusa-slicer .* com.prusa3d.PrusaSlicer$/,
+  );
+  expect(command).toContain(String.raw`--filesystem=/srv/a\:b`);
+  expect(workingCommand('/usr/bin/prusa-slicer', '/srv')).toEqual(['/usr/bin/prusa-slicer']);
+});
 
 it('looks on the PATH and among the Flatpaks on Linux, but never in the working directory', () => {
   const env = { PATH: '/usr/bin::.:bin:/usr/bin' };

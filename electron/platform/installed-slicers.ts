@@ -53,6 +53,27 @@ export function usualPaths(name: SlicerName, { system, env, home }: Computer): s
   return distinct([...onPath, ...installed[system]]).filter((path) => rules.isAbsolute(path));
 }
 
+/**
+ * The command that runs an installed slicer on the files in `directory`, and ends when it does. A Flatpak's own launcher
+ * leaves the slicer running in the background, in a sandbox that sees little more than the home folder.
+ */
+export function workingCommand(program: string, directory: string): [string, ...string[]] {
+  const { flatpak, command } = SLICERS.PrusaSlicer;
+  if (!program.endsWith(`/exports/bin/${flatpak}`)) return [program];
+  return [
+    'flatpak',
+    'run',
+    ...(program.startsWith('/var/lib/') ? ['--system'] : []),
+    '--die-with-parent',
+    `--command=/app/bin/${command}`,
+    `--filesystem=${directory.replace(/[\\:]/g, '\\$&')}`,
+    `--cwd=${directory}`,
+    // The slicer does not start in a language that the sandbox lacks.
+    '--env=LC_ALL=C.UTF-8',
+    flatpak,
+  ];
+}
+
 /** An AppImage is not installed, but most people keep it in one of these folders. */
 async function appImages(name: SlicerName, home: string): Promise<string[]> {
   const isMatch = (file: string) => file.endsWith('.AppImage') && file.replace('_', '').startsWith(name);

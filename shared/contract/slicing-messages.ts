@@ -24,6 +24,7 @@ export function formatSlicingState(
         ? t('slicing.states.noProfile')
         : t('slicing.states.noProfileFor', { material });
     case 'noSlicer':
+      if (state.isTooNew) return t('slicing.states.newSlicer');
       return state.version === null
         ? t('slicing.states.noSlicer')
         : t('slicing.states.oldSlicer', { version: state.version });

@@ -13,6 +13,7 @@ import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { quote } from './quote.ts';
 import { replication } from './replication.ts';
+import { fullPlates } from './full-plates.ts';
 import { modelPicture } from './model-picture.ts';
 import { usageProfile } from './usage-profile.ts';
 import { backup } from './backup.ts';
@@ -51,6 +52,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
   { name: 'usage-profile', supportsEtcd: false, inProcess: true, round: usageProfile },
   { name: 'model-picture', supportsEtcd: false, inProcess: true, round: modelPicture },
+  { name: 'full-plates', supportsEtcd: false, inProcess: true, round: fullPlates },
   { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
   { name: 'plates', supportsEtcd: false, inProcess: true, round: plates },
   { name: 'estimate', supportsEtcd: false, inProcess: true, round: estimate },

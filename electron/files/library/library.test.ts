@@ -7,7 +7,7 @@ import type { InternalCommand } from '#shared/domain/commands.ts';
 import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
-import { binaryStlOf, box } from '../models/testing/models.ts';
+import { binaryStlOf, box, meshXml, modelXml, threeMfOf } from '../models/testing/models.ts';
 import { samplePath } from '../slicer/testing/files.ts';
 import { CHUNK_BYTES } from './peers.ts';
 import { gcode, sha256 } from './testing/gcode.ts';
@@ -48,6 +48,19 @@ describe('a model', () => {
     await b.library.writeGeometry(id, path, AS_DRAWN, new AbortController().signal);
     expect(readFileSync(path).toString('latin1', 0, 9)).toBe('PrintRaft');
     await expect(b.library.openGcode(id, 1)).rejects.toMatchObject({ code: 'notSliced' });
+  });
+
+  it('that an earlier release stored is read again for what it loses', async () => {
+    const pause = { 'Metadata/custom_gcode_per_layer.xml': '<layer type="1"/>' };
+    const project = threeMfOf(modelXml(`<object id="1">${meshXml(box(30, 20, 10))}</object>`), pause);
+    const { file } = await a.library.add('old.3mf', Readable.from([project]), {
+      register: ({ metadata, ...added }) => {
+        const mesh = { sizeMm: [30, 20, 10], triangles: 12, isOpen: false, loses: 'unread' as const };
+        return { type: 'file.add', ...added, metadata: { ...metadata, mesh } };
+      },
+    });
+    await a.replicator.reconcile();
+    expect(shop.files.get(file.id)?.mesh?.loses).toBe('pauses');
   });
 
   it("is refused as a printer's file", async () => {

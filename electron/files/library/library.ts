@@ -11,6 +11,7 @@ import {
   type FileMetadata,
   isModel,
   isScanned,
+  isUnread,
   lacksObjects,
   lacksPicture,
   type LibraryFile,
@@ -146,6 +147,7 @@ export class FileLibrary implements Library {
   scan(id: string): Promise<void> {
     return this.#locked(`scan ${id}`, async () => {
       const file = await this.#find(id);
+      if (isUnread(file)) return this.#readAgain(file);
       if (
         isScanned(file) &&
         (this.#scanned.has(id) || !file.plates.some((plate) => lacksPicture(plate) || lacksObjects(plate)))
@@ -169,14 +171,15 @@ export class FileLibrary implements Library {
   /**
    * Writes a copy of a model that holds only its geometry, so that a slicer can safely read it: a binary STL that rests
    * on the bed as `placement` says, or a STEP file without its texts, which is left as drawn. Fetches the model if
-   * necessary. Rejects with LibraryError, or with the reason of `signal`.
+   * necessary. Resolves with the STL's outline from above. Rejects with LibraryError, or with the reason of `signal`.
    */
-  async writeGeometry(id: string, path: string, placement: Placement, signal: AbortSignal): Promise<void> {
+  async writeGeometry(id: string, path: string, placement: Placement, signal: AbortSignal) {
     const { file, stream } = await this.openContent(id);
     stream.destroy();
     if (!isModel(file)) throw new LibraryError('notModel');
     const copy = { path, scalePercent: placement.scalePercent, down: placement.down };
-    await this.#readModel({ path: this.#store.path(id), format: file.format, copy }, signal).catch(rethrow);
+    const request = { path: this.#store.path(id), format: file.format, copy };
+    return (await this.#readModel(request, signal).catch(rethrow)).outline ?? [];
   }
 
   async openGeometry(id: string, placement: Placement = AS_DRAWN) {
@@ -254,6 +257,13 @@ export class FileLibrary implements Library {
       this.#ports.log.warn({ err: cause }, `Could not inspect ${name}.`);
       throw new LibraryError('fileUnavailable', { cause });
     }
+  }
+
+  /** Scans a file that a slicer has just written, and finds its outlines. Null unless it has a plate that can be scanned. */
+  async examine(path: string) {
+    const { format, plates } = (await this.#locked('inspector', () => parseUpload(path))).metadata;
+    const [plate] = plates;
+    return plate ? this.#profiles.inspect({ path, format, plate, outlines: true }) : null;
   }
 
   async openThumbnail(id: string, plateIndex?: number) {
@@ -339,6 +349,18 @@ export class FileLibrary implements Library {
       metadata: { ...sliced.metadata, printerModel: null, nozzleUm: null, ...(mesh && { mesh }) },
       thumbnails: new Map(picture && [[1, picture]]),
     };
+  }
+
+  /** Finds out what a project loses that an earlier release has stored. One that cannot be read now waits for a person. */
+  async #readAgain({ id, format, mesh: known }: LibraryFile): Promise<void> {
+    (await this.openContent(id)).stream.destroy();
+    const { mesh } = await this.#readModel({ path: this.#store.path(id), format }, this.#signal).catch(
+      (error: unknown) => {
+        if (!(error instanceof LibraryError) || known === null) throw error;
+        return { mesh: { ...known, loses: 'settings' as const } };
+      },
+    );
+    await this.#ports.submit({ type: 'file.scan', id, plates: [], mesh });
   }
 
   /** One at a time, to bound the memory. Sliced files do not wait for it. */

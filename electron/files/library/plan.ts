@@ -1,6 +1,6 @@
 /** Decides what a workstation should fetch and delete. Pure. */
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned, lacksObjects, lacksPicture } from '#shared/domain/files/schema.ts';
+import { isScanned, isUnread, lacksObjects, lacksPicture } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
@@ -60,7 +60,8 @@ export function plan(situation: Situation): readonly Step[] {
     files
       .filter(
         (file) =>
-          stored.has(file.id) && (isAwaited(file) || !isScanned(file) || file.plates.some(lacksPicture)),
+          stored.has(file.id) &&
+          (isAwaited(file) || !isScanned(file) || isUnread(file) || file.plates.some(lacksPicture)),
       )
       .filter((file) => isAwaited(file) === isUrgent)
       .map(({ id }): Step => ({ type: 'scan', id }));

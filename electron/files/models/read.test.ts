@@ -152,31 +152,6 @@ describe('a box', () => {
     expect(copy.subarray(84, 84 + 128).some((byte) => byte > 127)).toBe(true);
   });
 
-  const orca = (config: string) =>
-    threeMfOf(modelXml(OBJECT), { 'Metadata/model_settings.config': `<config>${config}</config>` });
-  const PLATE = '<plate><model_instance/><model_instance/></plate>';
-  const volume = (type: string) =>
-    threeMfOf(modelXml(`<object id="1">${meshXml(withSpike)}</object>`), {
-      'Metadata/Slic3r_PE_model.config': prusa(type),
-    });
-  const painted = (name: string) => threeMfOf(modelXml(OBJECT.replace('<triangle ', `$&${name}="8" `)));
-  it.each([
-    ['two plates', orca(PLATE + PLATE), 'plates'],
-    ['a plate and an empty one', orca(`${PLATE}<plate></plate>`), undefined],
-    [
-      'a negative part',
-      orca('<object id="1"><part id="2" subtype="negative_part"/></object>'),
-      'negativeVolumes',
-    ],
-    ['a negative volume', volume('NegativeVolume'), 'negativeVolumes'],
-    ['a modifier', volume('ParameterModifier'), 'modifiers'],
-    ['a support enforcer', volume('SupportEnforcer'), undefined],
-    ['colours from PrusaSlicer', painted('slic3rpe:mmu_segmentation'), 'painting'],
-    ['colours from Bambu Studio', painted('paint_color'), 'painting'],
-  ])('says what a project with %s loses', async (_, content, loses) => {
-    expect((await read(content)).mesh?.loses).toBe(loses);
-  });
-
   it('is open with a face missing', async () => {
     expect((await read(binaryStlOf({ ...BOX, faces: BOX.faces.slice(1) }))).mesh).toMatchObject({
       isOpen: true,

@@ -6,6 +6,7 @@ import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
 import { type ReadAt, readerOf } from '../slicer/bgcode.ts';
 import { blameFile } from '../slicer/errors.ts';
+import type { Outline } from '../slicer/hull.ts';
 import { STL } from '../slicer/model-format.ts';
 import { chunksOf } from '../slicer/sliced-file.ts';
 import type { Thumbnail } from '../slicer/thumbnails.ts';
@@ -14,13 +15,13 @@ import { drawModel } from './picture.ts';
 import { copyStep } from './step.ts';
 import { encodeStl, place, readStl } from './stl.ts';
 import { read3mfModel } from './three-mf.ts';
-import { type Geometry, measure } from './triangles.ts';
+import { type Geometry, measure, outlineOf } from './triangles.ts';
 
 type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
 /** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
 export type ModelRequest = ModelFile & Readonly<{ copy?: Placement & Readonly<{ path: string }> }>;
-/** Empty for a copy, and for a STEP file. */
-export type ModelSummary = Readonly<{ mesh?: Mesh; picture?: Thumbnail }>;
+/** A copy has only its outline from above. Empty for a STEP file. */
+export type ModelSummary = Readonly<{ mesh?: Mesh; picture?: Thumbnail; outline?: Outline }>;
 
 const WRITE_LENGTH = 1024 * 1024;
 
@@ -56,15 +57,15 @@ export async function readModel({ copy, ...model }: ModelRequest): Promise<Model
       await (copy ? writeStep(read, size, copy.path) : copyStep(chunksOf(read, size), size, () => undefined));
       return {};
     }
-    const { triangles, loses } = await readGeometry(model, read, size);
+    const { triangles, ...project } = await readGeometry(model, read, size);
     if (!copy)
       return {
-        mesh: { ...measure(triangles), ...(loses && { loses }) },
+        mesh: { ...measure(triangles), ...project },
         picture: await drawModel(triangles),
       };
     place(triangles, copy);
     writeFileSync(copy.path, encodeStl(triangles));
-    return {};
+    return { outline: outlineOf(triangles) };
   } catch (error) {
     throw blameFile(error, 'damaged');
   } finally {

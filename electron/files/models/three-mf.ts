@@ -3,7 +3,8 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import type { Archive } from '../slicer/archive.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { MODEL } from '../slicer/three-mf.ts';
-import { scanTokens } from './tokens.ts';
+import { MODEL_CONFIGS, Project } from './project.ts';
+import { type Attributes, scanTags } from './tags.ts';
 import { type Geometry, MAX_TRIANGLES, Numbers, type Point, pointAt, type Triangles } from './triangles.ts';
 
 const MAX_DEPTH = 32;
@@ -12,10 +13,6 @@ const MAX_ELEMENTS = 200_000;
 const UNITS_MM = new Map(
   Object.entries({ micron: 0.001, millimeter: 1, centimeter: 10, inch: 25.4, foot: 304.8, meter: 1000 }),
 );
-/** A comment, character data, the start of a declaration, or a tag. */
-const MARKUP =
-  /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<(![A-Z])|<(\/?[\w.:-]+)((?:\s+[\w.:-]+\s*=\s*(?:"[^"<]*"|'[^'<]*'))*)\s*\/?>/g;
-const ATTRIBUTE = /([\w.-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
 
 /** Where the X, Y and Z axes end up, and then the origin, in mm. */
 type Transform = readonly [Point, Point, Point, Point];
@@ -26,14 +23,15 @@ type Shape = { vertices: number; start: number; end: number; uses: Use[] };
 
 export async function read3mfModel(archive: Archive): Promise<Geometry> {
   const reader = new ModelReader(archive);
-  await reader.readVolumes('metadata/slic3r_pe_model.config');
-  await reader.readVolumes('metadata/model_settings.config');
+  for (const path of MODEL_CONFIGS) await reader.readVolumes(path);
   await reader.readModels();
-  return { triangles: reader.build(), loses: reader.loses };
+  await reader.project.readEntries(archive);
+  const { objects } = reader;
+  return { triangles: reader.build(), ...reader.project.losses(), ...(objects > 1 && { objects }) };
 }
 
 class ModelReader {
-  loses: Geometry['loses'];
+  readonly project = new Project();
   readonly #archive: Archive;
   /** Grows while it is read. */
   readonly #paths = new Set([MODEL]);
@@ -51,27 +49,24 @@ class ModelReader {
     this.#archive = archive;
   }
 
+  get objects(): number {
+    return this.#items.length;
+  }
+
   /** PrusaSlicer has a `volume` for each range of triangles. Bambu Studio and its forks have a `part` for each component. */
   async readVolumes(path: string): Promise<void> {
     let object = '';
     let range = { first: NaN, last: NaN };
-    let plate = 0;
-    let usedPlate: number | undefined;
     const leaveOut = (id?: string) => {
       this.#countElement();
       const aids = this.#aids.get(object) ?? [];
       aids.push({ id, ...range });
       this.#aids.set(object, aids);
     };
-    await this.#scan(path, (tag, { id = '', firstid, lastid, subtype = 'normal_part', key, value }) => {
+    await scanTags(this.#archive.chunks(path), (tag, attributes) => {
+      const { id = '', firstid, lastid, subtype = 'normal_part', key, value } = attributes;
+      this.project.visitConfig(tag, attributes);
       if (tag === 'object') object = id;
-      if (tag === 'plate') plate++;
-      if (tag === 'model_instance') usedPlate ??= plate;
-      if (tag === 'model_instance' && usedPlate !== plate) this.loses = 'plates';
-      if (subtype === 'negative_part' || (key === 'volume_type' && value === 'NegativeVolume'))
-        this.loses ??= 'negativeVolumes';
-      if (subtype === 'modifier_part' || (key === 'volume_type' && value === 'ParameterModifier'))
-        this.loses ??= 'modifiers';
       if (tag === 'volume' || tag === 'part') range = { first: Number(firstid), last: Number(lastid) };
       if (tag === 'part' && subtype !== 'normal_part') leaveOut(id);
       if ((key === 'volume_type' && value !== 'ModelPart') || (key === 'modifier' && value === '1'))
@@ -119,9 +114,10 @@ class ModelReader {
       this.#paths.add(file);
       return { key: `${file}#${objectid}`, transform: parseTransform(transform, unitMm) };
     };
-    await this.#scan(path, (tag, attributes) => {
+    await scanTags(this.#archive.chunks(path), (tag, attributes) => {
       const { x, y, z, v1, v2, v3, unit = 'millimeter', type = 'model', printable = '1' } = attributes;
       lastTag = tag;
+      this.project.visitModel(tag, attributes);
       switch (tag) {
         case 'model':
           unitMm = UNITS_MM.get(unit) ?? NaN;
@@ -144,7 +140,6 @@ class ModelReader {
           break;
         case 'triangle': {
           const index = face++;
-          if (attributes['mmu_segmentation'] || attributes['paint_color']) this.loses ??= 'painting';
           if (!isPrinted || aids().some(({ first, last }) => index >= first && index <= last)) break;
           const count = (this.#vertices.length - shape.vertices) / 3;
           const vertex = (text?: string) => (Number(text) >= 0 && Number(text) < count ? Number(text) : NaN);
@@ -176,20 +171,7 @@ class ModelReader {
   #countElement(): void {
     if (++this.#elements > MAX_ELEMENTS) throw new SlicedFileError('tooComplex');
   }
-
-  /** Visits each tag, as `name` or `/name`. Attributes lose their prefix. A tree of a large mesh would not fit in memory. */
-  #scan(path: string, visit: (tag: string, attributes: Attributes) => void): Promise<void> {
-    return scanTokens(this.#archive.chunks(path), MARKUP, ([, declaration, tag, text = '']) => {
-      if (declaration) throw new SlicedFileError('unsafeArchive');
-      const attributes: Attributes = {};
-      for (const [, name = '', double, single] of text.matchAll(ATTRIBUTE))
-        attributes[name] = double ?? single;
-      if (tag !== undefined) visit(tag, attributes);
-    });
-  }
 }
-
-type Attributes = Partial<Record<string, string>>;
 
 /** OrcaSlicer names an object's file after the object, so the path can have any character. */
 function entryName(path: string): string {

@@ -1,6 +1,7 @@
 /** The triangles of a model, whatever its format. */
 import type { Mesh } from '#shared/domain/files/schema.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
+import { Hull, type Outline } from '../slicer/hull.ts';
 
 /** As many as in a binary STL of 250 MB. The `modelTooComplex` message states it. */
 export const MAX_TRIANGLES = 5_000_000;
@@ -9,7 +10,7 @@ const MAX_MM = 1e9;
 
 /** Nine numbers for each triangle: X, Y and Z in mm of its corners, anticlockwise as seen from outside. */
 export type Triangles = Float32Array;
-export type Geometry = Readonly<{ triangles: Triangles }> & Pick<Mesh, 'loses'>;
+export type Geometry = Readonly<{ triangles: Triangles }> & Pick<Mesh, 'loses' | 'alsoLoses' | 'objects'>;
 export type Point = readonly [x: number, y: number, z: number];
 
 /** A list outside the heap that grows up to the size of the largest model. It holds indices exactly, too. */
@@ -82,6 +83,13 @@ export function boundsOf(triangles: Triangles): Readonly<{ low: Point; size: Poi
   const z = along(2);
   if (Math.max(x.size, y.size, z.size) <= 0) throw new SlicedFileError('noShape');
   return { low: [x.low, y.low, z.low], size: [x.size, y.size, z.size] };
+}
+
+/** The convex outline from above. */
+export function outlineOf(triangles: Triangles): Outline {
+  const hull = new Hull();
+  for (let at = 0; at < triangles.length; at += 3) hull.add(triangles[at] ?? NaN, triangles[at + 1] ?? NaN);
+  return hull.outline();
 }
 
 function mix(hash: number, value: number): number {

@@ -52,7 +52,12 @@ export function openPackageWithText(path: string, plateIndex: number, addition: 
 }
 
 /** Writes the archive's entries in their order, one at a time. Any error destroys `output`. */
-async function repack(archive: Archive, output: PassThrough, contentOf: (name: string) => Chunks | Buffer[]) {
+export async function repack(
+  archive: Archive,
+  output: PassThrough,
+  contentOf: (name: string) => Chunks | Buffer[],
+  compresses = true,
+) {
   const zip = new ZipFile();
   const fail = (error: Error) => output.destroy(error);
   let source: Readable | undefined;
@@ -60,7 +65,7 @@ async function repack(archive: Archive, output: PassThrough, contentOf: (name: s
   try {
     for (const name of archive.names.filter((one) => !one.endsWith('/'))) {
       const { path, isCompressed } = archive.describe(name);
-      zip.addReadStreamLazy(path, { ...ENTRY, compress: isCompressed }, (provide) => {
+      zip.addReadStreamLazy(path, { ...ENTRY, compress: compresses && isCompressed }, (provide) => {
         source = Readable.from(contentOf(name), { objectMode: false }).on('error', fail);
         provide(null, source);
       });

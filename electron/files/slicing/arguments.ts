@@ -1,12 +1,18 @@
 /** PrusaSlicer's command line and its console output, as of 2.9. Pure. */
-import type { LibraryFile, Mesh } from '#shared/domain/files/schema.ts';
+import type { LibraryFile } from '#shared/domain/files/schema.ts';
 import { MAX_SLICER_WARNINGS, type SliceSettings } from '#shared/domain/parts/schema.ts';
-import { printedSize } from '#shared/domain/slicing/models.ts';
 import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
 /** The files in the slicer's working folder. Their names end up in the G-code, so none comes from a person. */
-export const FILES = { step: 'part.step', mesh: 'part.stl', plate: 'plate.gcode' } as const;
+export const FILES = {
+  step: 'part.step',
+  mesh: 'part.stl',
+  settings: 'settings.ini',
+  single: 'part.3mf',
+  copies: 'copies.3mf',
+  plate: 'plate.gcode',
+} as const;
 export const profileName = ({ format }: LibraryFile) => `profile.${format}`;
 
 /** Keeps the slicer away from the user's presets, and from any command that a profile names. */
@@ -18,21 +24,14 @@ export const CONVERT_ARGUMENTS = [...ISOLATED, '--export-stl', '--output', FILES
 const NO_COLOUR = '#29B2B2';
 
 /** The scale and the side that lies down are not among them, because the geometry already has both. */
-export function sliceArguments(
+function settingArguments(
   profile: LibraryFile,
-  mesh: Mesh,
-  settings: SliceSettings,
+  { supports, infillPercent }: SliceSettings,
   copies: number,
 ): string[] {
-  const { supports, infillPercent } = settings;
   const [plate] = profile.plates;
   const extruder = (plate?.filaments[0]?.tool ?? 0) + 1;
-  const [width = 0, depth = 0] = printedSize(mesh, settings);
-  const { widthMm, depthMm } = plate?.buildVolume ?? {};
   const options = {
-    duplicate: copies,
-    // The slicer arranges copies, but never turns one to make it fit.
-    rotate: width > (widthMm ?? width) || depth > (depthMm ?? depth) ? 90 : null,
     'perimeter-extruder': extruder,
     'infill-extruder': extruder,
     'solid-infill-extruder': extruder,
@@ -49,17 +48,30 @@ export function sliceArguments(
   const flags = Object.entries(options).flatMap(([name, value]) =>
     value === null ? [] : `--${name}=${value}`,
   );
-  return [
-    ...ISOLATED,
-    '--load',
-    profileName(profile),
-    ...flags,
-    '--export-gcode',
-    '--output',
-    FILES.plate,
-    FILES.mesh,
-  ];
+  return [...ISOLATED, '--load', profileName(profile), ...flags];
 }
+
+/** Writes the settings as text, and the model as a 3MF. The slicer repairs a mesh only when it reads an STL. */
+export const prepareArguments = (profile: LibraryFile, settings: SliceSettings): string[] => [
+  ...settingArguments(profile, settings, 1),
+  '--save',
+  FILES.settings,
+  '--export-3mf',
+  '--output',
+  FILES.single,
+  FILES.mesh,
+];
+
+export const sliceArguments = (profile: LibraryFile, settings: SliceSettings, copies: number): string[] => [
+  ...settingArguments(profile, settings, copies),
+  '--dont-arrange',
+  '--export-gcode',
+  '--output',
+  FILES.plate,
+  FILES.copies,
+];
+
+export const reportsConflict = (output: string): boolean => output.includes('gcode path conflicts found');
 
 export const versionIn = (help: string): string | null =>
   /^PrusaSlicer-(\d{1,3}\.\d{1,3}\.\d{1,3})/m.exec(help)?.[1] ?? null;

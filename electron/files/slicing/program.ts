@@ -1,15 +1,15 @@
 /** Finds and runs PrusaSlicer. A model is hostile, so each run has limits on time and memory. */
-import { execFile, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile } from 'node:fs/promises';
 import { constants, setPriority, tmpdir, totalmem } from 'node:os';
 import { resolve } from 'node:path';
-import { promisify } from 'node:util';
 import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
+import { canUse } from '#shared/domain/slicing/tasks.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
-import { findSlicer } from '../../platform/installed-slicers.ts';
+import { findSlicer, workingCommand } from '../../platform/installed-slicers.ts';
 import { percentIn, versionIn } from './arguments.ts';
+import { killFamily, residentBytes } from './processes.ts';
 
 export type Limits = Readonly<{ ms: number; bytes: number }>;
 const LIMITS: Limits = { ms: 30 * MINUTE_MS, bytes: Math.min(totalmem() / 2, 8e9) };
@@ -32,19 +32,6 @@ export class SliceError extends Error {
 export const sliceError = (code: SliceProblem['code'], cause?: unknown) =>
   new SliceError({ code, detail: '' }, { cause });
 
-/** Rejects if the process has ended, or if the system does not tell. */
-async function residentBytes(pid: number): Promise<number> {
-  const query = async (program: string, ...args: string[]) =>
-    (await promisify(execFile)(program, args, { windowsHide: true })).stdout;
-  const kibibytes = {
-    linux: async () => /^VmRSS:(.*)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1],
-    win32: async () =>
-      (await query('tasklist', '/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH')).split('","').at(-1),
-    other: () => query('ps', '-o', 'rss=', '-p', String(pid)),
-  }[process.platform === 'linux' || process.platform === 'win32' ? process.platform : 'other'];
-  return Number((await kibibytes())?.replace(/\D/g, '')) * 1_024;
-}
-
 export type RunOptions = Readonly<{
   cwd: string;
   signal: AbortSignal;
@@ -53,13 +40,19 @@ export type RunOptions = Readonly<{
 }>;
 
 /**
- * Runs the slicer at low priority, without a shell or any input, and resolves with the end of what it printed.
+ * Runs the slicer at low priority, without a shell or any input, and resolves with the end of what it printed, and whether
+ * it crashed or gave an error code.
  * Rejects with SliceError if it exceeds a limit, cannot be started or is interrupted, or with the signal's reason.
  */
 export async function runSlicer(program: string, args: readonly string[], options: RunOptions) {
   const { cwd, signal, onProgress, limits = LIMITS } = options;
   signal.throwIfAborted();
-  const child = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true });
+  const [command, ...prefix] = workingCommand(program, cwd);
+  const child = spawn(command, [...prefix, ...args], {
+    cwd,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    windowsHide: true,
+  });
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text: string) => {
@@ -69,8 +62,8 @@ export async function runSlicer(program: string, args: readonly string[], option
   let exceeded: SliceProblem['code'] | undefined;
   const kill = (limit?: SliceProblem['code']) => {
     exceeded = limit;
-    child.kill('SIGKILL');
-    // A wrapper script's own child would keep these open.
+    killFamily(child);
+    // A process that has left the family would keep these open.
     child.stdout.destroy();
     child.stderr.destroy();
   };
@@ -78,7 +71,8 @@ export async function runSlicer(program: string, args: readonly string[], option
   signal.addEventListener('abort', onAbort);
   const timeout = setTimeout(kill, limits.ms, 'timeout');
   const poll = setInterval(() => {
-    residentBytes(child.pid ?? 0).then(
+    if (child.pid === undefined) return;
+    residentBytes(child.pid).then(
       (bytes) => bytes > limits.bytes && kill('outOfMemory'),
       () => undefined,
     );
@@ -91,7 +85,7 @@ export async function runSlicer(program: string, args: readonly string[], option
     signal.throwIfAborted();
     if (exceeded) throw sliceError(exceeded);
     if (ending.some((value) => INTERRUPTED.includes(value))) throw sliceError('unavailable');
-    return output;
+    return { ...output, hasFailed: ending[0] !== 0 };
   } finally {
     signal.removeEventListener('abort', onAbort);
     clearTimeout(timeout);
@@ -116,7 +110,7 @@ const consoleProgram = (path: string) =>
     .replace(/\.app$/, '.app/Contents/MacOS/PrusaSlicer');
 
 /**
- * Returns the newest PrusaSlicer that answers, or null.
+ * Returns the newest PrusaSlicer that can be used, or else any that answers, or null.
  * @param chosen the only path to try, if a person has named one
  */
 export async function locateSlicer(chosen: string | undefined, signal: AbortSignal): Promise<Slicer | null> {
@@ -126,9 +120,11 @@ export async function locateSlicer(chosen: string | undefined, signal: AbortSign
     consoleProgram,
   )) {
     const output = await runSlicer(program, ['--help'], options).catch(() => null);
-    const version = versionIn(output?.stdout ?? '');
+    // From version 3, the help goes to standard error.
+    const version = versionIn(`${output?.stdout}\n${output?.stderr}`);
     if (version !== null) found.push({ program, version });
   }
   signal.throwIfAborted();
-  return found.toSorted((a, b) => compareNatural(b.version, a.version))[0] ?? null;
+  found.sort((a, b) => compareNatural(b.version, a.version));
+  return found.find(({ version }) => canUse(version, null)) ?? found[0] ?? null;
 }

@@ -55,7 +55,13 @@ export type SlicingPorts = Readonly<{
 
 type Running = Readonly<{ task: Task; abort: AbortController }>;
 
-const identify = ({ part, profile, copies }: Task) => [part.id, profile?.id, sourceOf(part.model), copies];
+const identify = ({ part, profile, copies, area }: Task) => [
+  part.id,
+  profile?.id,
+  sourceOf(part.model),
+  copies,
+  area,
+];
 
 export class SlicingService {
   readonly #ports: SlicingPorts;

@@ -125,12 +125,15 @@ export type Scan = Readonly<{
 }> &
   Shape;
 
+/** Is told of each comment that names a feature, and of each move that lays down filament. */
+export type Observer = Pick<Drawing, 'setFeature' | 'add'>;
+
 export class Scanner {
   readonly #recording = new Recording();
   readonly #head = new Head();
   readonly #deposits = new Deposits();
   readonly #pauses = new Pauses();
-  readonly #drawing: Drawing | undefined;
+  readonly #observer: Observer | undefined;
   readonly #labelLines = new LabelLines();
   #checksum = 0;
   /** Bambu Lab's printers purge into a chute, above the part, between `M620 S` and `M621 S`. */
@@ -171,8 +174,8 @@ export class Scanner {
   readonly #announcedLayers: number[] = [];
   readonly #percentages = { places: new Array<number>(), values: new Array<number>() };
 
-  constructor(drawing?: Drawing) {
-    this.#drawing = drawing;
+  constructor(observer?: Observer) {
+    this.#observer = observer;
     this.#recording.selectTool(UNSELECTED, 0);
   }
 
@@ -321,7 +324,7 @@ export class Scanner {
     // Start and change code may prime the nozzle. Until the first `T` in a layer, tool 0 prints.
     if (this.#layerComment !== undefined && this.#deposits.section !== 'custom')
       this.#pauses.print(this.#tool === UNSELECTED ? 0 : this.#tool);
-    if (mm > ROUNDING_MM) this.#drawing?.add(this.#head, this.#deposits.section, this.#tool);
+    if (mm > ROUNDING_MM) this.#observer?.add(this.#head, this.#deposits.section, this.#tool);
   }
 
   /** Returns the new filament in mm. Undoing a retraction takes none. */
@@ -400,7 +403,7 @@ export class Scanner {
     else if (SECTION_COMMENTS.some((prefix) => line.startsWith(prefix))) {
       this.#deposits.section = sectionOf(line);
       this.#deposits.footprints.setFeature(line);
-      this.#drawing?.setFeature(line);
+      this.#observer?.setFeature(line);
     } else if (TIME_COMMENTS.some((prefix) => line.startsWith(prefix)))
       this.#statedSeconds.push(secondsOf(line));
     else if (line.startsWith(VOLUMES_COMMENT)) this.#declaresVolumes = true;

@@ -8,6 +8,7 @@ import { migrateAccess } from './migrate-access.ts';
 import { migrateBooks } from './migrate-books.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
 import { migrateOwners } from './migrate-owners.ts';
+import { markProjectsUnread } from './migrate-models.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
@@ -17,6 +18,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   renameStoreFields,
   migrateBooks,
   migrateOwners,
+  markProjectsUnread,
   assumeClearedPlates,
   migrateAccess,
 ];

@@ -1,9 +1,9 @@
 /** With scripts in place of PrusaSlicer. `electron/test/real/slicing/` has the real one. */
 import { existsSync, readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { delimiter, dirname, join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fileId, model } from '#shared/domain/testing/files.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 import { createTempDir } from '../support/fixtures.ts';
@@ -11,23 +11,38 @@ import { until } from '../support/until.ts';
 import { binaryStlOf, box } from '../../files/models/testing/models.ts';
 import { fixturePath } from '../../files/slicer/testing/files.ts';
 import { warningsIn } from '../../files/slicing/arguments.ts';
-import type { Limits } from '../../files/slicing/program.ts';
+import { rectangle } from '../../files/slicing/layout.ts';
+import { type Limits, locateSlicer } from '../../files/slicing/program.ts';
 import { slicerScript, SlicingShop } from '../../files/slicing/testing/slicing-shop.ts';
 
 const PROVEN = fixturePath('prusaslicer-klipper.gcode');
 /** Gives the proven file back, with another hash. */
 const SUCCEED = `{ echo "; $$"; cat '${PROVEN}'; } > plate.gcode`;
 
+const SINGLE = `{ echo "; $$"; grep -v 'EXCLUDE_OBJECT\\|printing object\\|objects_info' '${PROVEN}'; } > plate.gcode`;
+const IS_SINGLE = `[ $(grep -ac '<item' copies.3mf) = 1 ]`;
+const AS_ASKED = `if ${IS_SINGLE}; then ${SINGLE}; else ${SUCCEED}; fi`;
+const PREPARE = `cp '${fixturePath('prusaslicer-unsliced.3mf')}' part.3mf; echo 'bed_shape = 0x0,250x0,250x210,0x210' > settings.ini`;
+
+/** A slicer that prepares the model, and runs `body` to slice it. */
+const slicerThat = (body: string) =>
+  slicerScript(`case "$*" in *--export-3mf*) ${PREPARE}; exit;; esac\n${body}`);
+
+/** Reading a real model takes a thread, which is slow to start from the sources. Two of these fit, as in the proven file. */
+async function writeGeometry(_id: string, path: string) {
+  await writeFile(path, binaryStlOf(box(20, 10, 5)));
+  return rectangle(0, 0, 110, 190);
+}
+
 async function sliceWith(body: string, quantity = 50, limits?: Limits) {
   const shop = new SlicingShop();
-  const workstation = await shop.startSlicer('node-1', await slicerScript(body), limits);
+  const workstation = await shop.startSlicer('node-1', await slicerThat(body), limits);
   shop.do({
     type: 'file.edit',
     id: await workstation.add('proven.gcode', readFileSync(PROVEN)),
     profile: 'automatic',
   });
-  // Reading a real model takes a thread, which is slow to start from the sources.
-  workstation.library.writeGeometry = (_id, path) => writeFile(path, binaryStlOf(box(20, 10, 5)));
+  workstation.library.writeGeometry = writeGeometry;
   shop.do(model('clip.stl'));
   return { shop, ...workstation, ...shop.orderModel(fileId('clip.stl'), quantity) };
 }
@@ -65,6 +80,13 @@ describe.skipIf(!isPosix)('the slicing service', () => {
       { code: 'failed', detail: 'No layers were detected.' },
     ],
     ['crashes', 'kill -SEGV $$', { code: 'failed' }],
+    ['crashes after writing the file', `${AS_ASKED}; kill -SEGV $$`, { code: 'badOutput' }],
+    [
+      'writes other copies than it was given',
+      `sed '/^EXCLUDE_OBJECT_DEFINE/{p;s/CENTER=/&1/}' '${PROVEN}' > plate.gcode`,
+      { code: 'badOutput' },
+    ],
+    ['extrudes beside the bed', `${AS_ASKED}; sed -i 's/^G1 X11/G1 X-11/' plate.gcode`, { code: 'offBed' }],
     ['writes half a file', `head -c 3000 '${PROVEN}' > plate.gcode`, { code: 'badOutput' }],
     ['writes a model', 'cp part.stl plate.gcode', { code: 'badOutput' }],
     ['waits for an answer', 'read answer', { code: 'failed' }],
@@ -82,12 +104,53 @@ describe.skipIf(!isPosix)('the slicing service', () => {
   });
 
   it('does not take a plate of one for a full one after a timeout, nor make it twice', async () => {
-    const single = `{ echo "; $$"; grep -v 'EXCLUDE_OBJECT\\|printing object\\|objects_info' '${PROVEN}'; } > plate.gcode`;
-    const body = `case "$*" in *duplicate=1\\ *) ${single};; *) exec sleep 600;; esac`;
+    const body = `if ${IS_SINGLE}; then ${SINGLE}; else exec sleep 600; fi`;
     const { shop, settled } = await sliceWith(body, 50, { ms: 500, bytes: Infinity });
     const result = { state: null, plates: [{ quantity: 1, slice: { isFull: false } }] };
     expect(await settled()).toMatchObject(result);
     expect(await shop.orderModel(fileId('clip.stl'), 40).settled()).toMatchObject(result);
+  });
+
+  it('gives fewer copies if the slicer keeps reporting a conflict', async () => {
+    const { settled } = await sliceWith(
+      `if ${IS_SINGLE}; then ${SINGLE}; else echo 'gcode path conflicts found between a and b'; ${SUCCEED}; fi`,
+    );
+    expect(await settled()).toMatchObject({
+      state: null,
+      plates: [{ quantity: 1, slice: { isFull: true } }],
+    });
+  });
+
+  it.runIf(process.platform === 'linux')(
+    'measures and ends a slicer that runs below a launcher',
+    async () => {
+      const pidFile = join(await createTempDir(), 'pid');
+      const hog = `'${process.execPath}' -e 'globalThis.kept = Buffer.alloc(2e8, 1); setTimeout(() => {}, 6e5)'`;
+      const { settled } = await sliceWith(`${hog} & echo $! > ${pidFile}; wait`, 1, {
+        ms: 60_000,
+        bytes: 1e8,
+      });
+      expect((await settled()).state).toMatchObject({ problem: { code: 'outOfMemory' } });
+      const status = `/proc/${Number(readFileSync(pidFile))}/status`;
+      await until(
+        'it has ended',
+        () => !existsSync(status) || !readFileSync(status, 'utf8').includes('VmRSS'),
+      );
+    },
+  );
+
+  it('prefers version 2, but finds version 3, whose help goes to standard error', async () => {
+    const three = join(await createTempDir(), 'bin', 'prusa-slicer');
+    await mkdir(dirname(three));
+    await writeFile(three, '#!/bin/sh\necho "PrusaSlicer-3.0.0-beta1+UNKNOWN based on Slic3r" >&2\n', {
+      mode: 0o755,
+    });
+    const two = await slicerScript('');
+    const { signal } = new AbortController();
+    vi.stubEnv('PATH', [three, two].map((path) => dirname(path)).join(delimiter));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    expect(await locateSlicer(undefined, signal)).toEqual({ program: two, version: '2.9.2' });
+    expect(await locateSlicer(three, signal)).toEqual({ program: three, version: '3.0.0' });
   });
 
   it('runs at low priority, shows progress, and ends when it is cancelled', async () => {
@@ -102,8 +165,8 @@ describe.skipIf(!isPosix)('the slicing service', () => {
 
   it('takes over from a workstation that has stopped, but not before', async () => {
     const { shop, stop, settled, plates } = await hang();
-    const { library } = await shop.startSlicer('node-2', await slicerScript(SUCCEED));
-    library.writeGeometry = () => Promise.resolve();
+    const { library } = await shop.startSlicer('node-2', await slicerThat(SUCCEED));
+    library.writeGeometry = writeGeometry;
     await until('it has found its slicer', () => shop.slicers.has('node-2'));
     await stop();
     expect(plates()).toEqual([]);

@@ -1,6 +1,6 @@
 /** The files whose settings new parts are sliced with, and the computers that can do it. */
 import { Eye, EyeOff, Layers, X } from 'lucide-react';
-import { canBeProfile } from '#shared/domain/files/schema.ts';
+import { canBeProfile, isSlicerTooNew } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -105,14 +105,12 @@ export function SlicingSettings({
       </SettingsGroup>
       <SettingsGroup title="PrusaSlicer" description={t('slicing.computers.description')}>
         {members.map(({ id, name }) => {
-          const slicer = slicers.get(id);
-          return (
-            <SettingsRow
-              key={id}
-              name={name}
-              description={slicer ? `PrusaSlicer ${slicer.version}` : absent}
-            />
-          );
+          const version = slicers.get(id)?.version;
+          const found =
+            version && isSlicerTooNew(version)
+              ? t('slicing.computers.tooNew', { version })
+              : `PrusaSlicer ${version}`;
+          return <SettingsRow key={id} name={name} description={version ? found : absent} />;
         })}
         {app && (
           <SettingsRow

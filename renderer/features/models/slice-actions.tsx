@@ -38,7 +38,8 @@ export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: stri
   const { fileId, meshId, settings } = part.model;
   const { scalePercent, down } = settings;
   // A project whose geometry is not the whole of it has to be sliced from the original.
-  const isProject = useRecord('files', fileId)?.mesh?.loses !== undefined;
+  const mesh = useRecord('files', fileId)?.mesh;
+  const isProject = (mesh?.loses ?? mesh?.objects) !== undefined;
   const placement = isProject || isAsDrawn(settings) ? undefined : { scalePercent, down };
   const file = useRecord('files', (placement && meshId) ?? fileId);
   const { request, problem } = useDesktopRequest();
@@ -76,10 +77,11 @@ export function ToSliceAction({ item: { subject, state } }: Readonly<{ item: Ite
   const { id } = subject;
   const part = useRecord('parts', id);
   if (!hasModel(part)) return null;
-  if (state.code === 'noProfile' || state.code === 'noSlicer')
+  const isSpreadOut = state.code === 'failed' && state.problem.code === 'spreadOut';
+  if (state.code === 'noProfile' || state.code === 'noSlicer' || isSpreadOut)
     return <SliceByHand part={part} scope="page" />;
   // The slicer would refuse the same model again, so its refusals lead to the settings.
-  if (state.code === 'failed' && !['tooLarge', 'failed'].includes(state.problem.code))
+  if (state.code === 'failed' && !['tooLarge', 'offBed', 'failed'].includes(state.problem.code))
     return (
       <>
         <Runs needs="jobs.manage" command={{ type: 'part.slice', id }}>

@@ -103,9 +103,20 @@ export const Plate = z.strictObject({
 });
 export type Plate = z.output<typeof Plate>;
 
-/** A model's triangles, taken to be in millimetres unless the file names its unit. */
-export const MESH_LOSSES = ['plates', 'negativeVolumes', 'modifiers', 'painting'] as const;
+/** `settings` is anything else that is not known to be harmless. `unread` lasts until the library has read an old file again. */
+export const MESH_LOSSES = [
+  'plates',
+  'negativeVolumes',
+  'modifiers',
+  'painting',
+  'filaments',
+  'pauses',
+  'settings',
+  'unread',
+] as const;
+export type MeshLoss = (typeof MESH_LOSSES)[number];
 
+/** A model's triangles, taken to be in millimetres unless the file names its unit. */
 export const Mesh = z.strictObject({
   /** Its extent along X, Y and Z. */
   sizeMm: z.array(z.number().nonnegative()).length(3),
@@ -114,6 +125,9 @@ export const Mesh = z.strictObject({
   isOpen: z.boolean(),
   /** What a 3MF project has that changes the printed part, but that its triangles cannot hold. */
   loses: z.enum(MESH_LOSSES).optional(),
+  alsoLoses: z.array(z.enum(MESH_LOSSES)).max(MESH_LOSSES.length).optional(),
+  /** Present if a 3MF has several. They keep their places, and are sliced as one. */
+  objects: Count.optional(),
 });
 export type Mesh = z.output<typeof Mesh>;
 
@@ -214,9 +228,15 @@ export function fileAsSentBy(file: LibraryFile, submitter: string | null): Libra
 
 export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
 
-/** Whether PrusaSlicer can load the file's settings, and they are for one known material. */
-export const canBeProfile = ({ slicer, format, plates: [plate] }: LibraryFile): boolean =>
+export const isUnread = ({ mesh }: LibraryFile): boolean => mesh?.loses === 'unread';
+
+/** Version 3 keeps its settings in another form, and takes other arguments. */
+export const isSlicerTooNew = (version: string | null): boolean => Number.parseInt(version ?? '') >= 3;
+
+/** Whether PrusaSlicer 2 can load the file's settings, and they are for one known material. */
+export const canBeProfile = ({ slicer, slicerVersion, format, plates: [plate] }: LibraryFile): boolean =>
   slicer === 'PrusaSlicer' &&
+  !isSlicerTooNew(slicerVersion) &&
   (format === 'gcode' || format === 'bgcode') &&
   plate?.filaments.length === 1 &&
   Boolean(plate.filaments[0]?.material);

@@ -68,6 +68,14 @@ export const Slice = z.strictObject({
   profile: Sha256,
   source: requiredLine(200).meta({ description: 'The model and its settings at the time.' }),
   isFull: z.boolean().meta({ description: 'No further copy fits.' }),
+  area: z
+    .strictObject({ minX: z.number(), maxX: z.number(), minY: z.number(), maxY: z.number() })
+    .nullable()
+    .optional()
+    .meta({
+      description:
+        'The part of the bed that its printers clear, in mm, or null for all of it. Absent if it was never checked against the bed.',
+    }),
   needsReview: z.boolean(),
   warnings: z
     .array(requiredLine(500))

@@ -1,14 +1,21 @@
 /** Records the scan of a library file, and updates the jobs and prints that took their figures from its summary. */
-import { z } from 'zod';
 import { addThumbnail } from '../files/handlers.ts';
-import { FileMetadata, lacksObjects, type Plate, Sha256, Thumbnails } from '../files/schema.ts';
+import {
+  FileMetadata,
+  isUnread,
+  lacksObjects,
+  type Mesh,
+  type Plate,
+  Sha256,
+  Thumbnails,
+} from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { accept, command, edit, notFound } from '../handler.ts';
 import { withMaterials } from '../jobs/materials.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { findPlate, partsWith } from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
-import { byPart } from '../state/keys.ts';
+import { byFile, byPart } from '../state/keys.ts';
 import type { Job, Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -18,8 +25,8 @@ import { changePlate } from './follow-plates.ts';
 /** The first scan of a plate stands, and so do its first objects and picture, so every workstation that has the file may send one. */
 export const scanFile = command(
   { permission: null },
-  z.object({ id: Sha256, plates: FileMetadata.shape.plates, thumbnails: Thumbnails.optional() }),
-  (draft, { id, plates, thumbnails = [] }) => {
+  FileMetadata.pick({ plates: true, mesh: true }).extend({ id: Sha256, thumbnails: Thumbnails.optional() }),
+  (draft, { id, plates, mesh, thumbnails = [] }) => {
     draft.event = 'unlogged';
     for (const scanned of plates) {
       const file = draft.get('files', id);
@@ -36,9 +43,22 @@ export const scanFile = command(
         replace({ ...summary, scan: { ...summary.scan, objects } });
     }
     for (const thumbnail of thumbnails) addThumbnail(draft, id, thumbnail);
+    if (mesh) recordMesh(draft, id, mesh);
     return accept(id);
   },
 );
+
+/** Nobody has been told what an unread project loses, so its automatic slices wait for a person again. */
+function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
+  const file = draft.get('files', id);
+  if (file === undefined || !isUnread(file)) return;
+  edit(draft, 'files', id, { mesh });
+  for (const { id: part, model, plates } of mesh.loses ? draft.find('parts', byFile(id)) : [])
+    edit(draft, 'parts', part, {
+      model: model && { ...model, reviewed: false },
+      plates: plates.map((one) => (one.slice ? { ...one, slice: { ...one.slice, needsReview: true } } : one)),
+    });
+}
 
 /** A figure that differs from the summary's was typed by a person, and stays. */
 const follow = <T>(value: T, summary: T | null, scanned: T | null): T =>

@@ -16,7 +16,15 @@ import { goodPartsOf, type Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
-import { type Part, type PartPlate, Slice, SliceSettings, sourceOf } from '../parts/schema.ts';
+import {
+  isSamePlate,
+  type Part,
+  type PartPlate,
+  refOf,
+  Slice,
+  SliceSettings,
+  sourceOf,
+} from '../parts/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import { Count, Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -26,7 +34,7 @@ import { Id, inIdOrder, requiredLine } from '../text.ts';
 import { saveSlicing, slicingOf } from './attempts.ts';
 import { doubtAbout, meshOf } from './models.ts';
 import { type Attempt, hasFailed, SliceProblem } from './schema.ts';
-import { hasModel, type ModelPart, slicesToReview } from './tasks.ts';
+import { hasModel, keepsTo, type ModelPart, platesLike, slicesToReview } from './tasks.ts';
 
 /** One for each material of an order's lines is plenty. */
 const MAX_REQUESTS = 5;
@@ -236,10 +244,11 @@ export const finishSlice = command(
     file: NewFile,
     quantity: Parts,
     ...Slice.pick({ isFull: true, warnings: true }).shape,
+    area: Slice.shape.area,
     /** Why the plate has only one copy, if more may fit another time. */
     problem: SliceProblem.optional(),
   }),
-  (draft, { file, quantity, isFull, warnings, problem, ...task }, meta) => {
+  (draft, { file, quantity, isFull, warnings, area = null, problem, ...task }, meta) => {
     const found = findClaim(draft, task);
     if (found === undefined) return STALE;
     const { part, attempt, others } = found;
@@ -265,8 +274,12 @@ export const finishSlice = command(
       quantityFrom: 'file',
       weightMg: null,
       replacedBy: null,
-      slice: { profile: profile.id, source: task.source, isFull, needsReview, warnings },
+      slice: { profile: profile.id, source: task.source, isFull, area, needsReview, warnings },
     };
-    return edit(draft, 'parts', part.id, { plates: [...part.plates, plate] });
+    const stale = platesLike(libraryOf(draft), part, profile).filter((one) => !keepsTo(one, area));
+    const plates = part.plates.map((entry) =>
+      stale.some((one) => isSamePlate(one, entry)) ? { ...entry, replacedBy: refOf(plate) } : entry,
+    );
+    return edit(draft, 'parts', part.id, { plates: [...plates, plate] });
   },
 );

@@ -24,14 +24,17 @@ export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSetti
 
 export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
 
-/** STL and OBJ name no unit. Returns the likely one of a model that is too small to be in millimetres, unless it is scaled. */
+/**
+ * STL and OBJ name no unit. Returns the likely one of a model that is small for millimetres, unless it is scaled. In inches,
+ * anything below 10 fits a common printer. Up to 14 fits a large one, and is doubted only if it is slight as well.
+ */
 export function likelyUnit(
   { sizeMm }: Mesh,
   { scalePercent }: SliceSettings,
 ): keyof typeof UNIT_SCALES | null {
   const largest = Math.max(...sizeMm);
   const volume = sizeMm.reduce((product, side) => product * side);
-  if (scalePercent !== 100 || largest >= 12 || volume >= 50) return null;
+  if (scalePercent !== 100 || largest >= 14 || (largest >= 10 && volume >= 200)) return null;
   return largest < 0.3 ? 'metres' : 'inches';
 }
 
@@ -48,7 +51,8 @@ function fits(
   return height <= (heightMm ?? height) && (within(width, depth) || within(depth, width));
 }
 
-export type ModelWarning = NonNullable<ReturnType<typeof doubtAbout>> | 'fitsNoPrinter' | 'open';
+export type ModelWarning =
+  NonNullable<ReturnType<typeof doubtAbout>> | 'fitsNoPrinter' | 'spreadOut' | 'open';
 
 export function modelWarnings(
   mesh: Mesh,
@@ -60,8 +64,9 @@ export function modelWarnings(
   const isTooLarge = active.length > 0 && !active.some((printer) => fits(size, printer));
   const warnings = [
     mesh.loses,
+    ...(mesh.alsoLoses ?? []),
     likelyUnit(mesh, settings),
-    isTooLarge && 'fitsNoPrinter',
+    isTooLarge && (mesh.objects ? 'spreadOut' : 'fitsNoPrinter'),
     mesh.isOpen && 'open',
   ] as const;
   return warnings.flatMap((warning) => warning || []);

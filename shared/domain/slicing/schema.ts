@@ -14,6 +14,8 @@ export const slicerFields = {
 export const SliceProblem = z.strictObject({
   code: z.enum([
     'tooLarge',
+    'offBed',
+    'spreadOut',
     'failed',
     'badOutput',
     'timeout',
@@ -63,7 +65,11 @@ export const SlicingState = z.discriminatedUnion('code', [
   z.object({ code: z.literal('review'), doubt: z.enum(['inches', 'metres', ...MESH_LOSSES]).optional() }),
   z.object({ code: z.literal('failed'), problem: SliceProblem }),
   z.object({ code: z.literal('noProfile') }),
-  /** `version` is the one that is needed, if a workstation has an older one. */
-  z.object({ code: z.literal('noSlicer'), version: z.string().nullable() }),
+  /** `version` is the one that is needed, if a workstation has an older or a newer one. */
+  z.object({
+    code: z.literal('noSlicer'),
+    version: z.string().nullable(),
+    isTooNew: z.literal(true).optional(),
+  }),
 ]);
 export type SlicingState = Readonly<z.output<typeof SlicingState>>;

@@ -7,11 +7,11 @@ import { plateFile } from '../testing/parts.ts';
 import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { printer } from '../testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
-import { mainMaterial, materialOf } from '../parts/plates.ts';
+import { mainMaterial, materialOf, platesOf } from '../parts/plates.ts';
 import { AS_DRAWN } from '../parts/schema.ts';
 import { nameForSlicer, suggestions } from '../parts/suggestions.ts';
 import { likelyUnit, modelWarnings, printedSize } from './models.ts';
-import { demandsOf, profilesOf, slicingState, type Task, tasksOf } from './tasks.ts';
+import { demandsOf, keepsTo, profilesOf, slicingState, type Task, tasksOf } from './tasks.ts';
 
 const clips = (quantity: number, id = 'O', material: string | null = 'PLA') =>
   order(id, [{ fileId: CLIP, quantity, material }]);
@@ -98,7 +98,11 @@ describe('a model', () => {
 
   it.each([
     [[40, 20, 10], null],
-    [[5, 5, 5], null],
+    [[10, 10, 10], null],
+    [[12, 12, 3], null],
+    [[5, 5, 5], 'inches'],
+    [[7.25, 4.5, 3.75], 'inches'],
+    [[11, 8.5, 2], 'inches'],
     [[2, 1, 0.5], 'inches'],
     [[8, 3, 0.2], 'inches'],
     [[0.04, 0.02, 0.01], 'metres'],
@@ -106,6 +110,12 @@ describe('a model', () => {
     const mesh = { sizeMm, triangles: 12, isOpen: false };
     expect(likelyUnit(mesh, AS_DRAWN)).toBe(unit);
     expect(likelyUnit(mesh, { ...AS_DRAWN, scalePercent: 2_540 })).toBeNull();
+  });
+
+  it('with objects that lie far apart is to be sliced by hand, and not scaled', () => {
+    const shop = new ModelShop().do({ type: 'printer.edit', id: 'P1', widthMm: 250, depthMm: 210 });
+    const mesh = { sizeMm: [235, 235, 20], triangles: 24, isOpen: false, objects: 2 };
+    expect(modelWarnings(mesh, AS_DRAWN, shop.printers.values())).toEqual(['spreadOut']);
   });
 
   it('fits a printer in the position and size that it is printed in', () => {
@@ -216,6 +226,43 @@ describe('automatic slicing', () => {
     expect(demandsOf(shop).map((demand) => slicingState(shop, demand, () => true))).toEqual([
       { code: 'review', doubt: loses },
     ]);
+  });
+
+  it.each([
+    ['pauses', 0],
+    [undefined, 1],
+  ] as const)('of a stored project that turns out to lose %s leaves %i job', (loses, jobs) => {
+    const mesh = { sizeMm: [40, 20, 10], triangles: 12, isOpen: false };
+    const project = file('project.3mf', { ...NO_SLICER, format: '3mf', mesh: { ...mesh, loses: 'unread' } });
+    const shop = new ModelShop().addProfile('automatic');
+    shop.do(project, order('O', [{ fileId: project.id, quantity: 1 }])).sliceAll();
+    shop.do({ type: 'part.approve', id: demandsOf(shop)[0]?.part.id ?? '' });
+    shop.do({ type: 'file.scan', id: project.id, plates: [], mesh: { ...mesh, ...(loses && { loses }) } });
+    expect([shop.files.get(project.id)?.mesh?.loses, shop.openJobs().length]).toEqual([loses, jobs]);
+  });
+
+  it('keeps to the area that its printers clear, and replaces the plates that do not', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(18));
+    shop.sliceAll();
+    const clears = { selfClearing: true, ejectSnippet: 'SWEEP', clears: 'area' } as const;
+    shop.do(
+      printer('A', { ...clears, clearsFromXMm: 50, clearsToXMm: 150 }),
+      printer('B', { ...clears, clearsFromXMm: 90 }),
+    );
+    expect(onlyTask(shop)).toMatchObject({ copies: 18, area: { minX: 90, maxX: 150, minY: 0 } });
+    expect(shop.sliceAll(3)).toEqual(['MK4S 18']);
+    expect(jobsIn(shop)).toEqual([[18, 3]]);
+    expect(platesOf(shop, shop.clip()).map(({ quantity }) => quantity)).toEqual([3]);
+  });
+
+  it('makes a plate again that was never checked against the bed', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(5));
+    shop.sliceAll();
+    const [plate] = shop.clip().plates;
+    expect([
+      plate && keepsTo(plate, null),
+      plate?.slice && keepsTo({ ...plate, slice: { ...plate.slice, area: undefined } }, null),
+    ]).toEqual([true, false]);
   });
 
   it('prints no more of a plate once the settings change, but counts the running print', () => {
@@ -505,5 +552,11 @@ describe('a claim', () => {
     expect(shop.stateOf('PLA', false)).toEqual({ code: 'noSlicer', version: null });
     shop.do({ type: 'slicer.report', id: 'node-1', version: '2.5.0' });
     expect(shop.stateOf()).toEqual({ code: 'noSlicer', version: '2.9' });
+    shop.do({ type: 'slicer.report', id: 'node-1', version: '3.0.0' });
+    expect(shop.stateOf()).toMatchObject({ code: 'noSlicer', isTooNew: true });
+    const newer = file('newer', { slicerVersion: '3.0.0-beta1' });
+    expect(shop.do(newer).refusal({ type: 'file.edit', id: newer.id, profile: 'review' })).toMatchObject({
+      code: 'notProfile',
+    });
   });
 });

@@ -1,7 +1,9 @@
 /** What has to be sliced follows from what is wanted, so nothing is queued and nothing can be left behind in a queue. */
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
-import type { LibraryFile } from '../files/schema.ts';
+import { isSameValue } from '../canonical.ts';
+import { type BedArea, clearedArea } from '../ejection/reach.ts';
+import { isSlicerTooNew, type LibraryFile } from '../files/schema.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Job, Order, Part, Printer, Shop } from '../model.ts';
@@ -24,6 +26,7 @@ import {
   MAX_PART_PLATES,
   type PartChoice,
   type PartModel,
+  type PartPlate,
   sourceOf,
 } from '../parts/schema.ts';
 import { isSameSetup } from '../parts/suggestions.ts';
@@ -102,7 +105,9 @@ export function usualMaterial(
 /** The profiles for a demand: those for the shop's printers, if any. */
 function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
   const chosen = material ?? usualMaterial(shop, part, all);
-  const profiles = all.filter((file) => isInMaterial(setupOf(file), chosen));
+  const profiles = all.filter(
+    (file) => isInMaterial(setupOf(file), chosen) && !isSlicerTooNew(file.slicerVersion),
+  );
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const fitting = profiles.filter((file) => printers.some((printer) => fitsFile(file, printer)));
   return fitting.length > 0 ? fitting : profiles;
@@ -128,17 +133,49 @@ export function slicingStep(library: Library, order: Order, among: readonly Orde
   return waiting.length > 0 ? ({ code: 'toReview', items: waiting } as const) : null;
 }
 
-/** A plate of up to `copies` with a profile, or without one the conversion of a STEP file. */
-export type Task = Readonly<{ part: ModelPart; profile: LibraryFile | null; copies: number }>;
+/** A plate of up to `copies` within `area` with a profile, or without one the conversion of a STEP file. */
+export type Task = Readonly<{
+  part: ModelPart;
+  profile: LibraryFile | null;
+  copies: number;
+  area: BedArea | null;
+}>;
+
+/** Printers that clear places far apart have none in common, and the first then stands. */
+function overlap(a: BedArea, b: BedArea): BedArea {
+  const minX = Math.max(a.minX, b.minX);
+  const maxX = Math.min(a.maxX, b.maxX);
+  const minY = Math.max(a.minY, b.minY);
+  const maxY = Math.min(a.maxY, b.maxY);
+  return minX < maxX && minY < maxY ? { minX, maxX, minY, maxY } : a;
+}
+
+/** Any printer that suits a profile may get its plates, so they keep to what all of them clear. Null for the whole bed. */
+function areaFor({ printers }: Records, profile: LibraryFile): BedArea | null {
+  const [first, ...others] = [...printers.values()]
+    .filter((printer) => printer.selfClearing && !printer.retired && fitsFile(profile, printer))
+    .sort(inIdOrder)
+    .flatMap((printer) => clearedArea(printer, profile) ?? []);
+  return first ? others.reduce(overlap, first) : null;
+}
+
+/** False for an automatic slice that was made for another area, or never checked. It is replaced when next wanted. */
+export const keepsTo = ({ slice }: PartPlate, area: BedArea | null): boolean =>
+  slice === undefined || (slice.area !== undefined && isSameValue(slice.area, area));
+
+/** The plates that are in use for the printers and the material of a profile. */
+export const platesLike = (library: Library, part: Part, profile: LibraryFile): LibraryPlate[] =>
+  part.plates
+    .flatMap((entry) => (entry.replacedBy || isOutdated(part, entry) ? [] : (withFile(library, entry) ?? [])))
+    .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
 
 /**
  * The copies for a new plate with this profile, or null if none is needed. A plate that a person sliced is left to do the
  * work. Otherwise there is one for as many as are wanted and fit, so the rest of an order gets a smaller one.
  */
-function copiesFor(shop: Library, { part, quantity }: Demand, profile: LibraryFile): number | null {
-  const plates = part.plates
-    .flatMap((entry) => (entry.replacedBy || isOutdated(part, entry) ? [] : (withFile(shop, entry) ?? [])))
-    .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
+function copiesFor(shop: Records, { part, quantity }: Demand, profile: LibraryFile): number | null {
+  const area = areaFor(shop, profile);
+  const plates = platesLike(shop, part, profile).filter((plate) => keepsTo(plate, area));
   const capacities = plates.flatMap((plate) => (plate.slice?.isFull ? plate.quantity : []));
   const copies = Math.min(quantity, MAX_PLATE_COPIES, ...capacities);
   const hasRoom = part.plates.length < MAX_PART_PLATES / 2;
@@ -148,7 +185,7 @@ function copiesFor(shop: Library, { part, quantity }: Demand, profile: LibraryFi
 /** The claim or the failure of a task, if it has one. */
 export const attemptAt = (
   shop: Pick<Shop, 'slicings'>,
-  { part, profile }: Omit<Task, 'copies'>,
+  { part, profile }: Pick<Task, 'part' | 'profile'>,
 ): Attempt | undefined =>
   shop.slicings
     .get(part.id)
@@ -159,7 +196,7 @@ export function tasksOf(shop: Shop): Task[] {
   const conversions = [...shop.parts.values()]
     .filter(hasModel)
     .filter((part) => shop.files.has(part.model.fileId) && meshOf(shop, part) === null)
-    .map((part) => ({ part, profile: null, copies: 1 }));
+    .map((part) => ({ part, profile: null, copies: 1, area: null }));
   const profiles = profilesOf(shop);
   const demands = distinctBy(demandsOf(shop), ({ part, material, quantity }) =>
     [part.id, material, quantity].join(),
@@ -167,7 +204,7 @@ export function tasksOf(shop: Shop): Task[] {
   const plates = demands.flatMap((demand) =>
     (meshOf(shop, demand.part) ? profilesFor(shop, demand, profiles) : []).flatMap((profile) => {
       const copies = copiesFor(shop, demand, profile);
-      return copies === null ? [] : { part: demand.part, profile, copies };
+      return copies === null ? [] : { part: demand.part, profile, copies, area: areaFor(shop, profile) };
     }),
   );
   const tasks = distinctBy<Task>(
@@ -180,8 +217,11 @@ export function tasksOf(shop: Shop): Task[] {
 /** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */
 const releaseOf = (version?: string | null) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? '0';
 
+/** The last release before the one that `isSlicerTooNew`. */
+const NEWEST_USABLE = '2.9';
+
 export const canUse = (version: string, profile: LibraryFile | null): boolean =>
-  compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
+  !isSlicerTooNew(version) && compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
 
 const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: IsOnline) =>
   [...slicers.values()].some(({ id, version }) => isOnline(id) && canUse(version, profile));
@@ -239,6 +279,9 @@ export function slicingState(
     return { code: 'slicing', percent: Math.max(...open.map(({ percent = 0 }) => percent)) };
   const problem = open.length === 0 && steps[0]?.problem;
   if (problem) return { code: 'failed', problem };
+  const online = [...shop.slicers.values()].filter(({ id }) => isOnline(id));
+  if (online.length > 0 && online.every(({ version }) => isSlicerTooNew(version)))
+    return { code: 'noSlicer', version: NEWEST_USABLE, isTooNew: true };
   return {
     code: 'noSlicer',
     version: hasSlicer(shop, null, isOnline) ? releaseOf(open[0]?.file?.slicerVersion) : null,

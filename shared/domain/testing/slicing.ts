@@ -41,7 +41,15 @@ export class ModelShop extends OrderShop {
       grams: 10 * quantity,
     });
     const isFull = quantity < task.copies;
-    return { type: 'slice.finish', ...ofTask(task, holder), file, quantity, isFull, warnings: [] };
+    return {
+      type: 'slice.finish',
+      ...ofTask(task, holder),
+      file,
+      quantity,
+      isFull,
+      area: task.area,
+      warnings: [],
+    };
   }
 
   /** Does every task, and returns the printer model and the copies that each asked for. */

@@ -37,6 +37,16 @@ export const slicing: Translation<typeof english> = {
       'Dieses Projekt hat negative Volumen, deren Löcher gefüllt würden. Bitte von Hand slicen.',
     modifiers: 'Dieses Projekt hat Modifikatoren, die ignoriert würden. Bitte von Hand slicen.',
     painting: 'Dieses Projekt ist bemalt, würde aber einfarbig gedruckt. Bitte von Hand slicen.',
+    filaments:
+      'Dieses Projekt hat mehrere Filamente oder Farben, würde aber mit einem gedruckt. Bitte von Hand slicen.',
+    pauses:
+      'Dieses Projekt pausiert oder führt in einer Höhe eigenen G-Code aus, was entfallen würde. Bitte von Hand slicen.',
+    settings:
+      'Dieses Projekt hat eigene Druckeinstellungen oder Stützen, bekäme aber die des Profils. Um sie zu behalten, bitte von Hand slicen.',
+    unread:
+      'Dieses Projekt wurde noch nicht auf Farben, Pausen und Einstellungen geprüft, die verloren gingen.',
+    spreadOut:
+      'So wie seine Objekte angeordnet sind, passen sie auf keinen der Drucker. Bitte von Hand slicen.',
     fitsNoPrinter: 'Es passt auf keinen der Drucker. Skalieren oder auf eine andere Seite legen.',
     open: 'Die Oberfläche hat Löcher, die der Slicer nach Gutdünken schließt.',
   },
@@ -55,7 +65,7 @@ export const slicing: Translation<typeof english> = {
   profiles: {
     title: 'Profile',
     description: 'PrintRaft slict Modelle mit den Einstellungen von Dateien, die schon gut drucken.',
-    hint: 'Jede Datei aus PrusaSlicer kann ein Profil sein, eine je Druckermodell und Material.',
+    hint: 'Jede Datei aus PrusaSlicer 2 kann ein Profil sein, eine je Druckermodell und Material.',
     add: 'Profil hinzufügen',
     use: 'Neue Teile so slicen',
     stop: 'Nicht mehr so slicen',
@@ -72,6 +82,7 @@ export const slicing: Translation<typeof english> = {
     choose: 'PrusaSlicer wählen…',
     forget: 'Vergessen',
     none: 'Nicht gefunden',
+    tooNew: 'PrusaSlicer {{version}}, den PrintRaft nicht nutzen kann. Zusätzlich 2.9 installieren.',
     unknown: 'Wird gesucht, sobald es ein Profil gibt',
   },
   states: {
@@ -80,11 +91,17 @@ export const slicing: Translation<typeof english> = {
     noProfile: 'Von Hand slicen oder in den Einstellungen ein Profil hinzufügen.',
     noProfileFor: 'Von Hand slicen oder in den Einstellungen ein Profil für {{material}} hinzufügen.',
     noSlicer: 'Kein eingeschalteter Computer hat PrusaSlicer. Installieren oder von Hand slicen.',
+    newSlicer:
+      'Es wurde nur PrusaSlicer 3 gefunden, den PrintRaft nicht nutzen kann. Zusätzlich 2.9 installieren oder von Hand slicen.',
     oldSlicer:
       'Kein eingeschalteter Computer hat PrusaSlicer {{version}} oder neuer. Aktualisieren oder von Hand slicen.',
   },
   problems: {
     tooLarge: 'Es passt nicht auf den Drucker. Skalieren oder auf eine andere Seite legen.',
+    offBed:
+      'Schürze, Rand oder Stützen würden über das Bett hinausragen. Auf eine andere Seite legen oder von Hand slicen.',
+    spreadOut:
+      'So wie seine Objekte angeordnet sind, passen sie nicht auf den Drucker. Bitte von Hand slicen.',
     failed: 'PrusaSlicer konnte es nicht slicen.',
     badOutput: 'Das Ergebnis von PrusaSlicer lässt sich nicht drucken.',
     timeout: 'Das Slicen dauerte zu lange und wurde beendet.',
@@ -101,7 +118,7 @@ export const slicing: Translation<typeof english> = {
     twoModels:
       'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Zuerst das ältere Modell löschen.',
     notProfile:
-      '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer für ein Filament geslict hat.',
+      '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer 2 für ein Filament geslict hat.',
     fileIsProfile: 'Die Datei {{name}} wird noch als Vorlage für neue Teile gebraucht.',
   },
 };

@@ -33,6 +33,13 @@ export const slicing = {
     negativeVolumes: 'This project has negative volumes, whose holes would be filled. Slice it by hand.',
     modifiers: 'This project has modifiers, which would be ignored. Slice it by hand.',
     painting: 'This project is painted, but would print in one colour. Slice it by hand.',
+    filaments: 'This project has several filaments or colours, but would print in one. Slice it by hand.',
+    pauses:
+      'This project pauses or runs its own G-code at a height, which would be left out. Slice it by hand.',
+    settings:
+      'This project has its own print settings or supports, and would get the profile’s instead. Slice it by hand to keep them.',
+    unread: 'This project has not been checked yet for colours, pauses and settings that would be lost.',
+    spreadOut: 'As they are laid out, its objects fit none of your printers. Slice it by hand.',
     fitsNoPrinter: 'This fits none of your printers. Scale it, or lay it on another side.',
     open: 'Its surface has holes, which the slicer closes by guessing.',
   },
@@ -51,7 +58,7 @@ export const slicing = {
   profiles: {
     title: 'Profiles',
     description: 'PrintRaft slices models with the settings of files that already print well.',
-    hint: 'Any library file that PrusaSlicer sliced can be a profile, one for each printer model and material.',
+    hint: 'Any library file that PrusaSlicer 2 sliced can be a profile, one for each printer model and material.',
     add: 'Add a profile',
     use: 'Slice new parts like this',
     stop: 'Stop slicing like this',
@@ -68,6 +75,7 @@ export const slicing = {
     choose: 'Choose PrusaSlicer…',
     forget: 'Forget',
     none: 'Not found',
+    tooNew: 'PrusaSlicer {{version}}, which PrintRaft cannot use. Install 2.9 as well.',
     unknown: 'Looked for once there is a profile',
   },
   states: {
@@ -76,11 +84,15 @@ export const slicing = {
     noProfile: 'Slice it by hand, or add a profile in Settings.',
     noProfileFor: 'Slice it by hand, or add a profile for {{material}} in Settings.',
     noSlicer: 'No computer that is on has PrusaSlicer. Install it, or slice this by hand.',
+    newSlicer:
+      'Only PrusaSlicer 3 was found, which PrintRaft cannot use. Install 2.9 as well, or slice this by hand.',
     oldSlicer:
       'No computer that is on has PrusaSlicer {{version}} or later. Update it, or slice this by hand.',
   },
   problems: {
     tooLarge: 'It does not fit the printer. Scale it, or lay it on another side.',
+    offBed: 'Its skirt, brim or supports would run off the bed. Lay it on another side, or slice it by hand.',
+    spreadOut: 'As they are laid out, its objects do not fit the printer. Slice it by hand.',
     failed: 'PrusaSlicer could not slice it.',
     badOutput: 'What PrusaSlicer made of it cannot be printed.',
     timeout: 'Slicing took too long and was stopped.',
@@ -95,7 +107,7 @@ export const slicing = {
       '{{name}} cannot be scaled while parts of its present size are in stock, in an open order or printing. Set its stock to 0, and finish or reject the others.',
     noModel: '{{name}} has no model.',
     twoModels: 'A part has one model, and {{name}} would bring a second. Delete the older model first.',
-    notProfile: '{{name}} cannot be a profile. Choose a file that PrusaSlicer sliced for one filament.',
+    notProfile: '{{name}} cannot be a profile. Choose a file that PrusaSlicer 2 sliced for one filament.',
     fileIsProfile: 'The file {{name}} cannot be deleted because new parts are sliced like it.',
   },
 } as const;

@@ -14,6 +14,17 @@ export function box(width: number, depth: number, height: number): Solid {
   return { vertices, faces: faces.map((face) => Array.from(face, Number)) };
 }
 
+/** A base and a roof, joined by a wall on the left, so that the roof needs supports. */
+export function shelf(width: number, depth: number, height: number): Solid {
+  const boxes = [box(width, depth, 1), box(2, depth, height), box(width, depth, 1)];
+  return {
+    vertices: boxes.flatMap(({ vertices }, n) =>
+      vertices.map(([x = 0, y = 0, z = 0]) => [x, y, n === 2 ? z + height : z]),
+    ),
+    faces: boxes.flatMap(({ faces }, n) => faces.map((face) => face.map((corner) => corner + 8 * n))),
+  };
+}
+
 const cornersOf = ({ vertices, faces }: Solid) => faces.map((face) => face.map((n) => vertices[n] ?? []));
 
 export function binaryStlOf(solid: Solid, header = ''): Buffer {

@@ -77,7 +77,7 @@ describe.skipIf(lacksSlicer)('a model', () => {
     expect(plates).toMatchObject([{ quantity: 9, slice: { isFull: true } }]);
     expect(gcode.match(/^EXCLUDE_OBJECT_DEFINE/gm)).toHaveLength(9);
     expect([...shop.jobs.values()]).toMatchObject([{ parts: 30, copies: 4 }]);
-    expect((await slice(binaryStlOf(box(8, 8, 0.9)), 5_000)).plates).toMatchObject([{ quantity: 100 }]);
+    expect((await slice(binaryStlOf(box(14, 4, 0.9)), 5_000)).plates).toMatchObject([{ quantity: 100 }]);
   });
 
   it.each([
@@ -90,6 +90,13 @@ describe.skipIf(lacksSlicer)('a model', () => {
       state: { code: 'failed', problem },
       plates: [],
     });
+  });
+
+  it('whose objects lie too far apart is left to be sliced by hand', async () => {
+    const { slice } = await openShop();
+    const items = '<item objectid="1"/><item objectid="1" transform="1 0 0 0 1 0 0 0 1 215 215 0"/>';
+    const { state } = await slice(threeMfOf(modelXml(`<object id="1">${meshXml(CLIP)}</object>`, items)));
+    expect(state).toMatchObject({ code: 'failed', problem: { code: 'spreadOut' } });
   });
 
   it('is turned on the bed if it fits only that way', async () => {

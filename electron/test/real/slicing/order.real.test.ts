@@ -16,8 +16,8 @@ import { managePrograms } from '../program.ts';
 import { lacksSlicer, provenFile, PRUSA_SLICER } from './prusa-slicer.ts';
 
 /** Their beds hold two clips and one. */
-const BEDS = { Box: '0x0,30x0,30x14,0x14', Cube: '0x0,14x0,14x14,0x14' };
-const CLIP = binaryStlOf(box(9, 9, 0.65));
+const BEDS = { Box: '0x0,36x0,36x12,0x12', Cube: '0x0,18x0,18x12,0x12' };
+const CLIP = binaryStlOf(box(14, 6, 0.65));
 const NIGHT = { timeout: 200_000, interval: 250 };
 
 const programs = managePrograms();

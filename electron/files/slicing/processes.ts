@@ -1,0 +1,51 @@
+/** Measures and ends a slicer. On Linux it may be a descendant of what was started, as in a Flatpak or behind a script. */
+import { type ChildProcess, execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { sumBy } from '#shared/lib/arrays.ts';
+
+/** Runs something that fails once its process has ended, and on a system without `/proc`. */
+function unlessEnded<T>(action: () => T): T | undefined {
+  try {
+    return action();
+  } catch {
+    return undefined;
+  }
+}
+
+const readProc = (path: string) => unlessEnded(() => readFileSync(`/proc/${path}`, 'utf8')) ?? '';
+
+function descendantsOf(pid: number): number[] {
+  const all = (unlessEnded(() => readdirSync('/proc')) ?? [])
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number);
+  // The parent follows the name, which may hold brackets, and the state.
+  const byParent = Map.groupBy(all, (one) => Number(/.*\) \S+ (\d+)/s.exec(readProc(`${one}/stat`))?.[1]));
+  const below = (parent: number): number[] =>
+    (byParent.get(parent) ?? []).flatMap((one) => [one, ...below(one)]);
+  return below(pid);
+}
+
+export function killFamily(child: ChildProcess): void {
+  const isRunning = child.exitCode === null && child.signalCode === null;
+  const descendants = isRunning && child.pid !== undefined ? descendantsOf(child.pid) : [];
+  child.kill('SIGKILL');
+  for (const pid of descendants) unlessEnded(() => process.kill(pid, 'SIGKILL'));
+}
+
+const query = async (program: string, ...args: string[]) =>
+  (await promisify(execFile)(program, args, { windowsHide: true })).stdout;
+
+const fromKibibytes = (text = '') => Number(text.replace(/\D/g, '')) * 1_024;
+
+/** Rejects, or gives 0, if the process has ended or the system does not tell. */
+export async function residentBytes(pid: number): Promise<number> {
+  if (process.platform === 'linux')
+    return sumBy([pid, ...descendantsOf(pid)], (one) =>
+      fromKibibytes(/^VmRSS:(.*)/m.exec(readProc(`${one}/status`))?.[1]),
+    );
+  if (process.platform !== 'win32') return fromKibibytes(await query('ps', '-o', 'rss=', '-p', String(pid)));
+  return fromKibibytes(
+    (await query('tasklist', '/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH')).split('","').at(-1),
+  );
+}

@@ -1,0 +1,45 @@
+/** What a profile's settings mean for a plate's layout. Pure. */
+import type { Outline, Vector } from '../slicer/hull.ts';
+
+export type PlateSettings = Readonly<{
+  bed: Outline;
+  maxHeightMm: number;
+  /** Between two copies. */
+  distanceMm: number;
+  /** About how far the skirt and brim reach beyond the first layer. */
+  rimMm: number;
+  hasSupports: boolean;
+  /** Above this, the printer would hit a finished copy while it prints the next. */
+  maxHeightOfSeveralMm: number;
+}>;
+
+/** Copies that are closer than this may fuse. */
+const MIN_DISTANCE_MM = 2;
+
+/** Reads the file that `--save` writes. Null unless it has a bed. */
+export function readSettings(ini: string): PlateSettings | null {
+  const text = (key: string) => new RegExp(`^${key} = (.*)`, 'm').exec(ini)?.[1]?.trim() ?? '';
+  const number = (key: string) => Number.parseFloat(text(key)) || 0;
+  const bed = text('bed_shape')
+    .split(',')
+    .map((point): Vector => {
+      const [x = NaN, y = NaN] = point.split('x').map(Number);
+      return [x, y];
+    });
+  if (bed.length < 3 || !bed.flat().every((mm) => Math.abs(mm) < 3_000)) return null;
+  const lineMm = 1.5 * number('nozzle_diameter');
+  const hasSkirt = number('skirts') > 0 && (number('skirt_height') > 0 || text('draft_shield') === 'enabled');
+  const skirtMm = hasSkirt ? number('skirt_distance') + number('skirts') * lineMm : 0;
+  const hasBrim = number('brim_width') > 0 && text('brim_type').startsWith('outer');
+  const brimMm = hasBrim ? number('brim_width') + number('brim_separation') : 0;
+  const isSequential = number('complete_objects') === 1;
+  const headMm = isSequential ? number('extruder_clearance_radius') : 0;
+  return {
+    bed,
+    maxHeightMm: number('max_print_height') || Infinity,
+    distanceMm: Math.max(number('duplicate_distance'), headMm, MIN_DISTANCE_MM),
+    rimMm: skirtMm + brimMm,
+    hasSupports: number('support_material') + number('raft_layers') > 0,
+    maxHeightOfSeveralMm: isSequential ? number('extruder_clearance_height') : Infinity,
+  };
+}
