@@ -66,6 +66,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   slotTaken: { code: 'slotTaken', params: { printer: 'P-1', slot: 2, spool: 'S-1' } },
   trayUndescribed: { code: 'trayUndescribed', params: { printer: 'P-1', slot: 2 } },
   badSnippet: { code: 'badSnippet', params: { problem: 'homesOverPart', text: 'G28' } },
+  emptyArea: { code: 'emptyArea', params: { axis: 'X' } },
   stackTooSmall: { code: 'stackTooSmall', params: { printer: 'P-1', size: 4 } },
   noSuchSlot: { code: 'noSuchSlot', params: { printer: 'P-1', slots: 4 } },
   printing: { code: 'printing', params: { kind: 'spool', id: 'S-1' } },

@@ -85,6 +85,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchSlot: ({ t }, { printer, slots }) => t('refusals.noSuchSlot', { printer, count: slots }),
   badSnippet: ({ t }, { problem, text }) =>
     t('ejection.refused', { reason: t(`ejection.obstacles.${problem}`), text }),
+  emptyArea: ({ t }, { axis }) => t('ejection.emptyArea', { axis }),
   stackTooSmall: ({ t }, { printer, size }) =>
     size === 0 ? t('refusals.noStack', { printer }) : t('refusals.stackTooSmall', { printer, count: size }),
   printing: ({ t }, { kind, id }) => t('refusals.printing', { the: t(`kinds.the.${kind}`), id }),

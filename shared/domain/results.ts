@@ -93,6 +93,7 @@ export type Refusal =
   | RefusalOf<'trayUndescribed', { printer: Id; slot: number }>
   | RefusalOf<'noSuchSlot', { printer: Id; slots: number }>
   | RefusalOf<'badSnippet', SnippetFault>
+  | RefusalOf<'emptyArea', { axis: 'X' | 'Y' }>
   | RefusalOf<'stackTooSmall', { printer: Id; size: number }>
   | RefusalOf<'printing', { kind: 'printer' | 'spool'; id: Id }>
   /** The task that the command names is over, usually because another person was quicker. */

@@ -19,7 +19,8 @@ it('sets up a self-clearing printer, refills it and marks a file', async () => {
   expect(solo.shop.printers.get('A1')?.selfClearing).toBe(false);
   await writeFile(path, 'M400\r\nSWAP\r\n');
   await cli('printers self-clearing A1 on --stack 8 --max-height 60 --gcode', path);
-  await cli('printers self-clearing A1 on --max-height 0');
+  await cli('printers self-clearing A1 on --max-height 0 --clears 20-200,0-180');
+  expect(solo.shop.printers.get('A1')).toMatchObject({ clears: 'area', clearsFromXMm: 20, clearsToYMm: 180 });
   expect(solo.shop.printers.get('A1')).toMatchObject({ ejectSnippet: 'M400\nSWAP', maxEjectHeightMm: null });
 
   expect((await cli('printers refill A1 --plates 9')).stderr).toContain('holds 8 spare plates');

@@ -128,6 +128,7 @@ const CASES: {
       'ejectSnippet',
     ],
   ],
+  emptyArea: [[new Set(['clearsToYMm']), { code: 'emptyArea', params: { axis: 'Y' } }, 'clearsToYMm']],
   stackTooSmall: [
     [new Set(['plates']), { code: 'stackTooSmall', params: { printer: 'P', size: 2 } }, 'plates'],
   ],

@@ -45,6 +45,8 @@ function candidateOf(refusal: Refusal): string | null {
       return refusal.params.detail;
     case 'badSnippet':
       return 'ejectSnippet';
+    case 'emptyArea':
+      return `clearsTo${refusal.params.axis}Mm`;
     case 'stackTooSmall':
       return 'plates';
     case 'slotTaken':

@@ -21,8 +21,8 @@ export function ReachAnswers({ printer: id }: Readonly<{ printer: string }>) {
       <Runs needs="printer.edit" command={{ type: 'printer.edit', id, clears: 'plate' }} printer={id}>
         {t('ejection.clears.plate')}
       </Runs>
-      <DialogButton needs="printer.edit" dialog={{ form: 'printer.ejection', id }}>
-        {t('ejection.clears.area')}…
+      <DialogButton needs="printer.edit" dialog={{ form: 'printer.ejection', id, isArea: true }}>
+        {t('ejection.reach.area')}
       </DialogButton>
     </>
   );

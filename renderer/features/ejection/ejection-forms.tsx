@@ -16,7 +16,8 @@ import { SnippetWarning } from './snippet-warning.tsx';
 
 type PrinterProps = Readonly<{ printer: Printer }>;
 
-export function EjectionSettings({ printer }: PrinterProps) {
+/** With `isArea`, a person has just answered that only an area is cleared. */
+export function EjectionSettings({ printer, isArea }: PrinterProps & Readonly<{ isArea?: boolean }>) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const { id } = printer;
@@ -38,7 +39,7 @@ export function EjectionSettings({ printer }: PrinterProps) {
       schema={formSchema(printerEjectionFields, decimal)}
       defaults={formValues(printerEjectionFields, decimal, {
         ...printer,
-        clears: printer.clears === 'assumed' ? 'plate' : printer.clears,
+        clears: isArea ? 'area' : printer.clears === 'assumed' ? 'plate' : printer.clears,
       })}
       // The answer is on screen beside the G-code, so saving confirms it.
       command={(body, changed) => ({

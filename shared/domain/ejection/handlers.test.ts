@@ -339,6 +339,11 @@ describe('what a person says that the ejection clears', () => {
     addJob('right', 10, { plates: [plate({ filaments, scan: { heightMm: 10, repeats: 1, objects } })] });
   });
 
+  it('is refused if it is an area that ends before it begins', () => {
+    const backwards = set({ clears: 'area', clearsFromYMm: 200, clearsToYMm: 20 });
+    expect(shop.refusal(backwards)).toEqual({ code: 'emptyArea', params: { axis: 'Y' } });
+  });
+
   it('also applies to the print that is running', () => {
     begin('right');
     shop.do(LEFT).do(report().end('done'));

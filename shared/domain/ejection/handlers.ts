@@ -46,12 +46,23 @@ export const refillPrinter = command(
 );
 
 /**
- * Returns a refusal unless the sender may give the printer its snippet, and that is safe. It runs unattended after
- * every print.
+ * Returns a refusal unless the sender may give the printer its snippet, that is safe, and the area that it is said to
+ * clear exists. A snippet runs unattended after every print.
  * @param printer as it would be after the change
  */
-export function checkSnippet(draft: Draft, from: string, printer: Printer, meta: Meta): CommandResult | null {
+export function checkEjection(
+  draft: Draft,
+  from: string,
+  printer: Printer,
+  meta: Meta,
+): CommandResult | null {
   const { principal } = meta.actor;
+  for (const axis of ['X', 'Y'] as const)
+    if (
+      printer.clears === 'area' &&
+      (printer[`clearsFrom${axis}Mm`] ?? 0) >= (printer[`clearsTo${axis}Mm`] ?? Infinity)
+    )
+      return refuse({ code: 'emptyArea', params: { axis } });
   if (printer.ejectSnippet === from) return null;
   if (principal !== undefined && (usesV1(principal) || !can(draft.access, principal, 'settings.manage')))
     return forbidden('settings.manage');

@@ -1,7 +1,7 @@
 /** Command handlers for printers. */
 import { z } from 'zod';
-import { checkSnippet, followEjectionSettings } from '../ejection/handlers.ts';
-import { createSchema, editSchema, newRecord } from '../fields.ts';
+import { checkEjection, followEjectionSettings } from '../ejection/handlers.ts';
+import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { type Printer, printerFields } from './schema.ts';
 import {
   accept,
@@ -32,7 +32,7 @@ export const createPrinter = command(
       return duplicateId('printers', requestedId);
     const id = requestedId ?? draft.newId('printers');
     const printer = newRecord(printerFields, { ...fields, id, name: fields.name || id, createdAt: meta.at });
-    const refusal = checkSnippet(draft, '', printer, meta);
+    const refusal = checkEjection(draft, '', printer, meta);
     if (refusal !== null) return refusal;
     draft.put('printers', printer);
     return accept(id);
@@ -45,8 +45,12 @@ export const editPrinter = command(
   (draft, { id, ...fields }, meta) => {
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
-    const { ejectSnippet = printer.ejectSnippet, stackSize = printer.stackSize } = fields;
-    const refusal = checkSnippet(draft, printer.ejectSnippet, { ...printer, ejectSnippet, stackSize }, meta);
+    const refusal = checkEjection(
+      draft,
+      printer.ejectSnippet,
+      { ...printer, ...omitUndefined(fields) },
+      meta,
+    );
     if (refusal !== null) return refusal;
     if (fields.autoDispatch && !printer.autoDispatch && needsTrialPrint(printer))
       return refuse({ code: 'onTrial', params: { printer: id } });

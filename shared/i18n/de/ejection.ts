@@ -32,6 +32,7 @@ export const ejection: Translation<typeof english> = {
   clears: { unknown: 'Noch unbekannt', plate: 'Ganze Platte', area: 'Nur ein Bereich' },
   reach: {
     title: 'Was räumt der Auswurf?',
+    area: 'Nur ein Bereich…',
     detail: 'PrintRaft kann seine Bewegungen nicht verfolgen und fragt deshalb einmal.',
   },
   overrun: {
@@ -102,6 +103,7 @@ export const ejection: Translation<typeof english> = {
     left_other: 'Noch {{count}}',
   },
   file: { mark: 'Diese Datei wirft ihr Teil aus', label: 'Auswurf', marked: 'Wirft ihr Teil aus' },
+  emptyArea: 'Entlang {{axis}} muss der Bereich hinter seinem Anfang enden.',
   lines_one: '1 Zeile',
   lines_other: '{{count}} Zeilen',
   refused: '{{reason}}. Die Ursache ist „{{text}}“.',

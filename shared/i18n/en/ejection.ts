@@ -28,6 +28,7 @@ export const ejection = {
   clears: { unknown: 'Not known yet', plate: 'Whole plate', area: 'Only an area' },
   reach: {
     title: 'What does the ejection clear?',
+    area: 'Only an area…',
     detail: 'PrintRaft cannot follow its moves, so it has to be told once.',
   },
   overrun: {
@@ -95,6 +96,7 @@ export const ejection = {
     left_other: '{{count}} left',
   },
   file: { mark: 'This file ejects its part', label: 'Ejection', marked: 'Ejects its part' },
+  emptyArea: 'Along {{axis}}, the area must end beyond where it begins.',
   lines_one: '1 line',
   lines_other: '{{count}} lines',
   refused: '{{reason}}. The cause is “{{text}}”.',

@@ -1,6 +1,6 @@
 /** A printer that clears its own plate, whose stack is low, and of which nobody has said what it clears. */
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { menu, type Scene } from './scene.ts';
+import { press, type Scene } from './scene.ts';
 
 const id = 'MK4S-2';
 const ejectSnippet = '; Your own macro\nEJECT_PART HEIGHT={max_layer_z}';
@@ -24,8 +24,8 @@ export const EJECTION_FORMS = {
   'printer.ejection': {
     name: 'ejection-settings',
     stage,
-    screen: 'printers',
-    act: menu(id, 'Plate clearing'),
+    screen: 'today',
+    act: press('Only an area…'),
   },
   'printer.refill': {
     name: 'ejection-refill',
