@@ -42,6 +42,7 @@ export const ADD_FILE = {
         scan: {
           heightMm: null,
           repeats: 1,
+          objects: [],
           digest: '402d654d9b71bb3c71e0e3498b6a7b689a5acc29eef1e494f52153bfc7f131d5',
         },
       },
