@@ -13,6 +13,7 @@ import { SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
 import { NoticeReason } from '../domain/stores/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
+import { Submission } from './submission.ts';
 
 /**
  * The severities, worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a
@@ -201,7 +202,10 @@ export const ITEM_SCHEMAS = [
     ...Content.shape,
     jobs: z.array(Named),
   }),
-  item('approval', ['approve'], 'A job waits for approval.', { customer: z.string() }),
+  item('approval', ['approve'], 'A job waits for approval.', {
+    customer: z.string(),
+    submission: Submission,
+  }),
   item('folder', ['openSettings'], 'Nothing is taken from a watched folder.', {
     path: z.string(),
     reason: z.enum([...FolderProblem.options, 'abandoned']),
@@ -245,6 +249,9 @@ export const ITEM_SCHEMAS = [
     {
       material: z.string().nullable(),
       state: SlicingState,
+      submission: Submission.extend({ order: z.string() })
+        .nullable()
+        .meta({ description: "For a submitter's order that needs approval, which has an item of its own." }),
       orders: z.array(Named),
     },
   ),

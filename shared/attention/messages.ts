@@ -13,6 +13,7 @@ import { attention } from '../i18n/en/attention.ts';
 import { distinct } from '../lib/arrays.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
+import { formatSubmission } from './submission.ts';
 
 /** An item in words. No field repeats the name of the item's subject. */
 export type ItemText = Readonly<{
@@ -32,6 +33,24 @@ function formatNames({ t, andList }: Translator, names: readonly string[]): stri
 }
 
 const namesOf = (list: readonly Named[]) => list.map(({ name }) => name);
+
+function formatToSlice(
+  translator: Translator,
+  { state, material, orders, submission }: ItemOf<'toSlice'>,
+): [string, string] {
+  const { t } = translator;
+  const isSliced = state.code === 'review';
+  const progress = formatSlicingState(translator, state, material);
+  if (submission === null)
+    return [
+      t(isSliced ? 'slicing.toReview' : 'slicing.toSlice'),
+      joinFacts(progress, formatNames(translator, distinct(namesOf(orders)))),
+    ];
+  return [
+    t(isSliced ? 'attention.titles.approval' : 'slicing.toSlice'),
+    joinFacts(formatSubmission(translator, submission), (!isSliced || state.doubt !== undefined) && progress),
+  ];
+}
 
 /** Returns a fault in the printer's own words, with its code. */
 const quote = (fault: PrinterFault | null) =>
@@ -184,7 +203,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     }
     case 'approval':
-      return [t('attention.titles.approval'), item.customer];
+      return [
+        t('attention.titles.approval'),
+        joinFacts(
+          formatSubmission(translator, item.submission),
+          item.customer !== item.submission.sender && item.customer,
+        ),
+      ];
     case 'folder':
       return [t('folder.items.folder'), t(`folder.problems.${item.reason}`)];
     case 'notImported':
@@ -220,13 +245,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'readyOrders':
       return formatOrderItem(translator, item);
     case 'toSlice':
-      return [
-        t(item.state.code === 'review' ? 'slicing.toReview' : 'slicing.toSlice'),
-        joinFacts(
-          formatSlicingState(translator, item.state, item.material),
-          formatNames(translator, distinct(namesOf(item.orders))),
-        ),
-      ];
+      return formatToSlice(translator, item);
     case 'samePart':
       return formatSuggestion(translator, item);
     case 'quantity':

@@ -8,9 +8,10 @@ import { neededParts, type OrderItem, partsToSlice } from '../domain/orders/sche
 import { findPart, isInMaterial, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
 import { isSamePlate, type Part } from '../domain/parts/schema.ts';
 import { type Match, type Suggestion, suggestions } from '../domain/parts/suggestions.ts';
-import { demandsOf, slicingState } from '../domain/slicing/tasks.ts';
+import { type Demand, demandsOf, slicesToReview, slicingState } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts';
+import { modelSubmission } from './submission.ts';
 
 const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
 
@@ -31,24 +32,31 @@ export const onlineIn = (health: Health | null) => (id: string) =>
 /** Returns an item for each model and material that orders, jobs or minimum stocks wait for. */
 function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
   const wanted = demandsOf(shop).filter(({ isRequest }) => !isRequest);
-  return [...Map.groupBy(wanted, ({ part, material }) => `${part.id}/${material}`)].flatMap(
-    ([key, demands]) => {
-      const [first] = demands;
-      const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
-      if (!first || !state) return [];
-      return {
-        ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
-        id: `toSlice/${key}`,
-        action: state.code === 'review' ? 'review' : 'openPart',
-        material: first.material,
-        state,
-        orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
-          id,
-          name: customer,
-        })),
-      };
-    },
-  );
+  const keyOf = ({ part, material, order }: Demand) =>
+    `${part.id}/${material}${order?.needsApproval ? `/${order.id}` : ''}`;
+  return [...Map.groupBy(wanted, keyOf)].flatMap(([key, demands]) => {
+    const [first] = demands;
+    const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
+    if (!first || !state) return [];
+    return {
+      ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
+      id: `toSlice/${key}`,
+      action: state.code === 'review' ? 'review' : 'openPart',
+      material: first.material,
+      state,
+      submission: submissionOf(shop, first, sumBy(demands, 'quantity')),
+      orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
+        id,
+        name: customer,
+      })),
+    };
+  });
+}
+
+function submissionOf(shop: Shop, { part, material, order }: Demand, quantity: number) {
+  if (!order?.needsApproval) return null;
+  const slice = slicesToReview(shop, part).find((plate) => isInMaterial(plate, material));
+  return { ...modelSubmission(shop, order, quantity, slice), order: order.id };
 }
 
 /** Returns an item for each part with a guessed quantity that matters: to an open order, a product or a job's choice of plates. */

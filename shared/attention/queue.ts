@@ -7,6 +7,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printers.ts';
+import { jobSubmission } from './submission.ts';
 
 export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
@@ -18,10 +19,11 @@ export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const wanted = new Set(plan.agenda?.held.values());
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
-    ...open.filter(awaitsApproval).map(({ id, name, customer }): AttentionItem => ({
-      ...about('approval', 'task', { type: 'job', id, name }),
+    ...open.filter(awaitsApproval).map((job): AttentionItem => ({
+      ...about('approval', 'task', { type: 'job', id: job.id, name: job.name }),
       action: 'approve',
-      customer,
+      customer: job.customer,
+      submission: jobSubmission(shop, job),
     })),
     ...group(
       'late',

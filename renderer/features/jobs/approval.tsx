@@ -10,7 +10,7 @@ import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 
 type JobProps = Readonly<{ job: Job }>;
@@ -39,6 +39,9 @@ export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boole
   const runCommand = useRunCommand();
   const reviewed = useReviewed(job);
   const { id } = job;
+  // A sent model is an order. Declining only its job would leave the order open, and asking for its parts.
+  const order = useRecord('orders', job.order);
+  const isWholeOrder = order?.needsApproval === true && order.lines.length === 1 && order.items.length === 1;
   return (
     <>
       <BusyButton
@@ -53,16 +56,29 @@ export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boole
       >
         {t('account.approval.approve')}
       </BusyButton>
-      <button
-        type="button"
-        className="button icon quiet"
-        aria-label={t('account.approval.decline')}
-        title={t('account.approval.decline')}
-        onClick={() => openDialog({ form: 'job.decline', id })}
-      >
-        <Ban size={15} />
-      </button>
+      {isWholeOrder ? (
+        <DeclineButton form="order.decline" id={order.id} />
+      ) : (
+        <DeclineButton form="job.decline" id={id} />
+      )}
     </>
+  );
+}
+
+export function DeclineButton({ form, id }: Readonly<{ form: 'job.decline' | 'order.decline'; id: string }>) {
+  const label = useTranslator().t(
+    form === 'job.decline' ? 'account.approval.decline' : 'slicing.decline.submit',
+  );
+  return (
+    <button
+      type="button"
+      className="button icon quiet"
+      aria-label={label}
+      title={label}
+      onClick={() => openDialog({ form, id })}
+    >
+      <Ban size={15} />
+    </button>
   );
 }
 

@@ -1,11 +1,12 @@
 /** The buttons that get a model sliced. */
-import { Download, ExternalLink } from 'lucide-react';
+import { Check, Download, ExternalLink } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ItemOf } from '#shared/attention/item.ts';
-import { isAsDrawn } from '#shared/domain/parts/schema.ts';
+import { awaitsReview, isAsDrawn } from '#shared/domain/parts/schema.ts';
 import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import type { DesktopStatus, SlicerName } from '#shared/contract/desktop.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
@@ -14,6 +15,7 @@ import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
+import { DeclineButton } from '../jobs/approval.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 
@@ -71,8 +73,40 @@ export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: stri
   );
 }
 
-/** The cure for a row on Today. */
-export function ToSliceAction({ item: { subject, state } }: Readonly<{ item: ItemOf<'toSlice'> }>) {
+type ItemProps = Readonly<{ item: ItemOf<'toSlice'> }>;
+
+/** The buttons of a row on Today. A submitter's model can be declined at any step, and approved once it is sliced. */
+export function ToSliceAction({ item }: ItemProps) {
+  const order = item.submission?.order;
+  return (
+    <>
+      {order && <ApproveSlice item={item} order={order} />}
+      <SlicingCure item={item} />
+      <Allowed needs="jobs.approve">{order && <DeclineButton form="order.decline" id={order} />}</Allowed>
+    </>
+  );
+}
+
+/** A slice with a warning is approved only in the dialog that shows it. */
+function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<{ order: string }>) {
+  const { t } = useTranslator();
+  const part = useRecord('parts', subject.id);
+  if (!hasModel(part) || state.code !== 'review' || state.doubt) return null;
+  if (part.plates.some((plate) => awaitsReview(part, plate) && plate.slice?.warnings.length)) return null;
+  const command = {
+    type: 'part.approve' as const,
+    id: part.id,
+    settings: part.model.settings,
+    orders: [order],
+  };
+  return (
+    <Runs needs="part.approve" icon={<Check size={14} />} command={command}>
+      {t('slicing.approve')}
+    </Runs>
+  );
+}
+
+function SlicingCure({ item: { subject, state } }: ItemProps) {
   const { t } = useTranslator();
   const { id } = subject;
   const part = useRecord('parts', id);

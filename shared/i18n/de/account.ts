@@ -132,6 +132,7 @@ export const account: Translation<typeof english> = {
     pending: 'Wartet auf Freigabe',
     declined: 'Abgelehnt',
     submittedBy: 'Eingereicht von {{name}}',
+    quantity: '{{number}} Teile',
     approve: 'Freigeben',
     decline: 'Auftrag ablehnen',
     declineTitle: 'Auftrag {{job}} ablehnen?',

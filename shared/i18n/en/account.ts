@@ -121,6 +121,7 @@ export const account = {
     pending: 'Awaiting approval',
     declined: 'Declined',
     submittedBy: 'Submitted by {{name}}',
+    quantity: '{{number}} parts',
     approve: 'Approve',
     decline: 'Decline job',
     declineTitle: 'Decline job {{job}}?',
