@@ -112,13 +112,13 @@ export function authorize(
     if (workstation.backups === undefined) throw new Unavailable('Backups are not available.');
     return workstation.backups;
   };
-  const request: Workstation['request'] = async (name, params, claimed) => {
+  const request: Workstation['request'] = async (name, params, claimed, signal) => {
     const row = SERVICE_ROWS[name];
     demand(row.permission);
     if (isRemote && row.overLan !== undefined) return row.overLan;
     if (confirmAdmin && row.confirmAdmin?.(params)) await confirmAdmin();
     const operator = row.takesOperator ? claimed?.operator : undefined;
-    return unlessForbidden(await workstation.request(name, params, author(operator)));
+    return unlessForbidden(await workstation.request(name, params, author(operator), signal));
   };
   // Clients' keys are printable, so none can imitate the prefix.
   const keyPrefix = principal.kind === 'owner' ? '' : `\t${principalId(principal)}\t`;
@@ -193,7 +193,7 @@ export function authorize(
       },
       async openGeometry(id, placement) {
         demand('files.download');
-        return library().openGeometry(id, placement);
+        return library().openGeometry(id, placement, { principal });
       },
       async openThumbnail(id, plateIndex) {
         demand('own.view');

@@ -85,6 +85,7 @@ export interface Library {
   openGeometry(
     id: string,
     placement?: Pick<SliceSettings, 'scalePercent' | 'down'>,
+    author?: Author,
   ): Promise<Readonly<{ file: LibraryFile; sizeBytes: number; stream: Readable }>>;
   /**
    * Like `openContent`, for a plate's picture.

@@ -58,6 +58,7 @@ export type RequestHandlers = {
   readonly [N in ServiceRequest]: (
     params: ServiceParams<N>,
     author: Author,
+    signal?: AbortSignal,
   ) => ServiceResult<N> | Promise<ServiceResult<N>>;
 };
 
@@ -67,9 +68,9 @@ export function serveRequests(
   otherwise: Workstation['request'] = (name) =>
     Promise.reject(new Unavailable(`Nothing here answers ${name}.`)),
 ): Workstation['request'] {
-  return async (name, params, author = {}) => {
+  return async (name, params, author = {}, signal) => {
     const handler = handlers[name];
-    return handler ? handler(params, author) : otherwise(name, params, author);
+    return handler ? handler(params, author, signal) : otherwise(name, params, author, signal);
   };
 }
 
@@ -94,11 +95,13 @@ export interface Workstation {
   /**
    * Passes a request to the service that answers it. Its row in `shared/contract/requests.ts` says what it does.
    * `authorize` sets the author. Rejects with Unavailable or UnknownOutcome.
+   * @param signal aborts when the caller has left, so that a long read can stop
    */
   request: <N extends ServiceRequest>(
     name: N,
     params: ServiceParams<N>,
     author?: Author,
+    signal?: AbortSignal,
   ) => Promise<ServiceResult<N>>;
   readonly library: Library;
   readonly printers: Printers;

@@ -18,13 +18,14 @@ import {
   closeAfterIgnoredUpgrade,
   WebSocketOnlyUpgradeMessage,
 } from './plugins/protocol.ts';
-import { toHttpError } from './error-handler.ts';
+import { bodyTooLarge, toHttpError } from './error-handler.ts';
 import { pathOf, securityHeaders } from './plugins/security.ts';
 import { problemBody, HttpError, errorBody, unknownRoute } from './errors.ts';
+import { sendAndLinger } from './responses.ts';
 import { isProxied, leaderOf } from './v1/routes.ts';
 import { checkUnknownFields } from './v2/unknown-fields.ts';
 
-/** The largest request body: eight times the largest meaningful one. Parsing 1 MiB would block the event loop. */
+/** The largest request body, unless a route has its own limit. Parsing 1 MiB would block the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
 /** The longest path parameter. It is longer than any percent-encoded id of 64 characters. */
 const MAX_PARAM_LENGTH = 2048;
@@ -34,6 +35,9 @@ const MAX_PARAM_LENGTH = 2048;
  */
 export const MAX_CONNECTIONS = 1024;
 const CLOSE_TIMEOUT_MS = 2_000;
+
+/** A request past a limit is refused while its body is still on the way. */
+const LIMIT_STATUSES = [413, 503, 507];
 
 /** Errors under this prefix use problem details (RFC 9457). */
 const V2_PREFIX = '/api/v2/';
@@ -53,11 +57,13 @@ export function createApp(
     const invalid = validationFailure(error, request);
     const httpError = invalid
       ? validationError(invalid)
-      : toHttpError(error, isProxied(path), hasLeader, log);
+      : (bodyTooLarge(error, request.routeOptions.bodyLimit) ??
+        toHttpError(error, isProxied(path), hasLeader, log));
     reply.code(httpError.status).headers({ 'cache-control': 'no-store', ...httpError.headers });
-    return path.startsWith(V2_PREFIX)
-      ? reply.type(PROBLEM_TYPE).send(JSON.stringify(problemBody(httpError)))
-      : reply.type('application/json; charset=utf-8').send(errorBody(httpError.message));
+    const isV2 = path.startsWith(V2_PREFIX);
+    const body = JSON.stringify(isV2 ? problemBody(httpError) : errorBody(httpError.message));
+    reply.type(isV2 ? PROBLEM_TYPE : 'application/json; charset=utf-8');
+    return LIMIT_STATUSES.includes(httpError.status) ? sendAndLinger(reply, body) : reply.send(body);
   };
   const options = {
     bodyLimit: MAX_BODY_BYTES,

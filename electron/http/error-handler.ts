@@ -7,13 +7,18 @@ import { CHALLENGE, HttpError } from './errors.ts';
 /** Messages for Fastify's built-in errors. */
 const FASTIFY_MESSAGES: Readonly<Record<string, string>> = {
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Content-Type must be application/json',
-  FST_ERR_CTP_BODY_TOO_LARGE: 'The body must be at most 64 KiB',
   FST_ERR_CTP_EMPTY_JSON_BODY: 'The body must be a JSON object',
   FST_ERR_CTP_INVALID_JSON_BODY: 'The body must be valid JSON, without __proto__ or constructor.prototype',
   FST_ERR_CTP_INVALID_CONTENT_LENGTH: 'Content-Length must be the length of the body',
   FST_ERR_MAX_PARAM_LENGTH: 'A path segment is too long',
   FST_ERR_BAD_URL: 'The path must be a well-formed URL',
 };
+
+/** Null for any other error. Fastify's own does not say what the route's limit is. */
+export const bodyTooLarge = (error: unknown, limitBytes: number): HttpError | null =>
+  fastifyErrorInfo(error).code === 'FST_ERR_CTP_BODY_TOO_LARGE'
+    ? new HttpError(413, `The body must be at most ${limitBytes / 1024} KiB`)
+    : null;
 
 /** For proxied requests, `hasLeader` chooses between the original API's "No leader found" and a 503. */
 export function toHttpError(

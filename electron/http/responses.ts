@@ -1,6 +1,6 @@
 /** Response helpers that release memory when a client disconnects or stops reading. */
 import type { ServerResponse } from 'node:http';
-import { Readable } from 'node:stream';
+import { finished, PassThrough, Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 
 /** A response that makes no progress for this long is aborted. */
@@ -34,6 +34,22 @@ export function streamBody(response: ServerResponse, chunks: AsyncIterable<strin
   const body = Readable.from(chunks, { objectMode: false });
   onResponseClosed(response, () => body.destroy());
   return body;
+}
+
+/** How long the rest of a refused body is read and dropped. */
+const LINGER_MS = 30_000;
+
+/**
+ * Sends a response at once, but ends it only once the request has arrived. A connection that is closed on a client which
+ * is still sending is reset, and the client never sees the response (RFC 9112 §9.6).
+ */
+export function sendAndLinger(reply: FastifyReply, body: string): FastifyReply {
+  const { raw: request } = reply.request;
+  if (request.complete || request.method === 'GET' || request.method === 'HEAD') return reply.send(body);
+  const response = new PassThrough();
+  response.write(body);
+  finished(request.resume(), { signal: AbortSignal.timeout(LINGER_MS) }, () => response.end());
+  return reply.header('content-length', Buffer.byteLength(body)).send(response);
 }
 
 /** Sends JSON that is already serialised. */

@@ -12,7 +12,7 @@ import { createSolo } from '../test/support/solo.ts';
 import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError } from './listen-errors.ts';
 import { startHttp } from './server.ts';
-import { createConcurrencyLimit } from './concurrency-limit.ts';
+import { createConcurrencyLimit, IMPORTS } from './concurrency-limit.ts';
 import { testAuthenticator } from './auth/testing/sessions.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 
@@ -29,7 +29,7 @@ const start = (host: string, port: number) =>
     port,
     uiDirectory: null,
     build: 'test',
-    imports: createConcurrencyLimit(),
+    imports: createConcurrencyLimit(IMPORTS),
     log: testLogger(),
   });
 const serve = async (directory: string | null) => {

@@ -2,7 +2,7 @@
 import type { HealthWarning } from '#shared/contract/health.ts';
 import type { LanChange, LanListener, LanResult } from '#shared/contract/lan.ts';
 import type { Address } from '../cluster/transport/types.ts';
-import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
+import { createConcurrencyLimit, IMPORTS } from '../http/concurrency-limit.ts';
 import { createSelfSignedSource } from '../http/lan/certificate.ts';
 import { ListenError } from '../http/listen-errors.ts';
 import type { HttpOptions } from '../http/server.ts';
@@ -36,7 +36,15 @@ type HttpServers = Readonly<{
 export function createHttpServers(options: ServersOptions): HttpServers {
   const { workstation, auth, uiDirectory, build, metrics, log } = options;
   const { directory, http, names, noAuth, ownerToken, onUnavailable, addCleanup } = options;
-  const serving = { workstation, auth, uiDirectory, build, metrics, log, imports: createConcurrencyLimit() };
+  const serving = {
+    workstation,
+    auth,
+    uiDirectory,
+    build,
+    metrics,
+    log,
+    imports: createConcurrencyLimit(IMPORTS),
+  };
   const lan = {
     tablets: new LanAccess({
       listener: 'tablets',

@@ -51,11 +51,11 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     execute: (command, options) => inner.execute(command, options),
     resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
-    request: (name, params, author) => inner.request(name, params, author),
+    request: (...args) => inner.request(...args),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),
-      openGeometry: (id, placement) => inner.library.openGeometry(id, placement),
+      openGeometry: (...args) => inner.library.openGeometry(...args),
       openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),
     },
     printers: {

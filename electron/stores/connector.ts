@@ -7,8 +7,7 @@ import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
 import { readJson } from '../platform/json.ts';
 import type { HttpClient, HttpResponse } from '../printers/drivers/http.ts';
-
-type Pages = AsyncIterable<readonly StoreOrder[]>;
+import type { Pages } from './paging.ts';
 
 /** Pass a rejection to `toDeliveryError`. An order that cannot be translated is no error, but `unreadable`. */
 export type Connector = Readonly<{

@@ -1,5 +1,6 @@
 /** Reads one store's changes into the log. Any step may be repeated, by this workstation or another, without harm. */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import { isActive } from '#shared/domain/orders/schema.ts';
@@ -164,6 +165,7 @@ export class Poller {
     const order = StoreOrder.safeParse(given).data;
     if (order === undefined) return false;
     const body = { store: this.#store.id, order };
+    if (Buffer.byteLength(JSON.stringify(body)) > MAX_CHANGE_BYTES) return false;
     const meta = {
       at: Date.now(),
       index: 0,

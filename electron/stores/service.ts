@@ -55,7 +55,7 @@ export class StoreService {
   #hasStarted = false;
 
   readonly handlers = {
-    stores: (action, author) => this.#manage(action, author),
+    stores: (action, author, signal) => this.#manage(action, author, signal),
   } satisfies Partial<RequestHandlers>;
 
   constructor(ports: StorePorts) {
@@ -81,12 +81,16 @@ export class StoreService {
     }
   }
 
-  async #manage(request: StoreAction, author?: Author): Promise<StoreResult> {
+  async #manage(request: StoreAction, author?: Author, signal?: AbortSignal): Promise<StoreResult> {
     const { shop, submit, barrier } = this.#ports;
     if (request.action === 'list') return { ...DONE, stores: [...shop().stores.values()].sort(inIdOrder) };
     if (request.action === 'test') {
       const { connection } = request;
-      return this.#listOrders({ id: this.#idFor(connection), kind: connection.kind }, () => connection);
+      return this.#listOrders(
+        { id: this.#idFor(connection), kind: connection.kind },
+        () => connection,
+        signal,
+      );
     }
     await barrier();
     if (request.action === 'save') return this.#answer(await this.#save(request, author));
@@ -94,7 +98,7 @@ export class StoreService {
     if (action === 'remove') return this.#answer(await submit({ type: 'store.remove', id }, author));
     const store = shop().stores.get(id);
     if (store === undefined) return this.#answer(noSuchStore(id));
-    if (action === 'listOrders') return this.#listOrders(store, () => this.#connectionOf(store));
+    if (action === 'listOrders') return this.#listOrders(store, () => this.#connectionOf(store), signal);
     await this.#poll(store);
     return this.#answer({ ok: true, id });
   }
@@ -135,9 +139,10 @@ export class StoreService {
   async #listOrders(
     store: Pick<Store, 'id' | 'kind'>,
     connection: () => StoreConnection | Promise<StoreConnection>,
+    signal?: AbortSignal,
   ): Promise<StoreResult> {
     try {
-      const waiting = await this.#withConnector(await connection(), readWaiting);
+      const waiting = await this.#withConnector(await connection(), readWaiting, signal);
       const orders = unknownOrders(this.#ports.shop(), store, waiting).map(
         ({ ref, number, customer, paidAt, lines }) => ({
           ref,
@@ -212,14 +217,16 @@ export class StoreService {
   async #withConnector<T>(
     connection: StoreConnection,
     task: (connector: Connector) => Promise<T>,
+    caller?: AbortSignal,
   ): Promise<T> {
     const { connect } = await CONNECTORS[connection.kind]();
     const session = new AbortController();
     const close = () => session.abort();
     this.#stopping.signal.addEventListener('abort', close);
     const { loopbackOnly } = this.#ports;
+    const signal = caller ? AbortSignal.any([session.signal, caller]) : session.signal;
     const http = new HttpClient(
-      { url: connection.url, secret: '', loopbackOnly, signal: session.signal, timeoutMs: TIMEOUT_MS },
+      { url: connection.url, secret: '', loopbackOnly, signal, timeoutMs: TIMEOUT_MS },
       { 'user-agent': 'PrintRaft', accept: 'application/json', 'cache-control': 'no-cache' },
     );
     return task(connect(createSender(http), connection)).finally(() => {

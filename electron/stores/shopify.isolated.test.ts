@@ -23,11 +23,11 @@ async function start() {
   const orders: Record<string, unknown>[] = [];
   const tags: unknown[] = [];
   const state = { token: 'first', mayWrite: true, throttles: 0 };
-  const present = ({ items, ...order }: Record<string, unknown>, most: number) => ({
+  const present = ({ items, ...order }: Record<string, unknown>, most: number, from = 0) => ({
     ...order,
     lineItems: {
-      pageInfo: { hasNextPage: (items as []).length > most },
-      nodes: (items as []).slice(0, most),
+      pageInfo: { hasNextPage: (items as []).length > from + most, endCursor: String(from + most) },
+      nodes: (items as []).slice(from, from + most),
     },
   });
   function answer(body: string): object {
@@ -40,7 +40,7 @@ async function start() {
       return { data: { result: { userErrors: [] } } };
     }
     const one = orders.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
-    if (variables.id) return { data: { result: one ? present(one, 100) : null } };
+    if (variables.id) return { data: { result: one ? present(one, 100, Number(variables.after)) : null } };
     const position = Number(variables.after);
     const pageInfo = { hasNextPage: position + 1 < orders.length, endCursor: String(position + 1) };
     return {
@@ -99,6 +99,15 @@ it('takes over what is paid and still has to be made', async () => {
     expect.stringMatching(/^shopify:#1001, open, 3 LID Red, 4 LID \[personalised \w+\], 4 LID$/),
   ]);
   expect(JSON.stringify(entries)).not.toContain('Secret');
+});
+
+it('reads an order of 1,000 lines page by page, and reports a longer one', async () => {
+  const { connect, connection, place, poll, shop } = await start();
+  await connect(connection);
+  for (const length of [1_000, 1_001]) place(Array.from({ length }, (_, n) => item(`L${n}`)));
+  await poll();
+  expect([...shop.orders.values()].map(({ lines }) => lines.length)).toEqual([1_000]);
+  expect([...shop.stores.values()]).toMatchObject([{ notices: [{ reason: 'unreadable', number: '#1002' }] }]);
 });
 
 it('follows a refund but not a shipment, and signs in again when its token has expired', async () => {

@@ -1,20 +1,24 @@
 /** Shopify's GraphQL Admin API. The operations fit Shopify's published schema, but no real store has been tried. */
 import { z } from 'zod';
+import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName, parseValues, withoutBuyersText } from '#shared/domain/stores/options.ts';
 import type { StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
 import { clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
+import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 
 const API_PATH = '/admin/api/2026-10/graphql.json';
 const THROTTLE_MS = 5 * SECOND_MS;
 
-const orderFields = (lines: number) => `
+const LINES_PER_PAGE = 100;
+
+const orderFields = (lines: string) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
   billingAddress { name }
-  lineItems(first: ${lines}) {
-    pageInfo { hasNextPage }
+  lineItems(${lines}) {
+    pageInfo { hasNextPage endCursor }
     nodes {
       id sku title variantTitle currentQuantity unfulfilledQuantity requiresShipping
       customAttributes { key value }
@@ -32,10 +36,10 @@ const OPERATIONS = {
   list: `query ($query: String!, $after: String) {
     result: orders(first: 15, after: $after, query: $query, sortKey: UPDATED_AT) {
       pageInfo { hasNextPage endCursor }
-      nodes { ${orderFields(10)} }
+      nodes { ${orderFields('first: 10')} }
     }
   }`,
-  find: `query ($id: ID!) { result: order(id: $id) { ${orderFields(100)} } }`,
+  find: `query ($id: ID!, $after: String) { result: order(id: $id) { ${orderFields(`first: ${LINES_PER_PAGE}, after: $after`)} } }`,
   tag: 'mutation ($id: ID!, $tags: [String!]!) { result: tagsAdd(id: $id, tags: $tags) { userErrors { message } } }',
 };
 
@@ -54,6 +58,8 @@ const Item = z.object({
   originalUnitPriceSet: z.object({ shopMoney: z.object({ amount: z.coerce.number() }) }),
 });
 
+const PageInfo = z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() });
+
 const Order = z.object({
   legacyResourceId: z.string(),
   name: Text,
@@ -66,14 +72,14 @@ const Order = z.object({
   // Shopify withholds names from some apps.
   billingAddress: z.object({ name: Text }).nullable().catch(null),
   lineItems: z
-    .object({ pageInfo: z.object({ hasNextPage: z.boolean() }), nodes: z.array(Item) })
+    .object({ pageInfo: PageInfo, nodes: z.array(Item) })
     .nullable()
     .catch(null),
 });
 type Order = z.output<typeof Order>;
 
 const Page = z.object({
-  pageInfo: z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() }),
+  pageInfo: PageInfo,
   nodes: z.array(Order),
 });
 
@@ -184,8 +190,17 @@ export const connect: Connect = (request, connection) => {
 
   /** Shopify also hides an order after 60 days, so a missing one may not have been deleted. */
   async function find(ref: string): Promise<StoreOrder | null> {
-    const order = await run('find', { id: idOf(ref) }, Order.nullable());
-    return order && toOrder(order);
+    const items: z.output<typeof Item>[] = [];
+    let after: string | null = null;
+    for (let page = 1; ; page += 1) {
+      const order: Order | null = await run('find', { id: idOf(ref), after }, Order.nullable());
+      if (!order?.lineItems) return order && toOrder(order);
+      const { pageInfo, nodes } = order.lineItems;
+      items.push(...nodes);
+      if (!pageInfo.hasNextPage || page * LINES_PER_PAGE >= MAX_ORDER_LINES)
+        return toOrder({ ...order, lineItems: { pageInfo, nodes: items } });
+      after = pageInfo.endCursor;
+    }
   }
 
   async function* list(query: string) {
@@ -203,8 +218,9 @@ export const connect: Connect = (request, connection) => {
   }
 
   return {
-    changedAfter: (time) => list(`updated_at:>'${new Date(time).toISOString()}'`),
-    waiting: () => list('status:open'),
+    changedAfter: (time) =>
+      bounded(list(`updated_at:>'${new Date(time).toISOString()}'`), MAX_CHANGED_ORDERS),
+    waiting: () => bounded(list('status:open'), MAX_WAITING_ORDERS),
     find,
     // A tag that the order has already is not added twice.
     async tell(ref, tag) {

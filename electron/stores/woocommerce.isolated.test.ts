@@ -113,7 +113,7 @@ describe('new orders', () => {
 
   it('are not held up by a bad one, which is shown until it is put right', async () => {
     const { shop, store, id, poll, orders, today, entries } = await withOrder([lid(1.5)]);
-    store.place(Array.from({ length: 101 }, () => lid(1)));
+    store.place(Array.from({ length: 1_001 }, () => lid(1)));
     store.place([lid(1_000_000)]);
     store.place([lid(1)]);
     await poll();

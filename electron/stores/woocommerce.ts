@@ -18,6 +18,7 @@ import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import type { HttpResponse } from '../printers/drivers/http.ts';
 import { clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
+import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 
 const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses, the buyer's note and a payment link. */
@@ -221,15 +222,15 @@ export const connect: Connect = (sendRequest, connection) => {
     async *changedAfter(time) {
       // Orders in the bin are not among `any`. They join the first page after their time, or the last.
       let binned: StoreOrder[] = [];
-      for await (const orders of list('trash', time)) binned.push(...orders);
-      for await (const orders of list('any', time)) {
+      for await (const orders of bounded(list('trash', time), MAX_CHANGED_ORDERS)) binned.push(...orders);
+      for await (const orders of bounded(list('any', time), MAX_CHANGED_ORDERS)) {
         const until = orders.at(-1)?.modifiedAt ?? 0;
         yield [...binned.filter(({ modifiedAt }) => modifiedAt <= until), ...orders];
         binned = binned.filter(({ modifiedAt }) => modifiedAt > until);
       }
       yield binned;
     },
-    waiting: () => list('processing', 0),
+    waiting: () => bounded(list('processing', 0), MAX_WAITING_ORDERS),
     async find(ref) {
       const response = await request(`/${ref}`, { _fields: FIELDS });
       return isGone(response) ? 'deleted' : toOrder(parse(response, Header));

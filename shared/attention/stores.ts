@@ -7,13 +7,13 @@ import { about, type AttentionItem, type Subject } from './item.ts';
 /** Nothing is lost while a store is away, so a short outage needs nobody. */
 const GRACE_MS = 10 * MINUTE_MS;
 /** These do not pass by themselves. */
-const WRONG_KEYS: readonly string[] = ['unauthorized', 'rejected', 'secretMissing'];
+const LASTING: readonly string[] = ['unauthorized', 'rejected', 'secretMissing', 'tooManyOrders'];
 
 function itemsOf(store: Store, now: number): AttentionItem[] {
   const { id, problem, preexistingOrderRefs, orderRefsToImport, notices } = store;
   const subject: Subject = { type: 'store', id, name: hostOf(store) };
   const items: AttentionItem[] = [];
-  if (problem !== null && (WRONG_KEYS.includes(problem.code) || now - problem.since >= GRACE_MS))
+  if (problem !== null && (LASTING.includes(problem.code) || now - problem.since >= GRACE_MS))
     items.push({ ...about('store', 'task', subject), action: 'openSettings', failure: problem });
   if (orderRefsToImport === null && preexistingOrderRefs?.length)
     items.push({

@@ -126,7 +126,8 @@ export type ChannelResult = Readonly<
   { ok: true; channels: ChannelView[]; problem: DeliveryProblem | null } | { ok: false; refusal: Refusal }
 >;
 
-export function formatDeliveryProblem({ t }: Translator, { code, detail }: DeliveryProblem): string {
+export function formatDeliveryProblem({ t, number }: Translator, { code, detail }: DeliveryProblem): string {
+  if (code === 'tooManyOrders') return t('stores.tooManyOrders', { max: number(Number(detail)) });
   const text = t(`channels.problems.${code}`);
   return detail === '' ? text : `${text} (${detail})`;
 }

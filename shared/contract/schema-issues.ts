@@ -53,6 +53,7 @@ function unitOf(name: string): Unit {
   switch (name) {
     case 'copies':
     case 'slots':
+    case 'lines':
       return name;
     case 'count':
       return 'spools';
@@ -134,5 +135,5 @@ function tooBig(origin: string, maximum: number, name: string): SchemaIssue {
   if (name.includes('Cents')) return { kind: 'priceTooHigh' };
   if (isMass(name)) return { kind: 'weightTooHigh' };
   const unit = origin === 'array' && name === 'nozzlesUm' ? 'nozzles' : unitOf(name);
-  return { kind: 'tooBig', bound: maximum, unit };
+  return { kind: 'tooBig', bound: maximum, unit: origin === 'array' && unit === 'none' ? 'entries' : unit };
 }

@@ -154,7 +154,11 @@ const COMMANDS_PER_STEP = 50;
 
 /** The serialised size of the commands as one batch. */
 export const batchBytes = (commands: readonly SingleCommand[]): number =>
-  encoder.encode(JSON.stringify(omitDefaults({ type: 'batch', commands }))).length;
+  commandBytes({ type: 'batch', commands });
+
+/** Likewise, for any command. */
+export const commandBytes = (command: Parameters<typeof omitDefaults>[0]): number =>
+  encoder.encode(JSON.stringify(omitDefaults(command))).length;
 
 /** An incremental `batchBytes`. */
 export function* batchBytesSteps(commands: readonly SingleCommand[]): Generator<undefined, number> {

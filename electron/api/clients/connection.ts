@@ -25,7 +25,7 @@ import {
 } from '#shared/contract/protocol.ts';
 import type { SERVICE_REQUESTS } from '#shared/contract/requests.ts';
 import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
-import { batchBytes } from '#shared/transfer/import-file.ts';
+import { commandBytes } from '#shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';
@@ -160,7 +160,7 @@ export function createClientConnection(
       return { result: {} };
     },
     execute: ({ command, key, operator }) =>
-      command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES
+      commandBytes(command) > MAX_CHANGE_BYTES
         ? badRequest(`params.command: must be at most ${MAX_CHANGE_BYTES} bytes`)
         : (workstation) => workstation.execute(command, { key, operator }),
     read: (params) => (workstation) => readRecord(workstation, params),
@@ -221,7 +221,9 @@ export function createClientConnection(
     // TypeScript cannot correlate a request with its parameters across the union.
     const params = parsed.data as never;
     const outcome =
-      request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
+      request in handlers
+        ? handlers[request as keyof Handlers](params)
+        : toService(request, params, closing.signal);
     if (typeof outcome !== 'function') return outcome;
     if (pending.length >= MAX_PENDING)
       return unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`);
@@ -256,9 +258,13 @@ export function createClientConnection(
 }
 
 /** The work for a request that a service answers. */
-function toService(request: RequestName, { operator, ...params }: z.output<typeof OperatorParams>) {
+function toService(
+  request: RequestName,
+  { operator, ...params }: z.output<typeof OperatorParams>,
+  signal: AbortSignal,
+) {
   return (workstation: Workstation) =>
-    workstation.request(request as keyof typeof SERVICE_REQUESTS, params, { operator });
+    workstation.request(request as keyof typeof SERVICE_REQUESTS, params, { operator }, signal);
 }
 
 /** Rejects with Unavailable if a linearizable read is not possible. */

@@ -57,7 +57,7 @@ describe('truncateCommand', () => {
     ['a batch', batch(many(900_000, 0))],
     ['a batch of lists', batch(many(400, cancel(many(200, {}))))],
   ])('limits the validation issues of %s with very many', (_label, command) => {
-    expect(JSON.stringify(truncateCommand(command)).length).toBeLessThan(1_000);
+    expect(JSON.stringify(truncateCommand(command)).length).toBeLessThan(4 * MAX_LIST_LENGTH);
     expect(CommandSchema.safeParse(truncateCommand(command)).success).toBe(false);
   });
 

@@ -6,7 +6,7 @@ import { type JsonObject, isJsonObject } from '#shared/contract/json-object.ts';
 import { MAX_BATCH, SingleSchema } from '#shared/domain/commands.ts';
 
 /** Maximum length of any list in a single command. */
-export const MAX_LIST_LENGTH = 200;
+export const MAX_LIST_LENGTH = 1_000;
 /** Maximum length of a list within a list, such as the materials of each print in `job.cancel`. */
 export const MAX_NESTED_LENGTH = 32;
 /** Maximum depth of a list, reached by a plate's `slice.warnings` in `part.import`. */

@@ -38,6 +38,7 @@ import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
+import { FairQueue } from './fair-queue.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { openPackageWithText } from '../slicer/add-text.ts';
 import { STL } from '../slicer/model-format.ts';
@@ -47,7 +48,7 @@ import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
 import { blameUpload, checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
-import type { Author } from '#shared/domain/access/permissions.ts';
+import { type Author, principalId } from '#shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
 
 /** How long an upload's answer waits for the scan. That is enough for a few hundred megabytes. */
@@ -78,6 +79,10 @@ type LocalAddOptions = AddOptions &
     register?: (file: z.output<typeof NewFile>) => InternalCommand;
   }>;
 
+/** Whose turn the workstation's own work takes. */
+const SHOP = '';
+const personOf = ({ principal }: Author) => (principal ? principalId(principal) : SHOP);
+
 export class FileLibrary implements Library {
   readonly #ports: LibraryPorts;
   readonly #store: BlobStore;
@@ -87,6 +92,9 @@ export class FileLibrary implements Library {
    * One lock for each blob name. The lock on a file's contents also covers the commands about this workstation's copy.
    */
   readonly #locks = new KeyedLock();
+  /** These bound the memory, and the share of the event loop that parsing takes. Sliced files do not wait for models. */
+  readonly #parser = new FairQueue();
+  readonly #modelReader = new FairQueue();
   /** The files scanned since the start. Scanning one again would draw no more pictures. */
   readonly #scanned = new Set<string>();
   readonly #stopping = new AbortController();
@@ -127,14 +135,14 @@ export class FileLibrary implements Library {
     await this.#store.requireSpace(sizeBytes ?? 0).catch(rethrow);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
-        const sliced = await this.#parse(upload.path);
+        const sliced = await this.#parse(upload.path, personOf(options));
         await options.check?.({ ...upload, ...sliced.metadata });
         return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
       })
       .catch(rethrow);
     // If this scan fails, the replicator repeats it.
     const scanning = Promise.race([
-      this.scan(id).catch(() => undefined),
+      this.scan(id, personOf(options)).catch(() => undefined),
       sleep(SCAN_WAIT_MS, undefined, { ref: false }),
     ]);
     await this.#storeOnPeer(await this.#find(id));
@@ -144,7 +152,7 @@ export class FileLibrary implements Library {
   }
 
   /** Scans a file, draws the pictures that it lacks and commits the result, unless that has been done. */
-  scan(id: string): Promise<void> {
+  scan(id: string, person = SHOP): Promise<void> {
     return this.#locked(`scan ${id}`, async () => {
       const file = await this.#find(id);
       if (isUnread(file)) return this.#readAgain(file);
@@ -153,7 +161,7 @@ export class FileLibrary implements Library {
         (this.#scanned.has(id) || !file.plates.some((plate) => lacksPicture(plate) || lacksObjects(plate)))
       )
         return;
-      const { plates, pictures } = await this.#profiles.scan(file);
+      const { plates, pictures } = await this.#profiles.scan(file, person);
       // Jobs wait for the scan, so a full disk must not hold it up.
       const thumbnails = await this.#storeThumbnails(id, pictures).catch(() => []);
       await this.#ports.submit({ type: 'file.scan', id, plates, thumbnails });
@@ -173,21 +181,21 @@ export class FileLibrary implements Library {
    * on the bed as `placement` says, or a STEP file without its texts, which is left as drawn. Fetches the model if
    * necessary. Resolves with the STL's outline from above. Rejects with LibraryError, or with the reason of `signal`.
    */
-  async writeGeometry(id: string, path: string, placement: Placement, signal: AbortSignal) {
+  async writeGeometry(id: string, path: string, placement: Placement, signal: AbortSignal, person = SHOP) {
     const { file, stream } = await this.openContent(id);
     stream.destroy();
     if (!isModel(file)) throw new LibraryError('notModel');
     const copy = { path, scalePercent: placement.scalePercent, down: placement.down };
     const request = { path: this.#store.path(id), format: file.format, copy };
-    return (await this.#readModel(request, signal).catch(rethrow)).outline ?? [];
+    return (await this.#readModel(request, signal, person).catch(rethrow)).outline ?? [];
   }
 
-  async openGeometry(id: string, placement: Placement = AS_DRAWN) {
+  async openGeometry(id: string, placement: Placement = AS_DRAWN, author: Author = {}) {
     const file = await this.#find(id);
     await this.#store.requireSpace(file.mesh ? file.mesh.triangles * STL.facetBytes : 0);
     // The temporary file stays readable through its handle after it has been deleted.
     return this.#store.withUpload([], async ({ path }) => {
-      await this.writeGeometry(id, path, placement, this.#signal);
+      await this.writeGeometry(id, path, placement, this.#signal, personOf(author));
       const { size } = await stat(path);
       return { file, sizeBytes: size, stream: (await open(path)).createReadStream() };
     });
@@ -336,14 +344,19 @@ export class FileLibrary implements Library {
   async stop(): Promise<void> {
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
     this.#ports.channel.close();
-    await Promise.all([this.#locks.idle(), this.#profiles.idle()]);
+    await Promise.all(
+      [this.#locks, this.#parser, this.#modelReader, this.#profiles].map((one) => one.idle()),
+    );
   }
 
-  async #parse(path: string): Promise<SlicedFile> {
-    // One at a time, to bound the memory and the share of the event loop that parsing takes.
-    const sliced = await this.#locked('parser', () => parseUpload(path));
+  async #parse(path: string, person = SHOP): Promise<SlicedFile> {
+    const sliced = await this.#inTurn(this.#parser, person, () => parseUpload(path));
     if (!isModel(sliced.metadata)) return sliced;
-    const { mesh, picture } = await this.#readModel({ path, format: sliced.metadata.format }, this.#signal);
+    const { mesh, picture } = await this.#readModel(
+      { path, format: sliced.metadata.format },
+      this.#signal,
+      person,
+    );
     return {
       // A project's own printer is never used.
       metadata: { ...sliced.metadata, printerModel: null, nozzleUm: null, ...(mesh && { mesh }) },
@@ -354,7 +367,7 @@ export class FileLibrary implements Library {
   /** Finds out what a project loses that an earlier release has stored. One that cannot be read now waits for a person. */
   async #readAgain({ id, format, mesh: known }: LibraryFile): Promise<void> {
     (await this.openContent(id)).stream.destroy();
-    const { mesh } = await this.#readModel({ path: this.#store.path(id), format }, this.#signal).catch(
+    const { mesh } = await this.#readModel({ path: this.#store.path(id), format }, this.#signal, SHOP).catch(
       (error: unknown) => {
         if (!(error instanceof LibraryError) || known === null) throw error;
         return { mesh: { ...known, loses: 'settings' as const } };
@@ -363,10 +376,18 @@ export class FileLibrary implements Library {
     await this.#ports.submit({ type: 'file.scan', id, plates: [], mesh });
   }
 
-  /** One at a time, to bound the memory. Sliced files do not wait for it. */
-  #readModel(request: ModelRequest, signal: AbortSignal) {
+  #inTurn<T>(queue: FairQueue, person: string, task: () => Promise<T>): Promise<T> {
+    return queue.run(person, () => {
+      this.#signal.throwIfAborted();
+      return task();
+    });
+  }
+
+  #readModel(request: ModelRequest, signal: AbortSignal, person: string) {
     const either = AbortSignal.any([signal, this.#signal]);
-    return this.#locked('models', () => readModelInWorker(request, either)).catch(blameUpload);
+    return this.#inTurn(this.#modelReader, person, () => readModelInWorker(request, either)).catch(
+      blameUpload,
+    );
   }
 
   async #register(

@@ -9,6 +9,7 @@ import { scanInWorker } from '../usage/run-worker.ts';
 import { decodeProfile, encodeProfile } from '../usage/stored.ts';
 import type { BlobStore } from './blob-store.ts';
 import { profileName } from './blobs.ts';
+import { FairQueue } from './fair-queue.ts';
 import { KeyedLock } from './keyed-lock.ts';
 
 /** A file up to this size is scanned sooner than a thread starts, so it does not wait for the worker. */
@@ -25,6 +26,7 @@ type Ports = Readonly<{
 export class Profiles {
   readonly #ports: Ports;
   readonly #locks = new KeyedLock();
+  readonly #worker = new FairQueue();
 
   constructor(ports: Ports) {
     this.#ports = ports;
@@ -49,14 +51,14 @@ export class Profiles {
    * Returns the file's plates with their scans and the pictures drawn of them, and stores their profiles. A plate whose
    * scan fails has an unknown height. Rejects if there is no intact copy, or if the library stops.
    */
-  async scan(file: LibraryFile) {
+  async scan(file: LibraryFile, person: string) {
     await this.#ports.obtain(file);
     const plates: Plate[] = [];
     const pictures = new Map<number, Thumbnail>();
     for (const plate of file.plates) {
       const name = profileName(file.id, plate.index);
       const result = await this.#locks
-        .run(name, () => this.#scanAndStore(file, plate, true))
+        .run(name, () => this.#scanAndStore(file, plate, true, person))
         .catch(this.#giveUp);
       this.#ports.signal.throwIfAborted();
       plates.push(result?.plate ?? withScan(plate, null));
@@ -70,24 +72,29 @@ export class Profiles {
     return this.#compute(request).catch(this.#giveUp);
   }
 
-  idle(): Promise<void> {
-    return this.#locks.idle();
+  async idle(): Promise<void> {
+    await Promise.all([this.#locks.idle(), this.#worker.idle()]);
   }
 
-  async #scanAndStore({ id, format }: LibraryFile, plate: Plate, draws = false): Promise<ScannedPlate> {
+  async #scanAndStore(
+    { id, format }: LibraryFile,
+    plate: Plate,
+    draws = false,
+    person = '',
+  ): Promise<ScannedPlate> {
     const { store, onError } = this.#ports;
-    const result = await this.#compute({ path: store.path(id), format, plate, draws });
+    const result = await this.#compute({ path: store.path(id), format, plate, draws }, person);
     const bytes = Buffer.from(encodeProfile(result.profile));
     await store.withUpload([bytes], ({ keep }) => keep(profileName(id, plate.index))).catch(onError);
     return result;
   }
 
-  async #compute(request: ProfileRequest): Promise<ScannedPlate> {
+  async #compute(request: ProfileRequest, person = ''): Promise<ScannedPlate> {
     const { signal } = this.#ports;
     const { size } = await stat(request.path);
     signal.throwIfAborted();
     if (size <= SMALL_FILE_BYTES) return scanPlate(request);
-    return this.#locks.run('worker', () => scanInWorker(request, signal));
+    return this.#worker.run(person, () => scanInWorker(request, signal));
   }
 
   readonly #giveUp = (error: unknown): null => {

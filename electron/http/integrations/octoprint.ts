@@ -27,7 +27,7 @@ import { HttpError } from '../errors.ts';
 import { setAccess } from '../plugins/authentication.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';
 import { disableCaching } from '../plugins/security.ts';
-import { LIBRARY_STATUS, MAX_UPLOADS } from '../v2/files.ts';
+import { LIBRARY_STATUS, UPLOADS } from '../v2/files.ts';
 import { admit, identify, type IntegrationOptions } from './access.ts';
 import { receiveForm, type UploadForm } from './upload-form.ts';
 
@@ -122,7 +122,7 @@ function requireCurrentShop({ workstation }: FastifyRequest): void {
 
 function registerUploads(app: FastifyInstance): void {
   const config = { permission: 'files.upload' } as const;
-  const limit = createConcurrencyLimit(MAX_UPLOADS);
+  const limit = createConcurrencyLimit(UPLOADS);
   const recent = new Map<string, Submission>();
   // Cura uploads `a.ufp` and then selects `a.gcode`.
   const keyOf = ({ workstation }: FastifyRequest, name: string) =>
@@ -134,8 +134,7 @@ function registerUploads(app: FastifyInstance): void {
   };
 
   app.post('/files/local', { config }, async (request, reply) => {
-    const release = limit.tryAcquire();
-    if (release === null) throw new HttpError(503, 'Too many uploads are in progress. Try again shortly.');
+    const release = limit.acquire(request.workstation.principal);
     allowSlowBody(request.raw);
     const form = await receiveForm(request.raw, request.workstation.library).finally(release);
     // The upload may have taken minutes.

@@ -1,6 +1,6 @@
 /** Serves the client protocol as JSON text frames at `/console`. */
 import type { IncomingMessage, Server } from 'node:http';
-import type { Duplex } from 'node:stream';
+import { type Duplex, finished } from 'node:stream';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ClientSession } from '../../api/client-session.ts';
@@ -9,6 +9,7 @@ import { readInSlices } from './sliced-reader.ts';
 import { rawErrorResponse, unknownRoute } from '../errors.ts';
 import { createTextConnection, type TextPort } from '../../api/clients/text-connection.ts';
 import { MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
+import { createConcurrencyLimit, type Quota } from '../concurrency-limit.ts';
 import { toHttpError } from '../error-handler.ts';
 
 const SOCKET_PATH = '/console';
@@ -19,7 +20,8 @@ const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 const FRAME_OVERHEAD_BYTES = 1024;
 /** `drained` waits until at most this much is unsent. */
 const DRAINED_BYTES = 128 * 1024;
-const MAX_SOCKETS = 64;
+/** The share is a few tabs, so a class of any size gets in. */
+const SOCKETS: Quota = { of: 'open pages', max: 64, share: 4 };
 const HEARTBEAT_MS = 10_000;
 
 /**
@@ -39,6 +41,8 @@ export function serveWebSockets(
     perMessageDeflate: false,
   });
 
+  const limit = createConcurrencyLimit(SOCKETS);
+
   /** Any message since the last ping counts, because the pong may be queued behind unread data. */
   const isAlive = new WeakMap<WebSocket, boolean>();
   const open = (socket: WebSocket, stream: Duplex, session: ClientSession) => {
@@ -56,10 +60,9 @@ export function serveWebSockets(
     const reject = (response: string) => stream.end(response, () => stream.destroy());
     openSession(request)
       .then((session) => {
-        if (path !== SOCKET_PATH) reject(rawErrorResponse(404, unknownRoute('GET', path)));
-        else if (sockets.clients.size >= MAX_SOCKETS)
-          reject(rawErrorResponse(503, 'Too many consoles are open.', { 'retry-after': '10' }));
-        else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, session));
+        if (path !== SOCKET_PATH) return reject(rawErrorResponse(404, unknownRoute('GET', path)));
+        finished(stream, limit.acquire(session.workstation().principal));
+        return sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, session));
       })
       .catch((error: unknown) => {
         const { status, message, headers } = toHttpError(error, false, () => true, log);

@@ -3,8 +3,10 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
+import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { HttpError } from '../errors.ts';
 import { OWN_RECORDS } from '../plugins/authentication.ts';
+import { onResponseClosed } from '../responses.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { Consistency, awaitConsistency } from '../consistency.ts';
 import { streamEvents } from './event-stream.ts';
@@ -36,16 +38,12 @@ export function registerEvents(
 ): void {
   const buffer = new ChangeBuffer(workstation, limits);
   const streams = new Set<() => void>();
-  let waiting = 0;
+  const limit = createConcurrencyLimit({ of: 'event streams', max: MAX_STREAMS, share: 1 });
   let isClosed = false;
   const shop = () => workstation.health().details.clusterId;
 
-  const requireCapacity = () => {
+  const requireRunning = () => {
     if (isClosed) throw new HttpError(503, 'This workstation is stopping.', { 'retry-after': '1' });
-    if (streams.size + waiting >= MAX_STREAMS)
-      throw new HttpError(503, `The limit of ${MAX_STREAMS} event streams has been reached.`, {
-        'retry-after': '10',
-      });
   };
 
   const open = async (
@@ -53,14 +51,10 @@ export function registerEvents(
     reply: FastifyReply,
   ): Promise<void> => {
     const { query } = request;
-    requireCapacity();
-    waiting += 1;
-    try {
-      await awaitConsistency(request.workstation, query.consistency);
-    } finally {
-      waiting -= 1;
-    }
-    requireCapacity();
+    requireRunning();
+    onResponseClosed(reply.raw, limit.acquire(request.workstation.principal));
+    await awaitConsistency(request.workstation, query.consistency);
+    requireRunning();
     const { raw } = reply;
     if (raw.destroyed) return;
     const isOtherShop = query.shop !== undefined && query.shop !== shop();

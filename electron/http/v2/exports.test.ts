@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { createApp } from '../app.ts';
-import { MAX_EXPORTS, registerExports } from './exports.ts';
+import { EXPORTS, registerExports } from './exports.ts';
 import { eventually } from './testing/eventually.ts';
 import { job, JobFixture } from './testing/tables.ts';
 import { testAuthenticator } from '../auth/testing/sessions.ts';
@@ -53,18 +53,18 @@ async function largeShop(stallTimeoutMs?: number) {
 
 it('returns 503 over the concurrency limit until an export ends', async () => {
   const { ask: request, kept: openSnapshots } = await largeShop();
-  const [first] = await Promise.all(Array.from({ length: MAX_EXPORTS }, () => request()));
+  const [first] = await Promise.all(Array.from({ length: EXPORTS.max }, () => request()));
   for (const path of ['export', 'export/jobs'])
     expect(await request(path)).toMatchObject({ statusCode: 503, headers: { 'retry-after': '2' } });
-  expect(openSnapshots.now).toBe(MAX_EXPORTS);
+  expect(openSnapshots.now).toBe(EXPORTS.max);
   first?.destroy();
-  await eventually(() => openSnapshots.now).toBe(MAX_EXPORTS - 1);
+  await eventually(() => openSnapshots.now).toBe(EXPORTS.max - 1);
   expect((await request()).statusCode).toBe(200);
 });
 
 it('frees the slot of a completed export', async () => {
   const { ask: request } = await largeShop();
-  for (let n = 0; n <= MAX_EXPORTS; n++) {
+  for (let n = 0; n <= EXPORTS.max; n++) {
     const response = await request('export/printers');
     expect(response.statusCode).toBe(200);
     await once(response.resume(), 'end');
@@ -73,7 +73,7 @@ it('frees the slot of a completed export', async () => {
 
 it('does not generate the body for HEAD', async () => {
   const { ask: request, kept: openSnapshots } = await largeShop();
-  for (let n = 0; n < 3 * MAX_EXPORTS; n++) {
+  for (let n = 0; n < 3 * EXPORTS.max; n++) {
     (await request('export', 'HEAD')).resume();
     expect(openSnapshots.now).toBeLessThanOrEqual(1);
   }

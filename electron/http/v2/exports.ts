@@ -8,28 +8,24 @@ import type { ExportedFile } from '#shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';
 import { coalesceChunks } from '../../api/clients/time-slices.ts';
 import { streamBody, abortWhenStalled, onResponseClosed } from '../responses.ts';
-import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { awaitConsistency } from '../consistency.ts';
-import { createConcurrencyLimit } from '../concurrency-limit.ts';
+import { createConcurrencyLimit, type Quota } from '../concurrency-limit.ts';
 import { refusalToHttpError } from './errors.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
-/** The most concurrent exports on one server. Each holds a read snapshot, which adds work to every write. */
-export const MAX_EXPORTS = 8;
+/** On one server. Each holds a read snapshot, which adds work to every write. */
+export const EXPORTS: Quota = { of: 'exports', max: 8, share: 1, code: 'exportsBusy' };
 
-/** The routes return 503 while `MAX_EXPORTS` exports are in flight. */
 export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
-  const limit = createConcurrencyLimit(MAX_EXPORTS);
+  const limit = createConcurrencyLimit(EXPORTS);
   const handleExport = async (
     target: ExportTarget | 'activity',
     { consistency }: z.output<typeof ReadQuery>,
     reply: FastifyReply,
   ) => {
     const { workstation } = reply.request;
-    const release = limit.tryAcquire();
-    if (release === null) throw tooManyExports();
-    onResponseClosed(reply.raw, release);
+    onResponseClosed(reply.raw, limit.acquire(workstation.principal));
     abortWhenStalled(reply.raw, stallTimeoutMs);
     await awaitConsistency(workstation, consistency);
     if (typeof target === 'object' && !liveOrArchived(workstation.shop, 'orders', target.order))
@@ -67,16 +63,6 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     handler: ({ params, query }, reply) => handleExport({ order: params.id }, query, reply),
   });
 }
-
-export const tooManyExports = () =>
-  new HttpError(
-    503,
-    'Too many exports are in progress. Try again shortly.',
-    {
-      'retry-after': '2',
-    },
-    'exportsBusy',
-  );
 
 function send(reply: FastifyReply, { name, type, parts }: ExportedFile): FastifyReply {
   return reply

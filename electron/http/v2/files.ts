@@ -10,7 +10,7 @@ import { LibraryFile } from '#shared/contract/v2.ts';
 import { AS_DRAWN, SliceSettings } from '#shared/domain/parts/schema.ts';
 import { Tags } from '#shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
-import { createConcurrencyLimit } from '../concurrency-limit.ts';
+import { createConcurrencyLimit, type Quota } from '../concurrency-limit.ts';
 import { HttpError } from '../errors.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';
 import { OWN_RECORDS } from '../plugins/authentication.ts';
@@ -19,8 +19,8 @@ import { abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { locationOf, presentFile } from './collections.ts';
 import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
 
-/** The most concurrent uploads on one server. Each holds a buffer and an open file. */
-export const MAX_UPLOADS = 64;
+/** On one server. Each holds a buffer and an open file. */
+export const UPLOADS: Quota = { of: 'uploads', max: 64, share: 4 };
 const BYTES = 'application/octet-stream';
 
 export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
@@ -63,7 +63,7 @@ export function registerFiles(app: ZodApp): void {
 }
 
 function registerUpload(app: ZodApp): void {
-  const limit = createConcurrencyLimit(MAX_UPLOADS);
+  const limit = createConcurrencyLimit(UPLOADS);
   app.post('/api/v2/files', {
     config: { permission: 'files.upload' },
     schema: {
@@ -97,11 +97,7 @@ function registerUpload(app: ZodApp): void {
       done();
     },
     handler: async ({ workstation, raw, query, headers: { operator } }, reply) => {
-      const release = limit.tryAcquire();
-      if (release === null)
-        throw new HttpError(503, 'Too many uploads are in progress. Try again shortly.', {
-          'retry-after': '2',
-        });
+      const release = limit.acquire(workstation.principal);
       allowSlowBody(raw);
       try {
         const source = raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;

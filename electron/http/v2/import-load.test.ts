@@ -7,7 +7,7 @@ import { Problem } from '#shared/contract/problem.ts';
 import { DryRun } from '#shared/transfer/dry-run.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
-import { createConcurrencyLimit, MAX_IMPORTS } from '../concurrency-limit.ts';
+import { createConcurrencyLimit, IMPORTS } from '../concurrency-limit.ts';
 import { eventually } from './testing/eventually.ts';
 
 let served: TestServer;
@@ -97,7 +97,7 @@ it('truncates the warnings but reports their total', async () => {
 describe('concurrent imports', () => {
   it('returns 503 over the concurrency limit', async () => {
     const head = { method: 'POST', path: '/api/v2/import/printers?dryRun=true', agent: false } as const;
-    const slow = Array.from({ length: MAX_IMPORTS }, () => {
+    const slow = Array.from({ length: IMPORTS.max }, () => {
       const headers = { 'content-type': 'text/csv', 'content-length': 1_000 };
       const sent = request({ host: '127.0.0.1', port: served.port, ...head, headers });
       sent.on('error', () => undefined).write('ID,');
@@ -120,7 +120,7 @@ describe('concurrent imports', () => {
     const barriers: (() => void)[] = [];
     const barrier = vi.spyOn(served.solo, 'barrier');
     barrier.mockImplementation(() => new Promise((resolve) => barriers.push(resolve)));
-    const senders = Array.from({ length: MAX_IMPORTS }, () =>
+    const senders = Array.from({ length: IMPORTS.max }, () =>
       request(`${served.url}/api/v2/import/printers?dryRun=true`, {
         method: 'POST',
         headers: { 'content-type': 'text/csv' },
@@ -128,7 +128,7 @@ describe('concurrent imports', () => {
         .on('error', () => undefined)
         .end('ID,Maker,Model\n'),
     );
-    await eventually(() => barriers.length).toBe(MAX_IMPORTS);
+    await eventually(() => barriers.length).toBe(IMPORTS.max);
     barrier.mockRestore();
     for (const sender of senders) sender.destroy();
     // After this round trip the server has seen the disconnects.
@@ -139,25 +139,14 @@ describe('concurrent imports', () => {
   });
 
   it('shares one limit across servers', async () => {
-    const imports = createConcurrencyLimit(1);
+    const imports = createConcurrencyLimit({ ...IMPORTS, max: 1 });
     const servers = await Promise.all([serveSolo(null, imports), serveSolo(null, imports)]);
     onTestFinished(() => Promise.all(servers.map(({ http }) => http.close())).then(() => undefined));
-    const release = imports.tryAcquire();
+    const release = imports.acquire({ kind: 'owner' });
     const statuses = () => Promise.all(servers.map((server) => dryRunStatus(server)));
     expect(await statuses()).toEqual([503, 503]);
-    release?.();
+    release();
     expect([await dryRunStatus(servers[0]), await dryRunStatus(servers[1])]).toEqual([200, 200]);
-  });
-
-  it('releases each slot only once', () => {
-    const limit = createConcurrencyLimit(2);
-    const one = limit.tryAcquire();
-    const two = limit.tryAcquire();
-    expect(limit.tryAcquire()).toBeNull();
-    one?.();
-    one?.();
-    expect([limit.tryAcquire() === null, limit.tryAcquire()]).toEqual([false, null]);
-    two?.();
   });
 });
 

@@ -73,11 +73,6 @@ type ImportRoute = {
 /** The contract's response type, with readonly lists. */
 type ImportReply = Pick<ImportResponse, 'kind' | 'applied'> & ReturnType<typeof toApiSummary>;
 
-const tooManyImports = () =>
-  new HttpError(503, 'Too many imports are in progress. Try again shortly.', {
-    'retry-after': '2',
-  });
-
 /**
  * Uses a separate scope, because files exceed the normal body limit and are not always JSON.
  * @param limit shared with the workstation's other servers
@@ -94,10 +89,9 @@ export function registerImports(app: FastifyInstance, limit: ConcurrencyLimit): 
     // The file dominates memory use, so hold the slot from before the upload until processing ends, even if
     // the client disconnects.
     child.addHook('onRequest', (request, reply, next) => {
-      const release = limit.tryAcquire();
-      if (release !== null)
-        onResponseClosed(reply.raw, () => void Promise.allSettled([work.get(request)]).then(release));
-      next(release === null ? tooManyImports() : undefined);
+      const release = limit.acquire(request.workstation.principal);
+      onResponseClosed(reply.raw, () => void Promise.allSettled([work.get(request)]).then(release));
+      next();
     });
     child.setErrorHandler((error) => {
       throw toUploadError(error);

@@ -7,15 +7,14 @@ import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed, streamBody } from '../responses.ts';
-import { MAX_EXPORTS, tooManyExports } from './exports.ts';
+import { EXPORTS } from './exports.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 export function registerReports(app: ZodApp): void {
-  const limit = createConcurrencyLimit(MAX_EXPORTS);
+  const limit = createConcurrencyLimit({ ...EXPORTS, of: 'reports' });
   /** Takes a slot until the response closes, and returns a signal that aborts then. */
   const admit = (reply: FastifyReply): AbortSignal => {
-    const release = limit.tryAcquire();
-    if (release === null) throw tooManyExports();
+    const release = limit.acquire(reply.request.workstation.principal);
     const closed = new AbortController();
     onResponseClosed(reply.raw, () => {
       release();

@@ -20,6 +20,7 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable, type Workstation } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
+import { onResponseClosed } from '../responses.ts';
 import { findRecord } from './collections.ts';
 import { problemToHttpError, refusalToHttpError, translatorFor } from './errors.ts';
 import { LIBRARY_STATUS } from './files.ts';
@@ -69,7 +70,14 @@ function registerRoute<N extends ServiceRequest, Body>(
       const { id } = request.params;
       if (route.requires) await REQUIRE[route.requires](workstation, id);
       const author = hasOperator ? { operator: headers.operator } : {};
-      const result = await workstation.request(name, route.toParams(id, request.body as Body), author);
+      const left = new AbortController();
+      onResponseClosed(reply.raw, () => left.abort());
+      const result = await workstation.request(
+        name,
+        route.toParams(id, request.body as Body),
+        author,
+        left.signal,
+      );
       if (isTest) return result;
       if (isFailed(result)) throw failedToHttpError(result, workstation.shop);
       if (response === 'empty') return reply.code(204).send();

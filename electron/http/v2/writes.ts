@@ -6,6 +6,7 @@
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
 import { isJsonObject } from '#shared/contract/json-object.ts';
+import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
 import { type KindName, RECORDS, Settings, writeResponseSchema } from '#shared/contract/v2.ts';
 import type { Statuses } from '#shared/domain/preflight/facts.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
@@ -132,6 +133,7 @@ export function registerWrites(app: ZodApp): void {
   const anyResult = writeResponseSchema(z.union([...Object.values(RECORDS), Settings]));
   app.post('/api/v2/commands', {
     config: OWN_RECORDS,
+    bodyLimit: MAX_CHANGE_BYTES,
     schema: {
       summary: 'Run any command, or an atomic batch of commands.',
       description: '`type` selects the command. A single command that creates a record returns 201.',
@@ -153,6 +155,7 @@ export function registerWrites(app: ZodApp): void {
       method,
       url: path,
       config: OWN_RECORDS,
+      ...(kind === 'orders' && { bodyLimit: MAX_CHANGE_BYTES }),
       schema: {
         summary,
         params,

@@ -37,7 +37,8 @@ export function createStoreShop(cert: string) {
       },
     });
   let service = createService();
-  const send = (action: unknown) => service.handlers.stores(StoreAction.parse(action), {});
+  const send = (action: unknown, signal?: AbortSignal) =>
+    service.handlers.stores(StoreAction.parse(action), {}, signal);
   async function poll() {
     for (const id of shop.stores.keys()) await send({ action: 'poll', id });
   }

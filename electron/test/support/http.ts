@@ -4,7 +4,7 @@ import { request as nodeRequest } from 'node:http';
 import { startHttp } from '../../http/server.ts';
 import type { HttpServer } from '../../http/server.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
-import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
+import { createConcurrencyLimit, IMPORTS } from '../../http/concurrency-limit.ts';
 import { createSolo } from './solo.ts';
 import type { Solo } from './solo.ts';
 import { testAuthenticator } from '../../http/auth/testing/sessions.ts';
@@ -21,7 +21,7 @@ export type TestServer = Readonly<{
 
 export async function serveSolo(
   uiDirectory: string | null = null,
-  imports = createConcurrencyLimit(),
+  imports = createConcurrencyLimit(IMPORTS),
   noAuth = true,
 ): Promise<TestServer> {
   const solo = createSolo();

@@ -8,7 +8,7 @@ import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { type LanCertificate, createSelfSignedSource } from '../../http/lan/certificate.ts';
 import { type LanServer, type LanOptions, startLanServer } from '../../http/lan/server.ts';
-import { createConcurrencyLimit } from '../../http/concurrency-limit.ts';
+import { createConcurrencyLimit, IMPORTS } from '../../http/concurrency-limit.ts';
 import { createSolo, type Solo } from './solo.ts';
 import { testAuthenticator } from '../../http/auth/testing/sessions.ts';
 import type { Authenticator } from '../../http/auth/authenticator.ts';
@@ -42,7 +42,7 @@ export async function serveLan(options: Partial<LanOptions> = {}): Promise<LanTe
     uiDirectory: null,
     build: 'test',
     auth,
-    imports: createConcurrencyLimit(),
+    imports: createConcurrencyLimit(IMPORTS),
     certificate: () => Promise.resolve(certificate),
     names: () => ({ addresses: ['127.0.0.1'], names: ['cnc-pc.local'] }),
     log,

@@ -82,11 +82,14 @@ export const DeliveryProblem = z.object({
     'rejected',
     'rateLimited',
     'badResponse',
+    'tooManyOrders',
     'secretMissing',
     'keyMissing',
     'loopbackOnly',
   ]),
-  detail: reportedText().meta({ description: 'An HTTP or SMTP status, or a system error code, or empty.' }),
+  detail: reportedText().meta({
+    description: 'An HTTP or SMTP status, a system error code, a limit, or empty.',
+  }),
 });
 export type DeliveryProblem = z.output<typeof DeliveryProblem>;
 

@@ -37,7 +37,7 @@ import {
 import { MadeOfInput } from './stock.ts';
 
 /** The longest lists that a command can have. */
-const MAX_ITEMS = 200;
+const MAX_ITEMS = MAX_ORDER_LINES;
 const MAX_JOBS = 32;
 /** Far enough below the largest exact integer for sums and products to stay exact. */
 const Amount = Count.max(1e9);

@@ -8,7 +8,7 @@ import { Note, requiredLine } from '../text.ts';
 export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
 export type OrderState = (typeof ORDER_STATES)[number];
 
-export const MAX_ORDER_LINES = 100;
+export const MAX_ORDER_LINES = 1_000;
 export const MAX_PRODUCT_PARTS = 20;
 export const MAX_SKU = 80;
 

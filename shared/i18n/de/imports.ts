@@ -225,6 +225,8 @@ export const imports: Translation<typeof english> = {
       spools: 'Spulen',
       slots: 'Spulenplätze',
       tags: 'Merkmale',
+      lines: 'Positionen je Bestellung',
+      entries: 'Einträge',
       nozzles: 'Düsen',
       materials: 'Materialien',
       colours: 'weitere Farben',

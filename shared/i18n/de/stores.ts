@@ -51,6 +51,8 @@ export const stores: Translation<typeof english> = {
   },
   ignore: 'Auch bei künftigen Bestellungen aus Onlineshops weglassen',
   readyNote: 'PrintRaft: Teile fertig',
+  tooManyOrders:
+    'Der Onlineshop listet mehr als die höchstens möglichen {{max}} Bestellungen auf einmal. Alte Bestellungen dort abschließen.',
   problems: {
     unauthorized: 'Der Onlineshop lehnt den Schlüssel ab. Prüfen, ob er stimmt und Bestellungen lesen darf.',
     rejected:
@@ -75,7 +77,8 @@ export const stores: Translation<typeof english> = {
       conflict: 'Bestellung weicht vom Onlineshop ab',
     },
     details: {
-      unreadable: '{{orders}}: im Onlineshop nachsehen und dort korrigieren oder von Hand eingeben.',
+      unreadable:
+        '{{orders}}: im Onlineshop nachsehen und dort korrigieren oder von Hand eingeben. Möglich sind höchstens 1.000 Positionen.',
       otherStatus:
         '{{orders}}: Es wird nichts gedruckt. Falls doch nötig, im Onlineshop auf „In Bearbeitung“ setzen.',
       printed:

@@ -225,6 +225,8 @@ export const imports = {
       spools: 'spools',
       slots: 'slots',
       tags: 'tags',
+      lines: 'lines in one order',
+      entries: 'entries',
       nozzles: 'nozzles',
       materials: 'materials',
       colours: 'additional colours',

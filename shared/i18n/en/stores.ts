@@ -45,6 +45,8 @@ export const stores = {
   },
   ignore: 'Leave it out of future orders from online stores too',
   readyNote: 'PrintRaft: parts ready',
+  tooManyOrders:
+    'The store lists more than {{max}} orders at once, which is the limit. Complete the old ones there.',
   problems: {
     unauthorized: 'The store refused the key. Check it, and that it may read orders.',
     rejected:
@@ -66,7 +68,8 @@ export const stores = {
       conflict: 'Order differs from the store',
     },
     details: {
-      unreadable: '{{orders}}: look it up in the store, and correct it there or enter it by hand.',
+      unreadable:
+        '{{orders}}: look it up in the store, and correct it there or enter it by hand. The limit is 1,000 lines.',
       otherStatus: '{{orders}}: nothing is printed. Set it to “Processing” in the store if it should be.',
       printed:
         '{{orders}}: cancelled, refunded or reduced in the store. Parts not yet delivered go to stock.',

@@ -78,7 +78,11 @@ export function serveEvents(
       const accept = async () => {
         if (token === undefined) throw new HttpError(404, 'There is no WebSocket at this path.');
         const caller = await authenticate(request, token);
-        if (clients.size >= MAX_SOCKETS) throw new HttpError(503, 'Too many Spoolman clients are connected.');
+        if (clients.size >= MAX_SOCKETS)
+          throw new HttpError(
+            503,
+            `The limit of ${MAX_SOCKETS} connected Spoolman clients has been reached.`,
+          );
         // Printers are switched off without closing their connection.
         request.socket.setKeepAlive(true, KEEP_ALIVE_MS);
         sockets.handleUpgrade(request, stream, head, (socket) => open(socket, topic, caller));
