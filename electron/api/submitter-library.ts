@@ -26,9 +26,9 @@ export function submitterLibrary(
       const file = await find(id);
       return { ...(await workstation.library.openContent(id)), file };
     },
-    async openGeometry(id, placement) {
+    async openGeometry(id, placement, author) {
       const file = await find(id);
-      return { ...(await workstation.library.openGeometry(id, placement)), file };
+      return { ...(await workstation.library.openGeometry(id, placement, author)), file };
     },
     async openThumbnail(id, plateIndex) {
       await find(id);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { file, fileId } from '../domain/testing/files.ts';
 import { order } from '../domain/testing/orders.ts';
-import { PEOPLE, SUBMITTER, user } from '../domain/testing/people.ts';
+import { PEOPLE, sentBy, SUBMITTER, user } from '../domain/testing/people.ts';
 import { ShopFixture } from '../domain/testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { ENGLISH } from '../i18n/translator.ts';
@@ -28,7 +28,7 @@ it('says who sent each sliced file, with its weight and time', () => {
 });
 
 it('says who sent a model, and has its weight and time once it is sliced', () => {
-  const shop = new ModelShop().do(...PEOPLE);
+  const shop = sentBy(SUBMITTER, new ModelShop()).do(...PEOPLE);
   shop
     .as(SUBMITTER)
     .do(order('O', [{ fileId: CLIP, quantity: 5, material: 'PLA' }]))

@@ -4,6 +4,7 @@ import type { Filament } from '../domain/model.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { formatBlockers } from './blocker-messages.ts';
 import { USUAL_DIAMETER_UM } from '../domain/filaments/schema.ts';
+import { MAX_COPIES } from '../domain/quantities.ts';
 
 type Params<C extends RefusalCode> = Extract<Refusal, { code: C }>['params'];
 
@@ -60,7 +61,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
     t(`refusals.fileIncomplete.${second === undefined ? first : 'both'}`, { file }),
   fileDeleted: ({ t }, { job }) => t('refusals.fileDeleted', { job }),
   partsConflict: ({ t, number }, { copies }) => t('refusals.partsConflict', { copies: number(copies) }),
-  tooManyPlates: ({ t, number }, { copies }) => t('refusals.tooManyPlates', { copies: number(copies) }),
+  tooManyPlates: ({ t, number }, { copies }) =>
+    t('refusals.tooManyPlates', { copies: number(copies), max: number(MAX_COPIES) }),
   tooManyRejects: ({ t }, { job, goodParts }) =>
     goodParts === 0
       ? t('refusals.noGoodParts', { job })

@@ -171,7 +171,7 @@ describe('server', () => {
   it('limits concurrent streams and frees a slot on disconnect', async () => {
     const clients = await Promise.all(Array.from({ length: MAX_STREAMS }, () => openAndWait()));
     const tooMany = await call(served, 'GET', '/api/v2/events');
-    expect([tooMany.status, tooMany.headers.get('retry-after')]).toEqual([503, '10']);
+    expect([tooMany.status, tooMany.headers.get('retry-after')]).toEqual([503, '2']);
     expect(served.solo.watchers).toBe(SERVER_WATCHERS);
     clients[0]?.close();
     await eventually(async () => {

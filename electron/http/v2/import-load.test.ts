@@ -108,7 +108,7 @@ describe('concurrent imports', () => {
     const { headers, body } = await importFile('printers', CSV);
     expect([headers.get('retry-after'), body.detail]).toEqual([
       '2',
-      expect.stringMatching(/Too many imports/),
+      expect.stringMatching(/The limit of 3 imports at a time/),
     ]);
     expect(served.solo.shop.printers.size).toBe(0);
     // Disconnecting frees the slots.

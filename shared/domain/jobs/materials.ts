@@ -21,7 +21,7 @@ export const Tool = z
 export const perTool = <S extends z.ZodType<{ tool?: number | undefined }>>(item: S) =>
   z
     .array(item)
-    .max(MAX_TOOLS, `must be at most ${MAX_TOOLS}`)
+    .max(MAX_TOOLS, `must be at most ${MAX_TOOLS} materials`)
     .refine(
       (items) => new Set(items.map(({ tool }, position) => tool ?? position)).size === items.length,
       'must not repeat a tool',

@@ -227,7 +227,10 @@ export const mergeParts = command(
     summary: 'Merge other parts into this one, with their plates, stock, jobs, orders and products.',
   },
   ById.extend({
-    parts: z.array(Id).min(1, 'must not be empty').max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES}`),
+    parts: z
+      .array(Id)
+      .min(1, 'must not be empty')
+      .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} parts`),
     name: Name.optional(),
   }),
   (draft, { id, parts, name }) => {

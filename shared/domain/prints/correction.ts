@@ -40,7 +40,7 @@ export const correctPrint = command(
   ById.extend({
     usage: z
       .array(FigureEdit)
-      .max(MAX_FIGURES, `must be at most ${MAX_FIGURES}`)
+      .max(MAX_FIGURES, `must be at most ${MAX_FIGURES} entries`)
       .optional()
       .meta({ description: 'All its figures. One that is left out is removed.' }),
     seen: z.array(BookedFigure).max(MAX_FIGURES).optional().meta({

@@ -11,11 +11,12 @@ export const libraryErrors: Translation<typeof english> = {
   notModel: 'Das ist eine Druckdatei, kein Modell.',
   emptyModel: 'Dieses Modell enthält keine druckbare Form. Bitte das Teil auswählen und erneut exportieren.',
   modelTooComplex:
-    'Dieses Modell ist zu detailliert. Bitte mit weniger als 5 Millionen Dreiecken exportieren.',
+    'Dieses Modell ist zu detailliert. Die Grenzen sind 5 Millionen Dreiecke, 250 MB bei STEP und 2 Minuten. Bitte gröber exportieren.',
   unsupportedFile:
     'Das ist weder eine Druckdatei (.gcode, .bgcode, .gcode.3mf, .ufp) noch ein Modell (.stl, .3mf, .obj, .step).',
   damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut exportieren.',
-  unsafeArchive: 'Das Archiv wurde abgelehnt, weil es unsichere Pfade enthält oder entpackt zu groß wäre.',
+  unsafeArchive:
+    'Das Archiv wurde abgelehnt, weil es unsichere Pfade oder mehr als 64 Platten enthält oder entpackt über 8 GB oder das 200-Fache seiner Größe hätte.',
   diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
   fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',

@@ -39,7 +39,8 @@ export const refusals: Translation<typeof english> = {
 
   partsConflict:
     'Die Zahl der Drucke ({{copies}}) ergibt sich aus den benötigten Teilen: bitte diese ändern.',
-  tooManyPlates: 'Das wären {{copies}} Platten: bitte auf mehrere Aufträge verteilen.',
+  tooManyPlates:
+    'Das wären {{copies}} Platten, ein Auftrag kann aber nur {{max}} haben: bitte auf mehrere Aufträge verteilen.',
   archived: '{{job}} ist archiviert. Teile lassen sich nur ohne Angabe eines Drucks aussortieren.',
   noGoodParts: 'Von {{job}} gibt es keine fertigen Teile zum Aussortieren.',
   tooManyRejects_one: 'Hier lässt sich nur ein Teil von {{job}} aussortieren.',

@@ -6,11 +6,13 @@ export const libraryErrors = {
   notSliced: 'This file has not been sliced. Slice it, export the G-code or sliced plate, and add that file.',
   notModel: 'This is a sliced file, not a model.',
   emptyModel: 'This model has no shape to print. Export it again with the part selected.',
-  modelTooComplex: 'This model is too detailed to read. Export it with fewer than 5 million triangles.',
+  modelTooComplex:
+    'This model is too detailed to read. The limits are 5 million triangles, 250 MB of STEP and 2 minutes. Export a coarser one.',
   unsupportedFile:
     'This is neither a sliced file (.gcode, .bgcode, .gcode.3mf, .ufp) nor a model (.stl, .3mf, .obj, .step).',
   damagedFile: 'The file is incomplete or damaged. Export it again.',
-  unsafeArchive: 'The archive was refused because it has unsafe paths or unpacks to an excessive size.',
+  unsafeArchive:
+    'The archive was refused because it has unsafe paths or more than 64 plates, or unpacks to more than 8 GB or 200 times its size.',
   diskFull: 'There is not enough disk space for this file on this computer.',
   uploadInterrupted: 'The upload was interrupted. Add the file again.',
   fileNotFound: 'This file is not in the library.',

@@ -33,7 +33,7 @@ export const refusals = {
   fileDeleted: '{{job}} would need a file that has been deleted. Add the file again first.',
 
   partsConflict: 'The number of copies ({{copies}}) follows from the parts wanted. Change the parts instead.',
-  tooManyPlates: 'That would take {{copies}} plates. Split it into several jobs.',
+  tooManyPlates: 'That would take {{copies}} plates, and a job can have {{max}}. Split it into several jobs.',
   archived: '{{job}} is archived. Reject its parts without choosing a print.',
   noGoodParts: 'There are no finished parts of {{job}} to reject.',
   tooManyRejects_one: 'Only one part of {{job}} can be rejected here.',

@@ -1,5 +1,7 @@
 /** Signing in, roles, approval and the access settings. */
 import type { SettingsSection } from '#renderer/shell/route.ts';
+import { uploadFile } from '#electron/cli/demo/demo-api.ts';
+import { BOOKEND_OBJ } from '#electron/cli/demo/sample-model.ts';
 import { seedShop } from '#electron/cli/demo/demo-fill.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
@@ -32,6 +34,16 @@ export async function addPeople(origin: string): Promise<void> {
   const own = await fetch(`${origin}/api/v2/jobs`, { headers: { authorization: `Bearer ${token}` } });
   const { items } = (await own.json()) as Readonly<{ items: readonly Readonly<{ id: string }>[] }>;
   await seedAsOwner(origin, [{ type: 'job.decline', id: items[1]?.id ?? '', reason: 'Needs supports.' }]);
+  const headers = { authorization: `Bearer ${token}` };
+  const fileId = await uploadFile(
+    { url: origin, headers },
+    'bookend.obj',
+    'School',
+    Buffer.from(BOOKEND_OBJ),
+  );
+  await seedShop(origin, [{ type: 'order.create', customer: 'Chiara', lines: [{ fileId, quantity: 2 }] }], {
+    headers,
+  });
 }
 
 async function signOut({ page, see }: PageDriver): Promise<void> {
@@ -143,6 +155,12 @@ export const ACCESS: readonly Scene[] = [
     stage: 'people',
     screen: 'jobs',
     act: ({ button }) => button('Approve').focus(),
+  },
+  {
+    name: 'access-today',
+    stage: 'people',
+    screen: 'today',
+    act: ({ button }) => button('Decline order').focus(),
   },
   { name: 'access-activity', stage: 'people', screen: 'activity', act: ({ see }) => see('.activity') },
   { name: 'access-submitter', stage: 'people', screen: 'jobs', act: signInAs('Chiara') },
