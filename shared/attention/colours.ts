@@ -7,6 +7,7 @@ import type { Job, JobMaterial } from '../domain/model.ts';
 import { findPlate } from '../domain/parts/plates.ts';
 import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
 import { about, type ItemOf, SHOP } from './item.ts';
+import { otherShade } from '../domain/filaments/shades.ts';
 
 /** One question for each colour that the shop does not keep, if it has the material in another. */
 export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
@@ -31,6 +32,7 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
     action: 'allowAnyColour',
     material: group[0]?.entry.material ?? null,
     colour: group[0]?.entry.colour ?? null,
+    shade: group[0] && otherShade(shop.filaments.values(), group[0].entry)?.colour,
     jobs: group.map(({ job }) => ({ id: job.id, name: job.name })),
   }));
 }

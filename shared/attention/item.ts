@@ -200,6 +200,10 @@ export const ITEM_SCHEMAS = [
   item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
   item('colour', ['allowAnyColour'], 'Jobs wait for their file’s colour, which the shop does not keep.', {
     ...Content.shape,
+    shade: z
+      .string()
+      .optional()
+      .meta({ description: 'The colour of a filament in stock that has the same hue.' }),
     jobs: z.array(Named),
   }),
   item('approval', ['approve'], 'A job waits for approval.', {

@@ -197,10 +197,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     case 'colour': {
       const jobs = formatNames(translator, distinct(namesOf(item.jobs)));
-      return [
-        t('attention.titles.colour'),
-        t('attention.noColour', { wants: formatMaterial(translator, item), jobs }),
-      ];
+      const wants = formatMaterial(translator, item);
+      return item.shade === undefined
+        ? [t('attention.titles.colour'), t('attention.noColour', { wants, jobs })]
+        : [t('attention.titles.shade'), t('attention.otherShade', { wants, jobs, has: item.shade })];
     }
     case 'approval':
       return [

@@ -136,6 +136,8 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t('blockers.grams', { spool, wants: grams(wantsMg), free: grams(Math.max(0, freeMg)) });
     }
     case 'shortfall':
+      if (blocker.shade !== undefined)
+        return t('blockers.otherShade', { wants: product(blocker), has: blocker.shade });
       return t('blockers.shortfall', {
         short: translator.roundedWeight(blocker.shortMg),
         product: product(blocker),

@@ -92,7 +92,6 @@ const EXAMPLES: FileIssueParams = {
   filamentSkipped: {},
   noSuchColumn: { header: 'Bin' },
   noSuchField: { field: 'shelf', fields: 'ID, Note' },
-  totalImmutable: {},
   slotNeedsPrinter: {},
   cannotEndJob: {},
   initialWeightMissing: {},

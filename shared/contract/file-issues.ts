@@ -73,7 +73,6 @@ type SimpleIssues = Readonly<{
   productMismatch: Readonly<{ filament: string; product: string }>;
   materialImmutable: Readonly<{ material: string }>;
   filamentImmutable: Readonly<{ filament: string }>;
-  totalImmutable: NoParams;
   totalAssumed: Readonly<{ grams: number }>;
   implausibleTotal: Readonly<{ total: number }>;
   implausibleRemaining: Readonly<{ total: number; left: number }>;

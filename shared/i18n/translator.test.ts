@@ -41,3 +41,8 @@ it.each([
   const { t } = withNames(createTranslator({ language, locale: language }), { host: 'Office' });
   expect(t('health.warnings.diskStalled')).toMatch(expected);
 });
+
+it('calls a slot what its printer calls it', () => {
+  const { t } = withNames(ENGLISH, { slotName: (_, slot) => `A${slot}` });
+  expect(t('filament.place.inSlot', { printer: 'P1S', slot: 2 })).toBe('In P1S, slot A2');
+});

@@ -8,6 +8,8 @@ import type { ResolvedLocale } from './language.ts';
 /** What to call a record, given its id, or a printer model, given a slicer's id for it. */
 export type Names = Readonly<
   Record<`${'printer' | 'job' | 'print' | 'spool' | 'filament' | 'model'}Name`, (id: string) => string> & {
+    /** The printer's own name for a slot, such as `A1`, or else its number. Null for a printer's only slot. */
+    slotName: (printer: string, slot: number) => string | null;
     /** On a phone or tablet, the workstation that serves the page. Texts name it instead of saying "this computer". */
     host?: string | undefined;
   }
@@ -51,6 +53,7 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     jobName: (id) => id,
     printName: (id) => id,
     spoolName: (id) => id,
+    slotName: (_, slot) => (slot === 1 ? null : String(slot)),
     filamentName: (id) => id,
     modelName: (id) => id,
     ...createFormats(locale, catalogue.t, isolate),
@@ -59,7 +62,7 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
 
 /**
  * Returns a translator that shows records by name, also where the `printer`, `job`, `print` or `spool` parameter of a
- * text is an id.
+ * text is an id, or its `slot` is a number of that printer's.
  * @param translator from `createTranslator`, which shows their ids
  */
 export function withNames(translator: Translator, names: Partial<Names>): Translator {
@@ -72,6 +75,9 @@ export function withNames(translator: Translator, names: Partial<Names>): Transl
       const id = given?.[kind];
       if (typeof id === 'string') params = { ...params, [kind]: named[`${kind}Name`](id) };
     }
+    const { printer, slot } = given ?? {};
+    if (typeof printer === 'string' && typeof slot === 'number')
+      params = { ...params, slot: named.slotName(printer, slot) ?? slot };
     const text = lookUp(key, params);
     return names.host ? NAME_HOST[named.language](text, named.isolate(names.host)) : text;
   };

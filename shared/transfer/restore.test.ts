@@ -281,3 +281,15 @@ it('restores a spool’s RFID tag, from a full export and from CSV', () => {
   importCsv('spools', 'ID,RFID tag\nS2,00A1B2', fromCsv);
   expect(['S1', 'S2'].map((id) => fromCsv.spools.get(id)?.tag)).toEqual(['', '00A1B2']);
 });
+
+it('keeps a weight marked "about" until the spool is weighed', () => {
+  const source = new ShopFixture().do(spool('S1'));
+  const file = exported(source).replace('"weightDoubts":[]', '"weightDoubts":["unwatched"]');
+  const target = new ShopFixture();
+  restore(file, target);
+  target.do({ type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' });
+  target.do({ type: 'spool.move', id: 'S1', printer: 'P' });
+  expect(target.spools.get('S1')?.weightDoubts).toEqual(['unwatched']);
+  target.do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 });
+  expect(target.spools.get('S1')?.weightDoubts).toEqual([]);
+});

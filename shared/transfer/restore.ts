@@ -186,6 +186,7 @@ class RestorePlanner {
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
     // Jobs are created in queue order, so their sort dates are enough to reproduce it.
     if (table === 'jobs') given.push(['orderDueAt', row['orderDueAt']]);
+    if (table === 'spools') given.push(['weightDoubts', row['weightDoubts']]);
     // The library knows how many a plate makes.
     if (dryRun.shop.files.has(String(row['fileId']))) given.push(['partsPerPlate', undefined]);
     const {

@@ -28,6 +28,7 @@ const RECORDS: readonly CommandInput[] = [
       filament: { product: PRODUCT },
       totalMg: 1_000_000,
       remainingMg: 900_000 - n * 73_000,
+      weightDoubts: n % 2 === 0 ? ['unwatched', 'estimated'] : [],
     },
     { type: 'spool.move', id: `S-000${n + 1}`, printer: id },
   ]),

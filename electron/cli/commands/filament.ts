@@ -10,6 +10,7 @@ import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
 import { formatGrams, NONE } from '../format.ts';
 import { argument, choiceOption, flagOption, gramsOption, textOption } from '../options.ts';
+import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 
 const Stock = z.object({ filament: z.string(), remainingMg: z.int(), freeMg: z.int(), missingMg: z.int() });
 
@@ -109,7 +110,8 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
         retired: filter.state === 'retired',
       });
       const products = await shop.table('filaments', Filament);
-      const printerName = printerNames(await shop.table('printers', Printer));
+      const printers = await shop.table('printers', Printer);
+      const printerName = printerNames(printers);
       const rows = found.map((spool) => {
         const { maker = '', material = '', colour = '' } = products.get(spool.filament) ?? {};
         return { ...spool, maker, material, colour, state: getSpoolState(spool) };
@@ -126,7 +128,7 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
         LOCATION: (spool) =>
           spool.printer === null
             ? spool.location || NONE
-            : `${printerName(spool.printer)}, slot ${spool.slot ?? 1}`,
+            : `${printerName(spool.printer)}, slot ${slotLabel(printers.get(spool.printer), spool.slot ?? 1)}`,
       });
     },
   });
@@ -151,7 +153,9 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
       if (to.slot !== undefined && to.printer === undefined) throw new UsageError('--slot needs --printer.');
       const printer = to.printer === undefined ? undefined : await writer().findPrinter(to.printer);
       await writer().execute({ type: 'spool.move', id, ...to, printer: printer?.id }, Spool);
-      const place = printer ? `${printer.name}, slot ${to.slot ?? 1}` : (to.location ?? 'storage');
+      const place = printer
+        ? `${printer.name}, slot ${slotLabel(printer, to.slot ?? 1)}`
+        : (to.location ?? 'storage');
       printSuccess(`Moved spool ${id} to ${place}.`, { id });
     },
   });

@@ -39,6 +39,9 @@ export const Shortfall = z.object({
   material: text,
   colour: text.nullable().meta({ description: 'Null if any colour will do.' }),
   shortMg: mg,
+  shade: text
+    .optional()
+    .meta({ description: 'The colour of a filament in stock that is another shade of it.' }),
 });
 
 export const Shortage = Shortfall.extend({

@@ -45,6 +45,8 @@ type CommandFormProps<Body> = Readonly<{
   edits?: boolean;
   /** Builds the command from the validated body. `changed` reports whether a field was edited. */
   command: (body: Body, changed: (field: string) => boolean) => CommandInput;
+  /** What to ask about input that is valid, but probably a slip. Submitting it again answers yes. */
+  question?: (body: Body, changed: (field: string) => boolean) => string | null;
   /** Handles input that must stay out of the command and the draft. Each step returns whether it succeeded. */
   followUp?: Readonly<{ validate: () => Promise<boolean>; send: (id: string) => Promise<boolean> }>;
   /** Acts on a printer before the command, which is sent only if this resolves with true. It shows its own failure. */
@@ -87,6 +89,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const [unconfirmed, setUnconfirmed] = useState<UnconfirmedCommand | null>(draft?.unconfirmed ?? null);
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState<string | null>(formatDraftWarning(translator, draft));
+  const [asked, setAsked] = useState<string | null>(null);
   const { getValues, setError } = form;
 
   /** The user may have closed this dialog and opened another while the command was in flight. */
@@ -137,7 +140,15 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     }
   };
 
+  const changed = (field: string) => getValues(field) !== defaults[field];
+
   const onValid = async (body: Body) => {
+    const question = props.question?.(body, changed) ?? null;
+    setAsked(question);
+    if (question !== null && question !== asked) {
+      setMessage(null);
+      return;
+    }
     if (props.followUp && !(await props.followUp.validate())) return;
     if (props.before) {
       setBusy(true);
@@ -146,7 +157,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
         return;
       }
     }
-    await send({ key: newKey(), command: command(body, (field) => getValues(field) !== defaults[field]) });
+    await send({ key: newKey(), command: command(body, changed) });
   };
 
   return (
@@ -161,6 +172,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
           ref={element}
           noValidate
           aria-describedby={messageId}
+          onChange={() => setAsked(null)}
           onSubmit={(event) => {
             event.preventDefault();
             if (busy) return;
@@ -184,7 +196,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
             </fieldset>
           )}
           <FormHealth fields={children !== undefined} />
-          <FormError id={messageId} message={message} />
+          <FormError id={messageId} message={message ?? asked} />
           <footer className="modal-foot">
             <CloseButton />
             <SubmitButton
@@ -192,7 +204,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
               busy={busy}
               isBlocked={busy || unconfirmed ? undefined : props.isBlocked}
             >
-              {unconfirmed ? t('forms.checkAgain') : submit}
+              {unconfirmed ? t('forms.checkAgain') : asked === null ? submit : t('forms.saveAnyway')}
             </SubmitButton>
           </footer>
         </form>

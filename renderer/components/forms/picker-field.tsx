@@ -125,8 +125,8 @@ function List({ label, values, describe, chosen, highlighted, onHighlight, onSel
   const [search, setSearch] = useState('');
   const offered = useMemo(() => values().map(describe), [values, describe]);
   const isListed = chosen === '' || offered.some(({ value }) => value === chosen);
-  const all = pickerRows(isListed ? offered : [describe(chosen), ...offered], search, chosen);
-  const rows = all.filter(({ option }, position) => position < MAX_ROWS || option.value === chosen);
+  const all = pickerRows(isListed ? offered : [describe(chosen), ...offered], search);
+  const rows = all.filter((option, position) => position < MAX_ROWS || option.value === chosen);
   return (
     <Command
       className="picker"
@@ -152,9 +152,13 @@ function List({ label, values, describe, chosen, highlighted, onHighlight, onSel
         />
       </div>
       <Command.List label={t('tasks.picker.results')} hidden={rows.length === 0}>
-        {rows.map(({ key, option, count }) => (
-          <Command.Item key={key} value={toItem(option.value)} onSelect={() => onSelect?.(option.value)}>
-            <Option option={option} count={count} />
+        {rows.map((option) => (
+          <Command.Item
+            key={option.value}
+            value={toItem(option.value)}
+            onSelect={() => onSelect?.(option.value)}
+          >
+            <Option option={option} />
             <Check size={15} className="picker-check" data-chosen={option.value === chosen} />
           </Command.Item>
         ))}
@@ -167,8 +171,7 @@ function List({ label, values, describe, chosen, highlighted, onHighlight, onSel
   );
 }
 
-function Option({ option, count = 1 }: Readonly<{ option: PickerOption; count?: number }>) {
-  const { t } = useTranslator();
+function Option({ option }: Readonly<{ option: PickerOption }>) {
   const { icon, title, detail, amount } = option;
   return (
     <>
@@ -177,11 +180,7 @@ function Option({ option, count = 1 }: Readonly<{ option: PickerOption; count?: 
         <span className="wrap">{title}</span>
         {detail && <span className="wrap picker-detail">{detail}</span>}
       </span>
-      {amount && (
-        <span className="picker-amount">
-          {count > 1 ? t('tasks.picker.several', { number: count, amount }) : amount}
-        </span>
-      )}
+      {amount && <span className="picker-amount">{amount}</span>}
     </>
   );
 }

@@ -250,7 +250,10 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const was = change?.before ?? {};
   const is = change?.after ?? {};
   const id = filamentOn(change?.id ?? '');
-  const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
+  // A move within a printer does not list it, and the spool may have left it since.
+  const holder = text(is.printer) || (find(activity, 'printers')?.id ?? '');
+  const number = Number(is.slot ?? was.slot ?? 1);
+  const slot = translator.slotName(holder, number) ?? String(number);
   if (text(is.printer) !== '')
     return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
   if (is.printer === undefined && 'slot' in is) return t('activity.phrases.toSlot', { id, slot });

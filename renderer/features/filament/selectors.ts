@@ -18,13 +18,13 @@ export function freeMg(spool: Spool): number {
 
 /** Returns `In XL-1, slot 3` or the storage location, which may be empty. */
 export function formatSpoolLocation(
-  { t, number }: Translator,
+  { t, slotName }: Translator,
   { printer, slot, location }: Pick<Spool, 'printer' | 'slot' | 'location'>,
 ): string {
   if (printer === null) return location;
-  return slot === null || slot === 1
+  return slot === null || slotName(printer, slot) === null
     ? t('filament.place.inPrinter', { printer })
-    : t('filament.place.inSlot', { printer, slot: number(slot) });
+    : t('filament.place.inSlot', { printer, slot });
 }
 
 export const filamentsInOrder = weakMemo((filaments: Shop['filaments']): readonly Filament[] =>

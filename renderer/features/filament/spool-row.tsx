@@ -32,7 +32,9 @@ export const SpoolRow = memo(function SpoolRow({
       data-state={retired ? 'retired' : 'usable'}
     >
       <th role="rowheader" scope="row" className="spool-id">
-        <a href={routeHref('filament', id)}>{place || t('filament.spool.spool')}</a>
+        <a href={routeHref('filament', id)}>
+          <bdi>{place}</bdi> <bdi className={place ? 'muted id' : 'id'}>{id}</bdi>
+        </a>
       </th>
       <td role="cell" className="spool-level">
         <SpoolBar spool={spool} />

@@ -100,10 +100,14 @@ function SlotWithoutSpool({ printer: record, slot }: SlotProps) {
         </span>
         {isStated && (
           <Allowed needs="printer.setFilament">
-            <SlotButton icon={RefreshCcw} label={t('printers.slots.changeSlot', { slot })} onClick={change} />
+            <SlotButton
+              icon={RefreshCcw}
+              label={t('printers.slots.changeSlot', { printer, slot })}
+              onClick={change}
+            />
             <SlotButton
               icon={ArrowUpFromLine}
-              label={t('printers.slots.unloadSlot', { slot })}
+              label={t('printers.slots.unloadSlot', { printer, slot })}
               onClick={() =>
                 runCommand(
                   { type: 'printer.setFilament', id: printer, slot, filament: null },
@@ -124,8 +128,8 @@ function SlotWithoutSpool({ printer: record, slot }: SlotProps) {
         <button
           type="button"
           className="button quiet small"
-          aria-label={t('printers.slots.loadSlot', { slot })}
-          title={t('printers.slots.loadInto', { slot })}
+          aria-label={t('printers.slots.loadSlot', { printer, slot })}
+          title={t('printers.slots.loadInto', { printer, slot })}
           onClick={change}
         >
           <Plus size={13} />

@@ -4,14 +4,13 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import type { Print } from '#shared/domain/model.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
-import { SpoolPicker } from '../today/record-pickers.tsx';
+import { SpoolPicker } from '../today/spool-picker.tsx';
 import { rankedIds } from '../today/spool-ranking.ts';
 import { gramsInput, parseRows, rowField } from './correction-form.ts';
 
@@ -82,7 +81,7 @@ export function FigureFields({ print, defaults }: Props) {
                   ? numbered(t('usage.fields.spool'))
                   : t('usage.fields.spoolInSlot', { slot: slotLabel(printer, slot) })
               }
-              hint={joinFacts(values[spool], isProposed && t('usage.fields.proposed')) || undefined}
+              hint={isProposed ? t('usage.fields.proposed') : undefined}
               others={(value) => ({ value, title: value || t('history.noSpool') })}
               values={() => ['', ...choicesFor(figure?.spool ?? defaults[spool] ?? '')]}
             />

@@ -18,6 +18,7 @@ import { useSender } from '../printers/controls/use-sender.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { useDirectStart } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
+import { ShadeButton } from './shade-button.tsx';
 
 /** The items whose every action is one of the planner's cures. */
 type Curable = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
@@ -101,6 +102,8 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
     case 'chooseSpool':
       return <ChooseSpoolButton printer={id} slot={slot} />;
     case 'addSpool': {
+      if (job && cause && 'shade' in cause && cause.shade !== undefined)
+        return <ShadeButton jobs={[job.id]} colour={cause.colour} shade={cause.shade} />;
       const { material, colour } = cause && 'shortMg' in cause ? cause : {};
       return (
         <DialogButton needs="spool.create" dialog={{ form: 'spool.create', material, colour }}>

@@ -13,6 +13,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import type { LivePrinter } from '../../store/live/live-state.ts';
 import { estimateUsedMg } from '../printers/progress-selectors.ts';
 import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
+import { filamentToAdd, NEW_FILAMENT, newSpoolOf } from '../filament/new-spool.ts';
 
 const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
   print?.materials.filter((one) => one.spool === from || (one.spool === '' && one.slot === slot)) ?? [];
@@ -43,7 +44,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
 }
 
 /**
- * The ids of the spools that can go into a slot, best first.
+ * The picker's values for the spools that can go into a slot, best first.
  * @param keepsOld the old spool is not empty. During a pause it is offered too, since its filament may only have broken.
  */
 export function replacementsFor(
@@ -54,7 +55,12 @@ export function replacementsFor(
   keepsOld: boolean,
 ): string[] {
   const offersOld = keepsOld && live.status?.state === 'paused';
-  return rank(shop, live, feed, suggested, offersOld).ranked.map(({ spool }) => spool.id);
+  const { wish, ranked } = rank(shop, live, feed, suggested, offersOld);
+  const ids = ranked.map(({ spool }) => spool.id);
+  if (!wish.like || wish.like.retired) return ids;
+  // A new spool like the old one is likelier than any but those that would be chosen for the person.
+  const others = ranked.findIndex((one) => bestSpool([one], wish) === '');
+  return ids.toSpliced(others < 0 ? ids.length : others, 0, newSpoolOf(wish.like.id));
 }
 
 /** The spool to suggest after a run-out, or an empty string. */
@@ -96,7 +102,8 @@ export function changeValues(
     return print && job ? sum + estimateUsedMg(material, print, job, now) : sum;
   }, 0);
   return {
-    spool: bestSpool(ranked, wish),
+    spool:
+      bestSpool(ranked, wish) || (isEmpty && wish.like?.retired === false ? newSpoolOf(wish.like.id) : ''),
     retire: isEmpty ? 'yes' : '',
     usedMg: formatNumberInput(usedMg, decimal, 1_000),
   };
@@ -104,11 +111,19 @@ export function changeValues(
 
 type Mismatch = Readonly<{ kind: 'material' | 'colour'; has: string; wants: string }>;
 
-/** How a spool differs from the filament that it would continue. Null if no print uses the feed. */
-export function mismatchOf(shop: Shop, live: LivePrinter, feed: Feed, spool: string): Mismatch | null {
+/** How the form's spool differs from the filament that it would continue. Null if no print uses the feed. */
+export function mismatchOf(
+  shop: Shop,
+  live: LivePrinter,
+  feed: Feed,
+  { spool = '', material = '', colour = '' }: Partial<Values>,
+): Mismatch | null {
   const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id)?.filament);
   const old = filamentOf(feed.from);
-  const chosen = filamentOf(spool);
+  const isDescribed = spool === NEW_FILAMENT && material.trim() !== '' && colour.trim() !== '';
+  const described =
+    old && isDescribed ? { ...old, id: '', maker: '', material, colour, hex: null } : undefined;
+  const chosen = filamentOf(spool) ?? filamentToAdd(shop, spool) ?? described;
   const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;
   if (!old || !chosen || !isUsed || old.id === chosen.id || isInTurn(live.print, spool)) return null;
   if (familyOf(old) !== familyOf(chosen))

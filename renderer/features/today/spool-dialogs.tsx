@@ -28,21 +28,25 @@ import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { formatReported } from '../printers/slot-selectors.ts';
-import { SpoolPicker } from './record-pickers.tsx';
+import { SpoolPicker } from './spool-picker.tsx';
 import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds } from './spool-ranking.ts';
 import { allOf, isWholeChange, type Loaded, type Start } from './direct-start.ts';
 import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
 import { AlreadyDone } from './already-done.tsx';
+import { NEW_FILAMENT, resolveSpool } from '../filament/new-spool.ts';
 
 const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
+
+/** Whether the choice needs a material and colour. */
+const isDescribed = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
 
 const lacksFilament = ({
   spool,
   material,
   colour,
 }: Partial<Record<'spool' | 'material' | 'colour', string>>) =>
-  spool === NO_RECORD && !(material?.trim() && colour?.trim());
+  isDescribed(spool) && !(material?.trim() && colour?.trim());
 
 /** The values of `FilamentFields` for what a slot is known to hold. */
 function filamentValues(shop: Shop, printer: Printer, slot: number | null) {
@@ -50,10 +54,10 @@ function filamentValues(shop: Shop, printer: Printer, slot: number | null) {
   return { material: content?.material ?? 'PLA', colour: content?.colour ?? '' };
 }
 
-/** Asks for the material and colour, if no spool is chosen. */
+/** Asks for the material and colour, if the choice has none. */
 function FilamentFields({ slot = '' }: Readonly<{ slot?: number | '' }>) {
   const { t } = useTranslator();
-  if (useWatch<Values>({ name: `spool${slot}` }) !== NO_RECORD) return null;
+  if (!isDescribed(useWatch<Values>({ name: `spool${slot}` }))) return null;
   return (
     <>
       <MaterialField name={`material${slot}`} label={t('forms.fields.material')} width={3} />
@@ -168,11 +172,11 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       isBlocked={(values) =>
         lacksFilament(values) ||
         (values.anyway !== 'yes' &&
-          mismatchOf(useReplica.getState().tables, live, feedOf(values), values.spool ?? '')?.kind ===
-            'material')
+          mismatchOf(useReplica.getState().tables, live, feedOf(values), values)?.kind === 'material')
       }
-      command={({ spool, retire, usedMg, feed, material, colour }) => {
+      command={({ spool: chosen, retire, usedMg, feed, material, colour }) => {
         const { slot, from } = feedOf({ feed });
+        const { spool, add } = resolveSpool(useReplica.getState().tables, chosen, from, { material, colour });
         if (spool === NO_RECORD) {
           const state = {
             type: 'printer.setFilament',
@@ -186,8 +190,9 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
         }
         // Nobody changes a spool that is feeding, so this one has been there all along.
         if (from === null && live.status?.state === 'printing')
-          return { type: 'spool.move', id: spool, printer: id, slot };
+          return allOf(add, { type: 'spool.move', id: spool, printer: id, slot });
         return allOf(
+          add,
           {
             type: 'printer.changeSpool',
             id,
@@ -247,7 +252,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
   const feed = feedOf(values);
   const filamentOf = (spool: string | null) => tables.filaments.get(tables.spools.get(spool)?.filament);
   const old = filamentOf(feed.from);
-  const mismatch = mismatchOf(tables, live, feed, values.spool ?? '');
+  const mismatch = mismatchOf(tables, live, feed, values);
   const index = (feed.slot ?? 0) - 1;
   const occupant = current.loaded[index] ?? null;
   const choices = feeds.map(({ slot, from }, position) => {
@@ -274,6 +279,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
           inline
           name="spool"
           label={t('tasks.spool.new')}
+          replaces={feed.from}
           others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
           values={() => [
             ...replacementsFor(
@@ -387,7 +393,15 @@ export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slo
         ),
       )}
       isBlocked={(values) => answers(values).length === 0 || answers(values).some(lacksFilament)}
-      command={(values) => allOf(...answers(values).map((answer) => answerCommand(id, answer)))}
+      command={(values) =>
+        allOf(
+          ...answers(values).flatMap((answer) => {
+            const { material, colour } = answer;
+            const { spool, add } = resolveSpool(tables, answer.spool, answer.from, { material, colour });
+            return [add, answerCommand(id, { ...answer, spool })];
+          }),
+        )
+      }
     >
       <AlreadyDone when={rows.every(({ slot, from }) => (printer.loaded[slot - 1] ?? null) !== from)} />
       {rows.map((row) => (
@@ -410,6 +424,7 @@ function SlotField({ row, isOnly }: Readonly<{ row: SlotChoice; isOnly: boolean 
     <>
       <SpoolPicker
         inline={isOnly}
+        replaces={row.from}
         name={name}
         label={t('printers.slots.about', { slot: label, text: reported })}
         others={(value) => ({

@@ -36,6 +36,7 @@ import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { UnknownSkuMenu } from './unknown-sku.tsx';
+import { ShadeButton } from './shade-button.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -134,6 +135,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'slots':
       return <ChooseSpoolButton printer={id} />;
     case 'colour': {
+      if (item.shade !== undefined)
+        return <ShadeButton jobs={item.jobs.map((job) => job.id)} colour={item.colour} shade={item.shade} />;
       const edits = item.jobs.map((job): SingleInput => ({ type: 'job.edit', id: job.id, anyColour: true }));
       return (
         <Runs needs="jobs.manage" command={allOf(...edits.slice(0, MAX_BATCH))}>

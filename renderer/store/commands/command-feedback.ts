@@ -121,9 +121,10 @@ async function describeBatch(
   // Bad parts or a failure are what there is to say about a plate, whatever follows them.
   const isBadPlate = commands[0]?.type === 'job.reject' || commands[0]?.type === 'job.fail';
   const endsWithStart = commands.at(-1)?.type === 'job.start';
-  if (undo.length > 1 && records.size !== 1 && !isBadPlate && !endsWithStart)
+  const loadsNewSpool = commands[0]?.type === 'spool.create' && commands[1]?.type === 'printer.changeSpool';
+  if (undo.length > 1 && records.size !== 1 && !isBadPlate && !endsWithStart && !loadsNewSpool)
     return { id, subject: summarise(commands, undo.length), undo };
-  // Otherwise the batch concerns one record or prepares a start, so its last activity describes it best.
+  // Otherwise the batch concerns one record or prepares a start or a spool change, so its last activity describes it best.
   const activity = await readActivity(reader, isBadPlate ? begin + 1 : end);
   if (activity === null) return 'unread';
   // A start on a connected printer stays, so its spool and plate must too.

@@ -44,15 +44,21 @@ it('names the job that is being saved', () => {
   );
 });
 
-it('calls a spool by its filament, and by its place unless it is loaded', () => {
+it('calls a spool by its filament, by its label if another has that name too, and by its place unless it is loaded', () => {
   const spools = table(
     aSpool({ id: 'S-1', location: 'Shelf B' }),
     aSpool({ id: 'S-2', printer: 'P', slot: 1 }),
+    aSpool({ id: 'S-3', filament: 'red' }),
   );
-  useReplica.setState(({ tables }) => ({ tables: { ...tables, spools, filaments: table(aFilament()) } }));
+  useReplica.setState(({ tables }) => ({
+    tables: { ...tables, spools, filaments: table(aFilament(), aFilament({ id: 'red', colour: 'Red' })) },
+  }));
   const translator = withNames(ENGLISH, { spoolName });
-  expect(translator.t('forms.spool.move', { spool: 'S-1' })).toBe('Move spool PLA Galaxy Black (Shelf B)');
+  expect(translator.t('forms.spool.move', { spool: 'S-1' })).toBe(
+    'Move spool PLA Galaxy Black (S-1, Shelf B)',
+  );
+  expect(spoolName('S-3')).toBe('PLA Red');
   expect(formatRefusal(translator, { code: 'retired', params: { kind: 'spool', id: 'S-2' } })).toBe(
-    'Spool PLA Galaxy Black is retired.',
+    'Spool PLA Galaxy Black (S-2) is retired.',
   );
 });

@@ -6,6 +6,10 @@ import { modelName } from '#shared/domain/machines/models.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
 import { type Replica, useReplica } from './replica-store.ts';
+import { slotLabel } from '#shared/domain/machines/slot-states.ts';
+import type { Filament, Shop } from '#shared/domain/model.ts';
+import { isolateRtl } from '#shared/i18n/bidi.ts';
+import { weakMemo } from '../../lib/collections.ts';
 
 export const jobName = (id: string): string => useReplica.getState().tables.jobs.get(id)?.name ?? id;
 
@@ -23,19 +27,40 @@ export function filamentName(id: string): string {
   return filament ? productName(filament) : id;
 }
 
-/** `PLA Galaxy Black`, for sentences about the past, in which the spool's present place would mislead. */
-export function filamentOn(spool: string): string {
-  const { spools, filaments } = useReplica.getState().tables;
-  const filament = filaments.get(spools.get(spool)?.filament);
-  return filament ? productName({ ...filament, maker: '' }) : spool;
+const shortName = (filament: Filament) => productName({ ...filament, maker: '' });
+
+/** The filaments whose name would fit more than one spool. Retired ones count, since they appear in the history. */
+const sharedNames = weakMemo((filaments: Shop['filaments']) => {
+  const namesakes = [...Map.groupBy(filaments.values(), shortName).values()];
+  return weakMemo((spools: Shop['spools']): ReadonlySet<string> => {
+    const byFilament = Map.groupBy(spools.values(), ({ filament }) => filament);
+    const shared = namesakes.filter((all) => all.flatMap(({ id }) => byFilament.get(id) ?? []).length > 1);
+    return new Set(shared.flat().map(({ id }) => id));
+  });
+});
+
+/** Whether it takes the id on a spool's label to tell it from another. */
+export const hasNamesake = ({ spools, filaments }: Pick<Shop, 'spools' | 'filaments'>, spool: string) =>
+  sharedNames(filaments)(spools).has(spools.get(spool)?.filament ?? '');
+
+function describeSpool(id: string, place = ''): string {
+  const { tables } = useReplica.getState();
+  const filament = tables.filaments.get(tables.spools.get(id)?.filament);
+  if (!filament) return id;
+  const details = [hasNamesake(tables, id) ? id : '', place].filter(Boolean).map(isolateRtl).join(', ');
+  return details === '' ? shortName(filament) : `${isolateRtl(shortName(filament))} (${details})`;
 }
 
-/** `PLA Galaxy Black (Shelf B)`. A loaded spool is mentioned together with its printer, so it needs no place. */
-export function spoolName(id: string): string {
-  const spool = useReplica.getState().tables.spools.get(id);
-  return spool?.printer === null && spool.location !== ''
-    ? `${filamentOn(id)} (${spool.location})`
-    : filamentOn(id);
+/** `PLA Galaxy Black (S-0004)`, for sentences about the past, in which the spool's present place would mislead. */
+export const filamentOn = (spool: string): string => describeSpool(spool);
+
+/** `PLA Galaxy Black (S-0004, Shelf B)`. A loaded spool is mentioned together with its printer, so it needs no place. */
+export const spoolName = (id: string): string =>
+  describeSpool(id, useReplica.getState().tables.spools.get(id)?.location);
+
+function slotName(id: string, slot: number): string | null {
+  const printer = useReplica.getState().tables.printers.get(id);
+  return slot === 1 && printer?.slots === 1 ? null : slotLabel(printer, slot);
 }
 
 function shopModelName(slicedFor: string): string {
@@ -60,6 +85,7 @@ export function trackNames(
       jobName,
       printName,
       spoolName,
+      slotName,
       filamentName,
       modelName: shopModelName,
       host,

@@ -62,14 +62,10 @@ async function openList(number: number): Promise<Page> {
   return page;
 }
 
-/** A search brings out the ID column. */
-const showIds = (page: Page) => page.getByRole('searchbox', { name: 'Search filament' }).fill('S-');
-
 describe('spool list', () => {
   let page: Page;
   beforeEach(async () => {
     page = await openList(1);
-    await showIds(page);
   });
 
   it('sorts by column from the keyboard and sets aria-sort', async () => {
@@ -118,7 +114,6 @@ describe('bulk actions', () => {
   it('moves spools selected by keyboard and replicates the change', async () => {
     const page = await openList(1);
     const otherPage = await openList(2);
-    await showIds(page);
     await columnHeader(page, 'ID').getByRole('button').click();
     await sortedBy(page, 'ID', 'ascending');
     await checkboxOf(page, 'S-1').focus();
@@ -146,7 +141,6 @@ describe('bulk actions', () => {
 
   it('refuses the whole batch, names the blocking spool and keeps the selection', async () => {
     const page = await openList(1);
-    await showIds(page);
     await page.getByRole('checkbox', { name: 'Select all shown' }).focus();
     await page.keyboard.press('ControlOrMeta+a');
     await expectText(bar(page), '5 selected');
@@ -168,7 +162,6 @@ describe('bulk actions', () => {
 
   it('edits a range selected with Shift', async () => {
     const page = await openList(1);
-    await showIds(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('azure');
     await expect.poll(() => idsIn(page)).toHaveLength(3);
     const [first = '', , last = ''] = await idsIn(page);
@@ -189,7 +182,6 @@ describe('bulk actions', () => {
 
   it('shows a saving indicator on the affected rows', async () => {
     const page = await openList(1);
-    await showIds(page);
     await checkboxOf(page, 'S-1').check();
     await checkboxOf(page, 'S-3').check();
     await button(bar(page), 'Edit…').click();
@@ -211,7 +203,6 @@ describe('bulk actions', () => {
 
   it('weighs spools one by one and keeps invalid input for correction', async () => {
     const page = await openList(1);
-    await showIds(page);
     await page.getByRole('searchbox', { name: 'Search filament' }).fill('black');
     await expect.poll(() => idsIn(page)).toHaveLength(2);
     const [first = '', second = ''] = await idsIn(page);

@@ -109,3 +109,27 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await expectText(card, 'Differs from the record');
   await expectText(printerOf(page, 'A'), 'PLA Lava Red', 'PETG');
 });
+
+it('replaces the only spool of a filament with a new one like it, and asks about an unlikely weight', async () => {
+  const url = fixture().shop.url(1);
+  await seedAsOwner(url, [
+    { type: 'printer.create', id: 'N', maker: 'Prusa', model: 'MK4S' },
+    { ...spool('S-last', 'ASA', 'White', '#ffffff'), totalMg: 750_000, remainingMg: 0 },
+    { type: 'spool.move', id: 'S-last', printer: 'N' },
+  ]);
+  const page = await fixture().ui.open(1, {}, 'Printers');
+  const panel = await openPanel(page, 'N');
+  const dialog = await openByButton(panel, 'Change spool ASA White', 'Spool for N');
+  await expectText(dialog.getByRole('option').first(), 'New spool of ASA White', '750 g');
+  await submit(dialog, 'Change spool');
+  await expectText(panel, '750 g');
+  await expectText(toastOf(page, 'ASA White (S-0001)'), 'ASA White (S-last)');
+
+  await page.evaluate(() => location.assign('#/filament/S-0001'));
+  const weigh = await openByButton(page.getByRole('main'), 'Weigh', /^Weigh spool /);
+  await fill(weigh, { 'Remaining (g)': '7400' });
+  await button(weigh, 'Save weight').click();
+  await expectText(weigh.getByRole('alert'), 'Is there really 7400 g left on a spool of 750 g?');
+  await submit(weigh, 'Yes, save it');
+  await expectText(page.getByRole('main'), '7400 g');
+});

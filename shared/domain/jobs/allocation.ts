@@ -15,6 +15,7 @@ import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import { type Id, inIdOrder } from '../text.ts';
+import { otherShade } from '../filaments/shades.ts';
 
 type Records<T> = Pick<Table<T>, 'get'> & Readonly<{ values: () => Iterable<T> }>;
 
@@ -44,7 +45,13 @@ type Requirement = Readonly<{
 type Claim = Readonly<{ job: Job; requirement: Requirement }> & { perCopyMg: number; coveredMg: number };
 
 /** Filament that a job needs and the shop does not have for it. A null `colour` means any. */
-export type Shortfall = Readonly<{ material: string; colour: string | null; shortMg: number }>;
+export type Shortfall = Readonly<{
+  material: string;
+  colour: string | null;
+  shortMg: number;
+  /** The colour of a filament in stock that is only another shade of `colour`. */
+  shade?: string | undefined;
+}>;
 
 /** An amount to take from a filament's unreserved stock. */
 export type Draw = Readonly<{ filament: Id; mg: number }>;
@@ -103,7 +110,9 @@ export class Allocation {
   shortfalls(job: Job): readonly Shortfall[] {
     return this.#claimsOf(job).flatMap(({ requirement: { material, colour }, perCopyMg, coveredMg }) => {
       const shortMg = waitingCopies(job) * perCopyMg - coveredMg;
-      return shortMg > 0 ? [{ material, colour, shortMg }] : [];
+      if (shortMg <= 0) return [];
+      const shade = otherShade(this.#filaments, { material, colour })?.colour;
+      return [{ material, colour, shortMg, ...(shade !== undefined && { shade }) }];
     });
   }
 

@@ -61,7 +61,7 @@ export function statementOf(ledger: Ledger, count = ledger.rows.length): Stateme
 export const openingLedger = (spool: Spool): Ledger => ({
   id: spool.id,
   openingMg: balanceOf(spool),
-  openingDoubts: [],
+  openingDoubts: spool.weightDoubts,
   openingWeighing: null,
   rows: [],
 });

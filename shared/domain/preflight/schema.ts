@@ -113,7 +113,7 @@ export const Blocker = z.discriminatedUnion('code', [
 
   // There is too little filament.
   of('grams', { spool: text, wantsMg: number, freeMg: number }),
-  of('shortfall', { material: text, colour: text.nullable(), shortMg: number }),
+  of('shortfall', { material: text, colour: text.nullable(), shortMg: number, shade: text.optional() }),
   /** Someone will have to change the spool during the print. */
   of('runsOut', { spool: text, leftMg: number, next: text }),
   /** Using this spool would leave a job further back in the queue short. */

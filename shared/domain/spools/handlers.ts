@@ -27,12 +27,16 @@ import { newSpoolmanId } from '../filaments/spoolman-ids.ts';
 import { NEW_SPOOL } from '../spoolman/schema.ts';
 import { load, setTag, slotsIn, unload, vouchFor } from '../slots/slots.ts';
 import { adoptSpools, continueOn } from '../prints/adoption.ts';
+import { WeightDoubt } from '../journal/schema.ts';
 
 const NewSpools = createSchema(spoolFields).extend({
   /** An existing filament, or a product that is created unless an equal one exists. */
   filament: z.union([ById, z.object({ product: Product })]),
   /** Number of identical spools. With more than one, ids must be generated. */
   count: Spools.default(1),
+  weightDoubts: z.array(WeightDoubt).max(WeightDoubt.options.length).optional().meta({
+    description: 'Why `remainingMg` is only about right, as in an export.',
+  }),
 });
 
 export const createSpool = command(

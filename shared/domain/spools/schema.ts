@@ -105,8 +105,8 @@ export const spoolFields = {
 /** One physical reel of a filament, either in a printer's slot or at `location`. */
 export type Spool = RecordOf<typeof spoolFields>;
 
-/** The total is fixed; `spool.weigh` and `spool.move` change the other two. */
-export const editableSpoolFields = omitFields(spoolFields, 'totalMg', 'remainingMg', 'location');
+/** `spool.weigh` and `spool.move` change these two. */
+export const editableSpoolFields = omitFields(spoolFields, 'remainingMg', 'location');
 
 /** Unreserved milligrams on a spool. Negative if a weighing found less than is reserved. */
 export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>

@@ -332,6 +332,6 @@ export class Draft {
 const compareTables = (one: TableChanges, other: TableChanges) =>
   TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
 
-function formatId(table: NumberedTable, number: number): Id {
+export function formatId(table: NumberedTable, number: number): Id {
   return `${idPrefixOf(table)}-${String(number).padStart(4, '0')}`;
 }

@@ -34,6 +34,7 @@ export const blockers: Translation<typeof english> = {
   filament: 'braucht {{wants}}, hat {{has}}',
   filamentIn: 'braucht {{wants}} in Platz {{slot}}, hat {{has}}',
   grams: 'braucht {{wants}}, {{free}} sind auf {{spool}} nach Reservierungen übrig',
+  otherShade: 'braucht {{wants}} in einem anderen Farbton als {{has}}',
   shortfall: 'es fehlen {{short}} {{product}}',
   slots: 'braucht {{wants}} Spulenplätze, hat {{has}}',
   runsOut: '{{spool}} ist nach {{left}} leer und muss gegen {{next}} getauscht werden',

@@ -5,6 +5,7 @@ export const forms: Translation<typeof english> = {
   changedByOther: 'Inzwischen hat das jemand geändert: {{value}}',
   clearedByOther: 'Inzwischen hat das jemand geleert.',
   save: 'Speichern',
+  saveAnyway: 'Ja, speichern',
   checkAgain: 'Erneut prüfen',
   more: 'Mehr',
   outcome: '{{title}}: {{outcome}}',
@@ -210,6 +211,11 @@ export const forms: Translation<typeof english> = {
       description:
         'Kein Auftrag kann sie mehr nutzen, bis sie jemand zurückholt. Eine Spule mit offenen Aufträgen lässt sich nicht ausmustern.',
       submit: 'Spule ausmustern',
+    },
+    stillFull: 'Die Spule ist noch voll, deshalb ändert sich auch ihr Restgewicht.',
+    implausible: {
+      totalMg: 'Hat eine volle Spule wirklich {{total}}? Gewichte sind in Gramm.',
+      remainingMg: 'Sind auf einer Spule mit {{total}} wirklich noch {{left}}?',
     },
     weigh: {
       title: 'Spule {{spool}} wiegen',

@@ -311,7 +311,6 @@ export const imports: Translation<typeof english> = {
     productMismatch: '{{filament}} ist {{product}}: das lässt sich nur in der Tabelle der Filamente ändern',
     materialImmutable: 'ist {{material}} und nicht änderbar: ein neues Filament anlegen',
     filamentImmutable: 'ist {{filament}} und nicht änderbar',
-    totalImmutable: 'ist als Anfangsgewicht der Spule nicht änderbar',
     totalAssumed: 'fehlt: {{grams}} g werden angenommen',
     implausibleTotal: 'hat eine volle Spule wirklich {{total}} g? Korrigieren oder die Gewichte bestätigen',
     implausibleRemaining:

@@ -7,6 +7,7 @@ export const materials: Translation<typeof english> = {
   remove: 'Material {{number}} entfernen',
   colourRequired: 'Farbe erforderlich',
   anyColour: 'Beliebige Farbe',
+  useShade: '{{colour}} verwenden',
   allowAnyColour: 'Jede Farbe erlauben',
   requireColour: 'Farbe verlangen',
   inAnyColour: '{{material}}, beliebige Farbe',

@@ -32,6 +32,7 @@ export const blockers = {
   filament: 'needs {{wants}}, has {{has}}',
   filamentIn: 'needs {{wants}} in slot {{slot}}, has {{has}}',
   grams: 'needs {{wants}}, {{free}} left after reservations on {{spool}}',
+  otherShade: 'needs another shade of {{wants}} than your {{has}}',
   shortfall: '{{short}} short of {{product}}',
   slots: 'needs {{wants}} slots, has {{has}}',
   runsOut: '{{spool}} runs out after {{left}} and must be changed to {{next}}',

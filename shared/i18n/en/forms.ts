@@ -4,6 +4,7 @@ export const forms = {
   changedByOther: 'Someone else just changed this to: {{value}}',
   clearedByOther: 'Someone else just cleared this field.',
   save: 'Save',
+  saveAnyway: 'Yes, save it',
   checkAgain: 'Check again',
   more: 'More',
   outcome: '{{title}}: {{outcome}}',
@@ -212,6 +213,11 @@ export const forms = {
       description:
         'This spool cannot be used until you restore it. A spool with open jobs cannot be retired.',
       submit: 'Retire spool',
+    },
+    stillFull: 'The spool is still full, so its remaining weight changes too.',
+    implausible: {
+      totalMg: 'Does a full spool really hold {{total}}? Weights are in grams.',
+      remainingMg: 'Is there really {{left}} left on a spool of {{total}}?',
     },
     weigh: {
       title: 'Weigh spool {{spool}}',

@@ -309,7 +309,6 @@ export const imports = {
     productMismatch: '{{filament}} is {{product}}: use a filament CSV to change it',
     materialImmutable: 'is {{material}} and cannot be changed: add a new filament instead',
     filamentImmutable: 'is {{filament}} and cannot be changed',
-    totalImmutable: 'cannot be changed: it is the spool’s initial weight',
     totalAssumed: 'is missing: {{grams}} g is assumed',
     implausibleTotal: 'is a full spool really {{total}} g? Correct it, or confirm the weights',
     implausibleRemaining:

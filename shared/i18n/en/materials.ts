@@ -5,6 +5,7 @@ export const materials = {
   remove: 'Remove material {{number}}',
   colourRequired: 'Colour required',
   anyColour: 'Any colour',
+  useShade: 'Use {{colour}}',
   allowAnyColour: 'Allow any colour',
   requireColour: 'Require its colour',
   inAnyColour: '{{material}}, any colour',

@@ -1,6 +1,6 @@
 /**
  * Plans the commands that make a spool match its row. The filament is given by id, or by maker, material and
- * colour. The filament and total weight cannot be changed. A retired spool's printer and slot are ignored, so
+ * colour. The filament cannot be changed. A retired spool's printer and slot are ignored, so
  * users can set `Retired` without clearing other cells.
  */
 import { activeFilamentsNamed, findProduct } from '../../domain/filaments/products.ts';
@@ -179,11 +179,9 @@ function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPla
   if (row.filament !== undefined && row.filament !== spool.filament)
     issues.push({ field: 'filament', ...fileMessage('filamentImmutable', { filament: spool.filament }) });
   else if (filament !== undefined) issues.push(...productIssues(row, filament));
-  if (row.totalMg !== undefined && row.totalMg !== spool.totalMg)
-    issues.push({ field: 'totalMg', ...fileMessage('totalImmutable') });
-  const { retired } = row;
+  const { retired, totalMg = spool.totalMg } = row;
   const reelMg = row.emptyReelMg ?? spool.emptyReelMg ?? filament?.emptyReelMg ?? null;
-  const remainingMg = remainingOf(row, spool.totalMg, reelMg, issues);
+  const remainingMg = remainingOf(row, totalMg, reelMg, issues);
   const position = targetPosition(row, spool, issues);
   const moves =
     position !== null &&
@@ -195,11 +193,12 @@ function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPla
   const unloadFirst =
     moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
   const isWeighed = remainingMg !== undefined && remainingMg !== spool.remainingMg;
-  const question = isWeighed ? weightQuestion(spool.totalMg, remainingMg) : undefined;
+  const question = weightQuestion(totalMg, remainingMg ?? spool.remainingMg);
   return {
     issues,
-    // The total cannot be changed, so there is nothing to ask about it.
-    question: question?.field === 'remainingMg' ? question : undefined,
+    // Only what the row changes is asked about.
+    question:
+      totalMg !== spool.totalMg || (isWeighed && question?.field === 'remainingMg') ? question : undefined,
     create: null,
     after: (id) => {
       const commands: UnvalidatedCommand[] = [];

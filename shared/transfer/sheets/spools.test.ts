@@ -81,6 +81,13 @@ describe('spool CSV import', () => {
     ]);
   });
 
+  it('corrects the initial weight, and leaves the remaining one', () => {
+    const state = shop();
+    const { remainingMg } = state.spools.get('S1') ?? {};
+    expect(importCsv('spools', 'ID,Total (g)\nS1,2000\n', state).errors).toEqual([]);
+    expect(state.spools.get('S1')).toMatchObject({ totalMg: 2_000_000, remainingMg });
+  });
+
   it.each<[string, string, ReturnType<typeof error>]>([
     ['a changed filament', 'ID,Filament\nS1,F2\n', error(2, 'Filament', 'is F1 and cannot be changed')],
     [
@@ -88,7 +95,6 @@ describe('spool CSV import', () => {
       'ID,Filament,Colour\nS1,F1,Blue\n',
       error(2, 'Colour', 'F1 is eSun PLA Red'),
     ],
-    ['a changed total', 'ID,Total (g)\nS1,900\n', error(2, 'Total (g)', 'cannot be changed')],
     ['a negative weight', 'ID,Remaining\nS1,-1\n', error(2, 'Remaining (g)', 'must not be negative')],
     [
       'both a printer and a location',

@@ -49,6 +49,12 @@ export const SCREENS: readonly Scene[] = [
     act: ({ see }) => see('.report canvas'),
   },
   { name: 'spool-page', stage: 'busy', screen: 'filament/S-0001', act: ({ see }) => see('.journal li') },
+  {
+    name: 'spool-about',
+    stage: 'connected',
+    screen: 'filament/S-0001',
+    act: ({ see }) => see('.weight-doubts'),
+  },
   { name: 'prints', stage: 'history', screen: 'prints', act: ({ see }) => see('.page-prints li') },
   { name: 'reports-unpriced', stage: 'busy', screen: 'reports', act: ({ see }) => see('.report canvas') },
   { name: 'reports-empty', stage: 'empty', screen: 'reports', act: ({ see }) => see('.report .empty') },

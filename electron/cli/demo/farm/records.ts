@@ -49,6 +49,7 @@ function equipment(): SingleInput[] {
     filament: { id: filament },
     totalMg: 1_000_000,
     remainingMg: grams * 1000,
+    weightDoubts: grams < 1000 && n % 5 === 0 ? ['unwatched'] : [],
     location,
   });
   return [

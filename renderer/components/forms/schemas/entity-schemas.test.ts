@@ -297,12 +297,12 @@ describe('job form', () => {
 
 describe('spool form', () => {
   const amounts = {
+    ...spoolDefaults('.', null),
     totalMg: '1000',
     remainingMg: '',
     id: '',
     location: '',
     count: '1',
-    ...spoolDefaults('.', null),
   };
   const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };
   const make = (values: object): CommandInput => ({

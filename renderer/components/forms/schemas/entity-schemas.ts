@@ -62,7 +62,6 @@ export function spoolSchemas(decimal: DecimalSeparator) {
   });
   const spools = {
     id: optionalId,
-    totalMg: grams(spool.totalMg, decimal),
     remainingMg: remaining.pipe(grams(spool.remainingMg, decimal).optional()),
     location: spool.location.unwrap(),
     count: amount(spool.count.unwrap(), WHOLE, decimal),

@@ -6,9 +6,11 @@ import { filamentDefaults } from '../../../components/forms/schemas/defaults.ts'
 import { ProductDetails, ProductFields } from './product-fields.tsx';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { filamentName } from '../../../store/replica/names.ts';
+import { weightQuestion } from './weight-question.ts';
 
 export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const { filamentEdit, decimal } = useSchemas();
   const { id, material } = filament;
   return (
@@ -19,6 +21,9 @@ export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
       edits
       schema={filamentEdit}
       defaults={filamentDefaults(decimal, filament)}
+      question={({ netMg }, changed) =>
+        netMg && changed('netMg') ? weightQuestion(translator, netMg) : null
+      }
       command={(body, changed) => ({ type: 'filament.edit', id, ...pickChanged(body, changed) })}
     >
       <ProductFields material={false} />

@@ -23,6 +23,8 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { openDialog } from '../../../store/ui-store.ts';
 import { buildWeighCommand } from './weigh-command.ts';
+import { weighingQuestion, weightQuestion } from './weight-question.ts';
+import { usualSpool } from '../new-spool.ts';
 
 type AddSpoolProps = Readonly<{
   /** The shop's filament to preselect. */
@@ -48,7 +50,7 @@ export function AddSpool({
   const { spoolCreate, decimal } = useSchemas();
   const defaults = {
     ...spoolDefaults(decimal, null),
-    ...usualSpool(filament, decimal),
+    ...usualValues(filament, decimal),
     filament,
     maker: '',
     material: material ?? 'PLA',
@@ -67,6 +69,7 @@ export function AddSpool({
       submit={t('forms.spool.add')}
       schema={spoolCreate}
       defaults={defaults}
+      question={({ totalMg, remainingMg }) => weightQuestion(translator, totalMg, remainingMg)}
       command={(body) => ({ type: 'spool.create', ...body })}
       onSaved={(_, values) => {
         const same = Object.entries(values).filter(([name]) => KEPT.includes(name));
@@ -110,15 +113,12 @@ function onlyMatch(material: string | undefined, colour: string | null): string 
   return only && !another ? only.id : '';
 }
 
-/** The weight and price of a filament's next spool: those of its latest, or else its own. */
-function usualSpool(id: string, decimal: DecimalSeparator) {
-  const { spools, filaments } = useReplica.getState().tables;
-  const [latest] = [...spools.values()]
-    .filter(({ filament }) => filament === id)
-    .sort((a, b) => b.createdAt - a.createdAt);
-  const cents = latest?.priceCents ?? filaments.get(id)?.priceCents ?? null;
+function usualValues(id: string, decimal: DecimalSeparator) {
+  const { tables } = useReplica.getState();
+  const { totalMg, priceCents } = usualSpool(tables, id);
+  const cents = priceCents ?? tables.filaments.get(id)?.priceCents ?? null;
   return {
-    totalMg: formatNumberInput(latest?.totalMg ?? filaments.get(id)?.netMg ?? 1_000_000, decimal, 1_000),
+    totalMg: formatNumberInput(totalMg, decimal, 1_000),
     priceCents: cents === null ? '' : formatPriceInput(cents, decimal),
   };
 }
@@ -140,7 +140,7 @@ function FilamentFields() {
     };
   };
   const pick = (id: string) => {
-    for (const [name, value] of Object.entries(usualSpool(id, decimal)))
+    for (const [name, value] of Object.entries(usualValues(id, decimal)))
       setValue(name, value, { shouldDirty: true });
   };
   return (
@@ -187,7 +187,8 @@ function SpoolDetails() {
  * for it and saves it.
  */
 export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
-  const { t, grams } = useTranslator();
+  const translator = useTranslator();
+  const { t, grams } = translator;
   const { spoolWeigh, spoolWeighReel, decimal } = useSchemas();
   const { id, reservedMg } = spool;
   const known = useReplica(
@@ -216,6 +217,7 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
         withReel: '',
         note: '',
       }}
+      question={(body) => weighingQuestion(translator, spool, body, reelMg)}
       command={(body) => buildWeighCommand(id, body)}
     >
       <WeightFields reelMg={reelMg} />
@@ -259,8 +261,11 @@ function WeightFields({ reelMg }: Readonly<{ reelMg: number | null }>) {
 }
 
 export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const { spoolEdit, decimal } = useSchemas();
+  const { id } = spool;
+  const isFull = spool.remainingMg === spool.totalMg && spool.weighedAt === null && !spool.retired;
   return (
     <CommandForm
       title={t('forms.spool.edit', { spool: spool.id })}
@@ -268,7 +273,14 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
       edits
       schema={spoolEdit}
       defaults={spoolDefaults(decimal, spool)}
-      command={(body, changed) => ({ type: 'spool.edit', id: spool.id, ...pickChanged(body, changed) })}
+      question={({ totalMg }, changed) =>
+        changed('totalMg') ? weightQuestion(translator, totalMg, isFull ? totalMg : spool.remainingMg) : null
+      }
+      command={(body, changed) => {
+        const edit = { type: 'spool.edit', id, ...pickChanged(body, changed) } as const;
+        if (!isFull || !changed('totalMg')) return edit;
+        return { type: 'batch', commands: [edit, { type: 'spool.weigh', id, remainingMg: body.totalMg }] };
+      }}
     >
       <SpoolDetails />
       <TextField
@@ -277,6 +289,13 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
         width={3}
         numeric
         placeholder={t('forms.asFilament')}
+      />
+      <TextField
+        name="totalMg"
+        label={t('forms.fields.totalMg')}
+        width={3}
+        numeric
+        hint={isFull ? t('forms.spool.stillFull') : undefined}
       />
     </CommandForm>
   );

@@ -14,6 +14,7 @@ import { formatIssue } from '../../../components/forms/format-issue.ts';
 import { formatDraftWarning } from '../../../components/forms/draft-warning.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useClients } from '../../../store/clients.ts';
+import { weighingQuestion } from './weight-question.ts';
 
 export type WeighingController = Readonly<{
   weighing: Weighing;
@@ -22,6 +23,8 @@ export type WeighingController = Readonly<{
   unconfirmed: UnconfirmedCommand | null;
   /** Validation or command error. */
   errorMessage: string | null;
+  /** Asks about a weight that is probably a slip. Saving it again answers yes. */
+  question: string | null;
   /** Confirmation of the last saved weight. */
   saved: string;
   setWeight: (weight: string) => void;
@@ -48,9 +51,11 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     formatDraftWarning(translator, draft),
   );
   const [saved, setSaved] = useState('');
+  const [question, setQuestion] = useState<string | null>(null);
 
   const update = (next: Weighing, nextUnconfirmed: UnconfirmedCommand | null = null) => {
     setWeighing(next);
+    setQuestion(null);
     setUnconfirmed(nextUnconfirmed);
     saveDraft({ values: toDraftValues(next), unconfirmed: nextUnconfirmed });
   };
@@ -102,6 +107,15 @@ export function useWeighing(ids: readonly string[]): WeighingController {
       return;
     }
     const weight = weighing.withReel ? { grossMg: mg } : { remainingMg: mg };
+    const { spools, filaments } = useReplica.getState().tables;
+    const spool = spools.get(id);
+    const reelMg = spool?.emptyReelMg ?? filaments.get(spool?.filament)?.emptyReelMg ?? null;
+    const doubt = spool ? weighingQuestion(translator, spool, weight, reelMg) : null;
+    if (doubt !== null && question === null) {
+      setErrorMessage(null);
+      setQuestion(doubt);
+      return;
+    }
     void send(id, { key: newKey(), command: { type: 'spool.weigh', id, ...weight } });
   };
 
@@ -117,6 +131,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     busy,
     unconfirmed,
     errorMessage,
+    question,
     saved,
     setWeight: (weight) => change({ weight }),
     setWithReel: (withReel) => change({ withReel }),

@@ -77,9 +77,11 @@ export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
                 {t(
                   controller.unconfirmed
                     ? 'filament.weighing.again'
-                    : at + 1 < ids.length
-                      ? 'filament.weighing.next'
-                      : 'filament.weighing.last',
+                    : controller.question !== null
+                      ? 'forms.saveAnyway'
+                      : at + 1 < ids.length
+                        ? 'filament.weighing.next'
+                        : 'filament.weighing.last',
                 )}
               </BusyButton>
             )}
@@ -126,7 +128,10 @@ function WeightFields({ spool, controller }: Readonly<{ spool: Spool; controller
         {spool.spoolman.weightUnknown
           ? t('filament.spool.unweighed')
           : t('filament.weighing.now', {
-              remaining: grams(spool.remainingMg),
+              remaining:
+                spool.weightDoubts.length > 0
+                  ? t('filament.about.weight', { weight: grams(spool.remainingMg) })
+                  : grams(spool.remainingMg),
               total: grams(spool.totalMg),
             })}{' '}
         {spool.reservedMg > 0 && t('filament.weighing.reserved', { amount: grams(spool.reservedMg) })}
@@ -163,7 +168,7 @@ function WeightFields({ spool, controller }: Readonly<{ spool: Spool; controller
           {t('filament.weighing.withReel')}
         </label>
       </fieldset>
-      <FormError id={`${fieldId}-said`} message={controller.errorMessage} />
+      <FormError id={`${fieldId}-said`} message={controller.errorMessage ?? controller.question} />
     </>
   );
 }

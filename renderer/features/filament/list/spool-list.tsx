@@ -38,11 +38,7 @@ export const SpoolList = memo(function SpoolList({
       }}
     >
       <ListFilters shown={entries.length} />
-      {entries.length === 0 ? (
-        <NoResults />
-      ) : (
-        <SpoolTable showsIds={search !== ''} entries={entries} order={order} />
-      )}
+      {entries.length === 0 ? <NoResults /> : <SpoolTable entries={entries} order={order} />}
       <SelectionBar shown={shown} />
     </section>
   );

@@ -21,20 +21,16 @@ import { sortBy, updateSelection, useSpoolList } from '../spool-list-store.ts';
 
 const spoolId = ({ spool }: SpoolEntry) => spool.id;
 
-/** Ids are shown only during a search, in which someone may be looking for the one on a label. */
-type SpoolTableProps = Readonly<{ entries: readonly SpoolEntry[]; order: SpoolOrder; showsIds: boolean }>;
+type SpoolTableProps = Readonly<{ entries: readonly SpoolEntry[]; order: SpoolOrder }>;
 
-export function SpoolTable({ entries, order, showsIds }: SpoolTableProps) {
+export function SpoolTable({ entries, order }: SpoolTableProps) {
   const translator = useTranslator();
   const { t } = translator;
   const ids = useSpoolList(({ selection }) => selection.ids);
   const unused = useReplica(useShallow(({ tables }) => unusedColumns(tables.spools)));
   const columns = useMemo(
-    () =>
-      spoolColumns(translator).filter(({ sortKey }) =>
-        sortKey === 'id' ? showsIds : !sortKey || !unused.includes(sortKey),
-      ),
-    [translator, unused, showsIds],
+    () => spoolColumns(translator).filter(({ sortKey }) => !sortKey || !unused.includes(sortKey)),
+    [translator, unused],
   );
   return (
     <DataTable

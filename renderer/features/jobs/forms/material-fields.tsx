@@ -17,10 +17,11 @@ import { useRecord, useReplica, useTable } from '../../../store/replica/replica-
 import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
-import { SpoolPicker } from '../../today/record-pickers.tsx';
+import { SpoolPicker } from '../../today/spool-picker.tsx';
 import { rankedIds } from '../../today/spool-ranking.ts';
 import { MaterialChips } from '../material-chips.tsx';
 import { useFormPlate } from './part-fields.tsx';
+import type { Filament } from '#shared/domain/filaments/schema.ts';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 
@@ -159,13 +160,16 @@ export function RareMaterialFields({ fixed }: FixedMaterials) {
   const { getValues } = useFormContext<Values>();
   const tools = parseTools(useValue('tools'));
   const rare = useRareMaterialFields();
+  const suits = (tool: number, filament: Filament) => {
+    const required = fixed?.find((entry) => entry.tool === tool);
+    return !required || filamentSuits(required, filament);
+  };
   const spoolIds = (tool: number) => {
     const { tables } = useReplica.getState();
     const typed = (field: string) => getValues(toolField(tool, field)).trim();
-    const required = fixed?.find((entry) => entry.tool === tool);
     return rankedIds(tables, { material: typed('material'), colour: typed('colour') }).filter((id) => {
       const filament = tables.filaments.get(tables.spools.get(id)?.filament);
-      return !required || (filament && filamentSuits(required, filament));
+      return filament && suits(tool, filament);
     });
   };
   return tools.map((tool) => {
@@ -181,6 +185,7 @@ export function RareMaterialFields({ fixed }: FixedMaterials) {
           width={hasWeight ? 3 : 6}
           others={(value) => ({ value, title: value || t('forms.choose.anyThatFits') })}
           values={() => ['', ...spoolIds(tool)]}
+          suits={(filament) => suits(tool, filament)}
         />
         {hasWeight && (
           <TextField name={weight} label={numbered(t('forms.fields.needed'))} width={3} numeric />

@@ -77,7 +77,7 @@ export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
               const place =
                 printer.slots === 1
                   ? t('forms.choose.inPrinter', { printer: printer.id })
-                  : t('forms.choose.inSlot', { printer: printer.id, slot: String(slot) });
+                  : t('forms.choose.inSlot', { printer: printer.id, slot });
               return (
                 <option key={slot} value={`${printer.id}/${slot}`}>
                   {loaded === null || loaded === spool

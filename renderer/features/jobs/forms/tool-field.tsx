@@ -17,8 +17,9 @@ import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { MaterialChips } from '../material-chips.tsx';
 import { needsLoad, slotValue, type StartPlan } from '../start-plan.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { SpoolPicker } from '../../today/record-pickers.tsx';
+import { SpoolPicker } from '../../today/spool-picker.tsx';
 import { rankedIds } from '../../today/spool-ranking.ts';
+import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 
 type ToolFieldProps = Readonly<{ printer: string; plan: StartPlan; need: ToolNeed }>;
 
@@ -76,6 +77,7 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
         label={tools.length > 1 ? t('materials.spoolFor', { number: tool }) : t('forms.fields.spool')}
         others={describeSlot}
         values={() => ['', ...inPrinter, ...elsewhere()]}
+        suits={(filament) => filamentSuits({ ...entry, colourRequired: false }, filament)}
       />
       {mapped && (
         <p role="status" className="chosen-spool">
