@@ -33,7 +33,7 @@ export const SpoolRow = memo(function SpoolRow({
     >
       <th role="rowheader" scope="row" className="spool-id">
         <a href={routeHref('filament', id)}>
-          <bdi>{place}</bdi> <bdi className={place ? 'muted id' : 'id'}>{id}</bdi>
+          <bdi className="id">{id}</bdi> <bdi className="muted spool-place">{place}</bdi>
         </a>
       </th>
       <td role="cell" className="spool-level">

@@ -120,7 +120,7 @@ it('replaces the only spool of a filament with a new one like it, and asks about
   const page = await fixture().ui.open(1, {}, 'Printers');
   const panel = await openPanel(page, 'N');
   const dialog = await openByButton(panel, 'Change spool ASA White', 'Spool for N');
-  await expectText(dialog.getByRole('option').first(), 'New spool of ASA White', '750 g');
+  await expectText(dialog.getByRole('option').first(), /^New spool of .*ASA White/, '750 g');
   await submit(dialog, 'Change spool');
   await expectText(panel, '750 g');
   await expectText(toastOf(page, 'ASA White (S-0001)'), 'ASA White (S-last)');

@@ -49,7 +49,7 @@ function equipment(): SingleInput[] {
     filament: { id: filament },
     totalMg: 1_000_000,
     remainingMg: grams * 1000,
-    weightDoubts: grams < 1000 && n % 5 === 0 ? ['unwatched'] : [],
+    weightDoubts: n % 5 === 0 && (location === '' || grams < 1000) ? ['unwatched'] : [],
     location,
   });
   return [
