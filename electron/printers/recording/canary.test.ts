@@ -56,6 +56,8 @@ const FRAGMENTS = [
   'quokka',
   'Zebrafink',
   'Turing',
+  'Tulip',
+  '"number":4713',
 ];
 const NUMBERS = [
   String(IP_NUMBER),
@@ -93,6 +95,8 @@ const UNKNOWN_FIELDS = {
     MAC.replaceAll(':', '-'),
   ],
   zt: Object.fromEntries([FILE, TOKEN, HOST, IP, MAC, SERIAL, KEY, WIFI].map((name) => [name, { on: true }])),
+  settings: { door: { code: 'Tulip9876', number: 4713 } },
+  door_code: 'Tulip9876',
   zu: JSON.stringify({ password: PASSWORD, host: HOST }),
   zv: [KEY, SERIAL, TOKEN, IP, MAC, HOST, FILE].map((value) => ({ state: value, model: value, info: value })),
   users: { [USER]: { admin: true } },

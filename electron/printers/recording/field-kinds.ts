@@ -13,6 +13,9 @@ export type FieldKind =
   | 'path'
   /** Only known makers and models stay, because a person may have typed it. */
   | 'model'
+  /** A state or code of unknown origin, and the name of a setting. Only known words stay. */
+  | 'word'
+  | 'setting'
   /** Kept if it has the expected shape: one word, hexadecimal digits, or a field's name. */
   | 'code'
   | 'hex'
@@ -54,8 +57,17 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
   ['name', /^(objects?|files?|jobs?|appearance|users?)\.name$|\.location$/],
   ['path', ending('name path dir directory folder url uri link href resource download topic')],
   ['hex', ending('colou?r color_m col rgba? hex bit bits_raw flag fun stat cfg aux info')],
-  ['code', ending('state status stage phase code err mode method command action event result kind service')],
-  ['code', ending('type version ver firmware original server')],
+  // Only these are known to be the firmware's own, so only here may a word stay that nobody has seen before.
+  [
+    'code',
+    /\.(state|status|gcode_state|method|command|err(or)?_?code|fail_reason|firmware|original|server)$/,
+  ],
+  [
+    'code',
+    /\.(([hs]w|ota|loader)_(new_)?ver|((api|software|firmware|protocol|moonraker|klipper|model|mcu)_)?version)$/,
+  ],
+  ['word', ending('state status stage phase code err mode method command action event result kind service')],
+  ['word', ending('type version ver firmware original server')],
   ['model', ending('brand vendor manufacturer maker model')],
 ];
 

@@ -51,9 +51,9 @@ it('gives a name one placeholder, even before it is known to be a name', () => {
 it.each(['spoolnas:7912', 'spools.example.fr', '203.0.113.7'])(
   'removes the server %s, but not a version',
   (server) => {
-    expect(redact({ server: '2.0.0rc3', config: { spoolman: { server } } })).toEqual({
+    expect(redact({ server: '2.0.0rc3', spoolman: { server } })).toEqual({
       server: '2.0.0rc3',
-      config: { spoolman: { server: 'host-2.example' } },
+      spoolman: { server: 'host-2.example' },
     });
   },
 );
@@ -110,3 +110,39 @@ it.each(['http://cam/snap?loginpas=4711', '/webcam/?code=4711', 'rtsp://cam/live
     expect(JSON.stringify(redact({ stream_url }))).not.toContain('4711');
   },
 );
+
+it('keeps no variable, whatever its name and value', () => {
+  const variables = {
+    code: 'Tulip9876',
+    state: 'Tulip',
+    door: 4711,
+    hint: 'green 4711',
+    pad: [47, 11],
+    info: 'c0ffee',
+  };
+  const macro = {
+    ...Object.fromEntries(Object.entries(variables).map(([name, value]) => [`variable_${name}`, value])),
+    variable_tulip: true,
+    gcode: '\nSET_PIN PIN=door\n  M117 green 4711',
+  };
+  const status = {
+    configfile: { settings: { 'gcode_macro door': macro }, config: { 'gcode_macro DOOR': macro } },
+    'gcode_macro DOOR': variables,
+    save_variables: { variables },
+  };
+  const others = [
+    { plugins: { door: variables }, scripts: { gcode: { afterPrintDone: 'M117 green 4711' } } },
+    { spool: { extra: variables } },
+    { script: 'SAVE_VARIABLE VARIABLE=door VALUE=4711' },
+    { door_code: 'Tulip9876', alarm_mode: 'Tulip', lock_type: 'Tulip' },
+  ];
+  expect(JSON.stringify(redact([{ status }, ...others]))).not.toMatch(/tulip|9876|47|green|c0ffee|true/i);
+});
+
+it('keeps the settings that a driver reads, and the commands of a macro', () => {
+  const extruder = { nozzle_diameter: 0.4, max_temp: 300 };
+  const settings = { extruder: { ...extruder, pid_kp: 21.5 }, 'gcode_macro park': { gcode: '\nG28 X\nM84' } };
+  expect(redact({ settings })).toEqual({
+    settings: { extruder: { ...extruder, pid_kp: null }, 'gcode_macro park': { gcode: 'G28\nM84' } },
+  });
+});

@@ -1,11 +1,13 @@
 /**
  * Removes what is private from a printer's messages. It has to be safe for fields that nobody has seen, so it keeps
- * only what it recognises: the names of fields, small numbers, known words, and the values of fields such as `state`.
+ * only what it recognises: the names of fields, small numbers, known words, a firmware's own states and codes,
+ * and the few settings that drivers read.
  */
 import { drain } from '#shared/domain/steps.ts';
 import { describeField, type FieldKind } from './field-kinds.ts';
 import { type Match, Placeholders } from './placeholders.ts';
 import { isGeneric, isModelName, partsOf } from './vocabulary.ts';
+import { commandsOf, holdsSettings, isHarmlessSetting } from './settings.ts';
 
 /** What the workstation knows about the connection. */
 export type PrivateValues = Readonly<{
@@ -29,7 +31,7 @@ const FILE =
   /(?<![^\s"'/\\:=(])[^\s"'/\\:=(]+?(\.(b?gcode|bgc|gco|3mf|ufp|stl|step|png|jpe?g|mp4))+(?![a-z\d])/gi;
 const URL_PATTERN = /(?<![a-z\d])[a-z][a-z\d]{1,15}:\/\/[^\s"'<>]*/gi;
 const LABELLED_SECRET =
-  /(?<=(pass(word|wd)?|pwd|secret|token|key|pin|ssid|user(name)?)["']? ?[=:] ?)("[^"]*"|'[^']*'|[^\s,;&]+)/gi;
+  /(?<=(pass(word|wd)?|pwd|secret|token|key|pin|ssid|user(name)?|\bvalue)["']? ?[=:] ?)("[^"]*"|'[^']*'|[^\s,;&]+)/gi;
 const EMAIL = /(?<![\w.+-])[\w.+-]+@[\w.-]+/g;
 const HOME = /(?<=[/\\](home|users)[/\\])[^\s/\\"']+/gi;
 const OCTET = String.raw`(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)`;
@@ -138,8 +140,17 @@ export class Redactor {
     parent = '',
     inherited?: Field,
     depth = 0,
+    inSettings = false,
   ): Generator<undefined, unknown> {
     const field = inherited ?? memoise(this.#fields, `${parent}\n${name}`, () => describeField(parent, name));
+    const isSetting = inSettings || holdsSettings(name);
+    if (isSetting && typeof value !== 'object' && !isHarmlessSetting(name)) {
+      // A key or a name is still learned, since it may turn up in a message.
+      yield* this.steps(value, '', '', field);
+      return name.endsWith('gcode') && typeof value === 'string'
+        ? this.#string(commandsOf(value), 'text')
+        : null;
+    }
     if (typeof value === 'number') return this.#number(value, field);
     if (typeof value === 'string') {
       yield;
@@ -152,9 +163,10 @@ export class Redactor {
     yield;
     if (Array.isArray(value)) {
       if (field.kind === 'picture') return [];
-      if (value.every((item) => typeof item === 'number')) return this.#numbers(value, field);
+      if (!isSetting && value.every((item) => typeof item === 'number')) return this.#numbers(value, field);
       const items = [];
-      for (const item of value) items.push(yield* this.steps(item, name, parent, field, depth + 1));
+      for (const item of value)
+        items.push(yield* this.steps(item, name, parent, field, depth + 1, isSetting));
       return items;
     }
     const passedOn = field.kind === 'secret' || field.kind === 'picture' ? field : undefined;
@@ -162,8 +174,11 @@ export class Redactor {
     for (const [key, item] of Object.entries(value)) {
       // A gap in the numbers of messages tells a driver that it has missed one.
       const isCounter = depth === 0 && key === 'id' && typeof item === 'number' && 'method' in value;
-      const redacted = isCounter ? item : yield* this.steps(item, key, name, passedOn, depth + 1);
-      entries.push([this.#string(key, field.hasNamedEntries ? 'path' : 'field'), redacted]);
+      const redacted = isCounter ? item : yield* this.steps(item, key, name, passedOn, depth + 1, isSetting);
+      entries.push([
+        this.#string(key, field.hasNamedEntries ? 'path' : isSetting ? 'setting' : 'field'),
+        redacted,
+      ]);
     }
     return Object.fromEntries(entries);
   }
@@ -229,6 +244,10 @@ export class Redactor {
         const [, type = '', name = ''] = /^([a-z_]\w*(?= |$))?(.*)$/s.exec(text) ?? [];
         return this.#text(type, 'code') + this.#text(name, 'field');
       }
+      case 'setting':
+        return isHarmlessSetting(text) ? text : this.#text(text, 'field');
+      case 'word':
+        return this.#text(text, 'field');
       case 'hex':
         return /^#?[\da-f]{1,20}$/i.test(text)
           ? rewrite(text, [this.#known, (rest) => this.#placeholders.find(rest, false)])
