@@ -2,7 +2,7 @@
 import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn, spoolsBetween } from '../journal/rows.ts';
-import type { RunRow, WeightDoubt } from '../journal/schema.ts';
+import type { Ledger, RunRow, WeightDoubt } from '../journal/schema.ts';
 import { mgAfter } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
@@ -47,6 +47,14 @@ function doubtOf(print: Print): WeightDoubt | undefined {
   if (isUncertain(worstSource(usage))) return 'estimated';
   if (usage.some(({ spool, usedMg }) => spool === null && usedMg > 0)) return 'spool';
   return disputedSpools(print).length > 0 ? 'reported' : undefined;
+}
+
+/** Whether a print that was left to its printer's reports has ended without one about a spool that fed it. */
+function isUnreported(print: Print, { id, rows }: Ledger): boolean {
+  const { chargedByReports, outcome, span, startedAt } = print;
+  if (!chargedByReports || outcome === 'running' || mgOn(usageBySpool(print), id) === 0) return false;
+  // A report that joins an earlier row moves only its time.
+  return !rows.some((row) => row.kind === 'use' && (row.position > (span?.from ?? 0) || row.at > startedAt));
 }
 
 /**
@@ -113,7 +121,8 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print):
   const old = runIn(ledger.rows, id);
   const mg = postedMg(print, spool);
   const beforeMg = postedMg(before, spool);
-  const doubt = spoolsOf(print).includes(spool) ? doubtOf(print) : undefined;
+  const ofPrint = spoolsOf(print).includes(spool) ? doubtOf(print) : undefined;
+  const doubt = ofPrint ?? (isUnreported(print, ledger) ? 'reported' : undefined);
   if (old === undefined && mg === beforeMg && (doubt === undefined || span === null)) return;
   const at = endedAt ?? startedAt;
   // Earlier releases took their positions from the clock, and the counter has continued above those.

@@ -244,3 +244,19 @@ it('lists the reports of a print once in Activity', () => {
   report('S1', 1);
   expect(shop.archive.activity.length - before).toBe(2);
 });
+
+describe('what no report accounts for', () => {
+  it('marks the spool of a print during which the printer’s client was silent', () => {
+    const { shop, report, used, doubts } = byHand();
+    report('S1', 5);
+    shop.do({ type: 'spool.weigh', id: 'S1', remainingMg: 995 * G }, START, FINISH);
+    expect([used()[0], doubts()[0]]).toEqual([5, 'reported']);
+  });
+
+  it('marks a shelved spool that an unknown printer names while a connected one prints', () => {
+    const { begin, report, doubts } = connected(false);
+    begin();
+    report('S3', 5);
+    expect(doubts()[1]).toBe('reported');
+  });
+});

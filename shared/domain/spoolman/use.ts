@@ -44,7 +44,8 @@ const use = command(
     if (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS) draft.event = 'unlogged';
     edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, lastUsedAt: at } });
     const usedMg = Math.max(mg, balanceOf(spool) - (spool.spoolman.weightUnknown ? 0 : fullMg));
-    if (printer === undefined) addUse(draft, id, usedMg);
+    if (printer === undefined)
+      addUse(draft, id, usedMg, isLength && isAnyMetered(draft) ? 'reported' : undefined);
     else if (isCount && isChargedByReports(draft, printer)) chargeReport(draft, printer, id, usedMg);
     else if (isCount) nameSpool(draft, printer, spool);
     // Another client may be passing on what a print has used, or telling of something else.
@@ -64,6 +65,12 @@ function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
   const former = last?.kind === 'run' ? draft.get('prints', last.id)?.printer : last?.printer;
   return running?.printer ?? printer ?? former ?? undefined;
 }
+
+/** Whether a print is being metered, which a report from an unknown printer may repeat. */
+const isAnyMetered = (draft: Draft): boolean =>
+  [...draft.all('printers')].some(
+    (one) => isConnected(one) && printUnderWay(one, (id) => draft.get('prints', id)),
+  );
 
 /** A print that began under the reports stays under them. */
 const isChargedByReports = (draft: Draft, { connection, usageFrom, print }: Printer) =>
