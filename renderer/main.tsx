@@ -43,8 +43,10 @@ import { acceptSession, getOperator, useAuth } from './store/access/auth-store.t
 import { createPrinterClient } from './store/live/printer-client.ts';
 import { createRequestClient } from './store/request-client.ts';
 import { createBackupClient } from './features/backups/backup-client.ts';
+import { ignoreDoubleTaps } from './components/double-tap.ts';
 import './styles/index.css';
 
+ignoreDoubleTaps(window);
 initTrans();
 applyTheme(useTheme.getState().theme);
 applyLanguage(useLanguage.getState().translator);

@@ -60,7 +60,7 @@ export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
           // Keeps the focus in the field, which would otherwise save as well.
           onMouseDown={(event) => event.preventDefault()}
           // On Today, a second click would answer for the part's next plate.
-          onClick={({ detail }) => detail > 1 || (typed ? saveTyped() : save(quantity))}
+          onClick={() => (typed ? saveTyped() : save(quantity))}
         >
           {t('files.quantity.confirm', { number: typed || quantity })}
         </button>

@@ -51,10 +51,7 @@ export function Runs({ needs, command, printer, icon, kind, job = '', waits = fa
         icon={icon}
         kind={kind}
         data-job={job}
-        // By the second click of a double click, another button may have moved here.
-        onClick={({ detail }) =>
-          detail > 1 || runCommand(command, printer === undefined ? 'page' : `printer:${printer}`)
-        }
+        onClick={() => runCommand(command, printer === undefined ? 'page' : `printer:${printer}`)}
       >
         {children}
       </BusyButton>

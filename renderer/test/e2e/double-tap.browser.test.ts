@@ -1,0 +1,63 @@
+/** A weighing's Undo turns into Restore under the finger, so a second tap would take the first one back. */
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
+import { setupE2e } from '../support/e2e-fixture.ts';
+
+const fixture = setupE2e();
+
+async function openWeighing(id: string) {
+  await seedAsOwner(fixture().shop.url(1), [spool(id), { type: 'spool.weigh', id, remainingMg: 400_000 }]);
+  const page = await fixture().ui.open(1);
+  await page.evaluate((hash) => location.assign(hash), `#/filament/${id}`);
+  const action = page.locator('.journal-action').getByRole('button');
+  await action.hover();
+  const { x, y, width, height } = (await action.boundingBox()) ?? expect.unreachable();
+  const shows = (name: string) => action.filter({ hasText: name }).waitFor();
+  return { page, action, shows, point: { x: x + width - 12, y: y + height / 2 }, clicks: await watch(page) };
+}
+
+/** The labels of the buttons whose clicks reach the page. */
+async function watch(page: Page) {
+  const seen = await page.evaluateHandle(() => {
+    const labels: string[] = [];
+    document.addEventListener('click', ({ target }) => labels.push((target as HTMLElement).innerText), true);
+    return labels;
+  });
+  return () => seen.jsonValue();
+}
+
+it('takes a double click for one, but not two separate clicks or a key', async () => {
+  const { page, action, shows, clicks } = await openWeighing('S-mouse');
+  for (const clickCount of [1, 2]) {
+    await page.mouse.down({ clickCount });
+    await page.mouse.up({ clickCount });
+    await shows('Restore');
+  }
+  expect(await clicks()).toEqual(['Undo']);
+  await action.click();
+  await shows('Undo');
+  await action.press('Enter');
+  await shows('Restore');
+  expect(await clicks()).toEqual(['Undo', 'Restore', 'Undo']);
+});
+
+it('takes a double tap for one', async () => {
+  const { page, shows, point, clicks } = await openWeighing('S-touch');
+  const device = await page.context().newCDPSession(page);
+  await device.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  // The taps carry their own times, so that a slow machine cannot pull them apart.
+  const start = Date.now() / 1_000;
+  const tap = async (seconds: number) => {
+    const timestamp = start + seconds;
+    await device.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point], timestamp });
+    await device.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [], timestamp });
+  };
+  await tap(0);
+  await shows('Restore');
+  await tap(0.2);
+  await tap(1.5);
+  await shows('Undo');
+  expect(await clicks()).toEqual(['Undo', 'Restore']);
+});
