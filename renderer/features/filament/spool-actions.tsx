@@ -7,8 +7,8 @@ import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
-/** A spool's Weigh button and action menu. */
-export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
+/** A spool's Weigh button and action menu. Where it is `roomy`, the button has its word. */
+export function SpoolActions({ spool, roomy = false }: Readonly<{ spool: Spool; roomy?: boolean }>) {
   const { t } = useTranslator();
   const { id, retired } = spool;
   const getRecordActions = useRecordActions('spool', spool);
@@ -40,12 +40,13 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
         <Allowed needs="spool.weigh">
           <button
             type="button"
-            className="button icon quiet"
+            className={roomy ? 'button' : 'button icon quiet'}
             aria-label={t('filament.spool.weigh')}
             title={t('filament.spool.weighIt', { spool: id })}
             onClick={() => openDialog({ form: 'spool.weigh', id })}
           >
             <Scale size={15} />
+            {roomy && t('filament.spool.weigh')}
           </button>
         </Allowed>
       )}

@@ -3,7 +3,7 @@ import type { Spool } from '#shared/domain/model.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { freeMg, getSpoolWarning } from './selectors.ts';
-import { formatWeightDoubts, formatWeightLeft } from './spool-weight.tsx';
+import { formatWeightDoubts, formatWeightLeft } from './spool-weight.ts';
 
 /** A spool's remaining weight as a bar and as text. The reserved part is hatched and low stock is flagged. */
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {

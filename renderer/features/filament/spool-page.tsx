@@ -8,7 +8,7 @@ import { useRecord } from '../../store/replica/replica-store.ts';
 import { Journal } from '../history/journal.tsx';
 import { useJournal } from '../history/use-journal.ts';
 import { SpoolActions } from './spool-actions.tsx';
-import { formatWeightLeft, WeightDoubts } from './spool-weight.tsx';
+import { formatWeightDoubts, formatWeightLeft } from './spool-weight.ts';
 
 /** A spool and how it came to its weight. */
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
@@ -32,9 +32,13 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
               weight: formatWeightLeft(translator, spool),
             })}
           >
-            <SpoolActions spool={spool} />
+            <SpoolActions spool={spool} roomy />
           </ScreenHeader>
-          <WeightDoubts spool={spool} />
+          {spool.weightDoubts.length > 0 && !spool.retired && (
+            <p className="weight-doubts muted">
+              {formatWeightDoubts(translator, spool)} {t('filament.about.cure')}
+            </p>
+          )}
           <Ledger key={id} id={id} />
         </>
       ) : (

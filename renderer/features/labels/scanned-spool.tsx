@@ -4,7 +4,7 @@ import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog, openDialog } from '../../store/ui-store.ts';
-import { formatWeightLeft } from '../filament/spool-weight.tsx';
+import { formatWeightLeft } from '../filament/spool-weight.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { findSpool } from './codes.ts';
 

@@ -1,5 +1,5 @@
 import { ArrowUpFromLine, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
-import { formatWeightLeft } from '../filament/spool-weight.tsx';
+import { formatWeightLeft } from '../filament/spool-weight.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
@@ -19,7 +19,7 @@ import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
 import { ChooseSpoolButton } from '../today/buttons.tsx';
 import { slotsToChoose } from '../today/slot-choices.ts';
 import { formatQuestion } from './slot-selectors.ts';
-import { filamentOn } from '../../store/replica/names.ts';
+import { filamentOn, hasNamesake } from '../../store/replica/names.ts';
 
 /** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
@@ -165,6 +165,7 @@ function LoadedSpool({
   const { t } = translator;
   const spool = useRecord('spools', id);
   const filament = useRecord('filaments', spool?.filament);
+  const showsId = useReplica(({ tables }) => hasNamesake(tables, id));
   const runCommand = useRunCommand();
   const isPrinting = useReplica(({ tables }) => {
     const print = tables.prints.get(printer.print);
@@ -174,7 +175,10 @@ function LoadedSpool({
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
       <span className="wrap slot-label" title={filament?.maker}>
-        {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
+        {filament?.material ?? id}{' '}
+        <span className="muted">
+          {filament?.colour} {showsId && <bdi className="id">{id}</bdi>}
+        </span>
       </span>
       <a
         className="amount"

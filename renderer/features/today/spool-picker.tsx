@@ -19,7 +19,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { addFullSpool, filamentToAdd, NEW_FILAMENT, newSpoolOf, usualSpool } from '../filament/new-spool.ts';
 import { filamentsInOrder } from '../filament/selectors.ts';
-import { formatWeightLeft } from '../filament/spool-weight.tsx';
+import { formatWeightLeft } from '../filament/spool-weight.ts';
 
 type SpoolPickerProps = Omit<PickerProps, 'describe' | 'onPick'> &
   Readonly<{
