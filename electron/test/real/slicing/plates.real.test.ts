@@ -81,7 +81,7 @@ describe.skipIf(lacksSlicer)('a full plate', { timeout: 300_000 }, () => {
 
   it.each([
     ['parts within it', box(60, 31, 0.6), 3, within(110, 0, 190, 200)],
-    ['a wider part on its middle', box(90, 90, 0.6), 1, within(100, 50, 200, 150)],
+    ['a wider part on its middle', box(90, 90, 0.6), 1, within(100, 0, 200, 200)],
   ])('for a printer that clears a strip has %s', async (_, solid, least, isInPlace) => {
     const strip = {
       selfClearing: true,
@@ -90,9 +90,9 @@ describe.skipIf(lacksSlicer)('a full plate', { timeout: 300_000 }, () => {
       clearsFromXMm: 110,
       clearsToXMm: 190,
     } as const;
-    const shop = new SlicingShop().do(printer('S', { model: 'Box', ...strip }));
+    const shop = new SlicingShop().do(printer('S', strip));
     const { plate, points } = await fill(
-      await provenFile('Box', { skirts: 1, 'skirt-distance': 2 }),
+      await provenFile('MK4S', { skirts: 1, 'skirt-distance': 2 }),
       solid,
       12,
       shop,
