@@ -91,7 +91,7 @@ linux:
   desktop:
     entry:
       # The X11 window class.
-      StartupWMClass: PrintRaft
+      StartupWMClass: printraft
   target: [AppImage, deb, rpm]
 appImage:
   # By default, the menu entry always passes --no-sandbox.

@@ -37,5 +37,5 @@ it('marks autostart as a conffile and sets the launcher command, URL scheme and 
   expect(LAUNCHER).toMatch(/^\[Desktop Entry\]\n/);
   expect(LAUNCHER).toContain('\nExec=/usr/bin/printraft %U\n');
   expect(LAUNCHER).toContain('\nMimeType=x-scheme-handler/printraft;\n');
-  expect(LAUNCHER).toContain('\nStartupWMClass=PrintRaft\n');
+  expect(LAUNCHER).toContain('\nStartupWMClass=printraft\n');
 });

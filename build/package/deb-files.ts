@@ -103,7 +103,7 @@ export const LAUNCHER = desktopEntry({
   Icon: 'printraft',
   Categories: 'Office;',
   MimeType: 'x-scheme-handler/printraft;',
-  StartupWMClass: 'PrintRaft',
+  StartupWMClass: 'printraft',
 });
 
 function desktopEntry(keys: Readonly<Record<string, string>>): string {

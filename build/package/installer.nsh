@@ -35,4 +35,10 @@
   !insertmacro printraftDropRules
   DeleteRegKey HKLM "${PRINTRAFT_LINK_KEY}"
   DeleteRegValue HKLM "${PRINTRAFT_RUN_KEY}" "PrintRaft"
+  ; Electron adds a shortcut for its notifications to the user's own Start menu. Other users' are out of reach.
+  ${IfNot} ${isUpdated}
+    SetShellVarContext current
+    Delete "$SMPROGRAMS\${PRODUCT_NAME}.lnk"
+    SetShellVarContext all
+  ${EndIf}
 !macroend

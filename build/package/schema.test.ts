@@ -73,9 +73,10 @@ describe('Windows installer', () => {
 
   it('deletes no user data', async () => {
     expect(config.nsis?.deleteAppDataOnUninstall).toBe(false);
-    expect(await readFile(join(ROOT, config.nsis?.include ?? ''), 'utf8')).not.toMatch(
-      /^\s*(RMDir|Delete)\s/im,
-    );
+    const script = await readFile(join(ROOT, config.nsis?.include ?? ''), 'utf8');
+    expect(script.match(/(?<=^\s*)(RMDir|Delete)\s.*/gim)).toEqual([
+      'Delete "$SMPROGRAMS\\${PRODUCT_NAME}.lnk"',
+    ]);
   });
 
   it('opens the firewall ports on non-public networks and removes the rules on uninstall', async () => {

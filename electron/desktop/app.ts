@@ -259,7 +259,9 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
         show();
       },
     });
-  let appWindow = openAppWindow(options.hidden);
+  // A login item on macOS has no arguments.
+  const isAtLogin = process.platform === 'darwin' && app.getLoginItemSettings().wasOpenedAtLogin;
+  let appWindow = openAppWindow(options.hidden || isAtLogin);
   const isVisible = () => !appWindow.window.isDestroyed() && appWindow.window.isVisible();
   const choosePath = createPathChooser(
     (request) =>

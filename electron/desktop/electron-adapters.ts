@@ -1,7 +1,7 @@
 /**
  * The Electron APIs used by the tray and notifications, which have no other runtime dependency on Electron.
  */
-import { Menu, nativeImage, Notification, Tray } from 'electron';
+import { app, Menu, nativeImage, Notification, Tray } from 'electron';
 import type { NotifierAdapter } from './notifications/notifier.ts';
 import type { TrayAdapter } from './tray/tray.ts';
 
@@ -17,4 +17,5 @@ export const notifierAdapter: NotifierAdapter = {
     new Notification(
       picture ? { ...options, icon: nativeImage.createFromBuffer(Buffer.from(picture)) } : options,
     ),
+  signal: () => void app.dock?.bounce('critical'),
 };

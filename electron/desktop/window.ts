@@ -72,6 +72,9 @@ const LOAD_TIMEOUTS_MS = [12_000, 12_000, 24_000, 48_000] as const;
  */
 const HANG_GRACE_MS = 5_000;
 
+/** How long a loaded page has to paint before its window is shown anyway. */
+const PAINT_GRACE_MS = 1_000;
+
 const SAVE_DEBOUNCE_MS = 300;
 
 /** Creates the window without loading a page. */
@@ -170,7 +173,15 @@ export function openWindow(options: WindowOptions): AppWindow {
     options.reportViolation(`went to ${url.slice(0, 200)}`);
     void load(targetUrl);
   });
-  if (!options.hidden) window.once('ready-to-show', show);
+  // On Wayland, a hidden window may never paint, and so never be ready to show.
+  let showTimer: NodeJS.Timeout | undefined;
+  let isDueToShow = !options.hidden;
+  const showFirst = () => {
+    if (isDueToShow) show();
+    isDueToShow = false;
+  };
+  window.once('ready-to-show', showFirst);
+  webContents.once('did-finish-load', () => (showTimer = setTimeout(showFirst, PAINT_GRACE_MS)));
 
   const shouldReload = createCrashLimiter(() => performance.now());
   webContents.on('render-process-gone', (_event, { reason }) => {
@@ -211,7 +222,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     if (options.isQuitting()) return;
     event.preventDefault();
     // `ready-to-show` may already be queued.
-    window.off('ready-to-show', show);
+    isDueToShow = false;
     window.hide();
   });
   window.on('query-session-end', (event) => {
@@ -224,6 +235,7 @@ export function openWindow(options: WindowOptions): AppWindow {
   window.on('session-end', options.onSessionEnd);
   window.on('closed', () => {
     clearTimeout(saveTimer);
+    clearTimeout(showTimer);
     if (!options.isQuitting()) options.onUnexpectedClose();
   });
   return {

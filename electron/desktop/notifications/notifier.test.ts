@@ -15,6 +15,7 @@ function setup({ isSupported = true, show = (): void => undefined } = {}) {
       created.push(notification);
       return notification;
     },
+    signal: () => void shown.push('signal'),
   };
   const shown: string[] = [];
   const logged: string[] = [];
@@ -33,6 +34,13 @@ it('shows the text and opens the window on click', () => {
   expect(created[0]!.options).toEqual({ ...text, icon: '/icons/app/64x64.png' });
   created[0]!.emit('click');
   expect(shown).toEqual(['window']);
+});
+
+it('draws attention in another way if the system refuses a notification', () => {
+  const { notify, made: created, shown } = setup();
+  notify(text);
+  created[0]!.emit('failed', {}, 'not signed');
+  expect(shown).toEqual(['signal']);
 });
 
 it('does nothing if notifications are unsupported', () => {

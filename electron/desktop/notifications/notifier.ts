@@ -17,6 +17,8 @@ export type NotifierAdapter = Readonly<{
     options: { title: string; body: string; icon?: string },
     picture?: Uint8Array,
   ) => NativeNotification;
+  /** Draws attention to the app in another way. macOS refuses the notifications of an app whose signature it rejects. */
+  signal?: () => void;
 }>;
 
 export type NotifierOptions = Readonly<{
@@ -51,6 +53,7 @@ export function createNotifier({
       notification.on('failed', (_event, error) => {
         release();
         log.warn({ err: error }, 'Could not show a notification.');
+        adapter.signal?.();
       });
       retained.add(notification);
       for (const oldest of retained) {

@@ -50,7 +50,8 @@ export const settings: Translation<typeof english> = {
   },
   notices: {
     title: 'Mitteilungen',
-    description: 'Erscheinen, wenn PrintRaft im Hintergrund läuft.',
+    description:
+      'Erscheinen, wenn PrintRaft im Hintergrund läuft und das System es erlaubt. macOS kann sie einer unsignierten App verweigern; dann hüpft das Symbol im Dock.',
     finished: 'Fertige Drucke',
     finishedDescription: 'Wenn ein Druck fertig ist, wer auch immer das eingetragen hat.',
     low: 'Knappe Spulen',

@@ -49,7 +49,8 @@ export const settings = {
   },
   notices: {
     title: 'Notifications',
-    description: 'Shown when PrintRaft is in the background.',
+    description:
+      'Shown when PrintRaft is in the background, if the system allows it. macOS may refuse them for an unsigned app; the Dock icon then bounces instead.',
     finished: 'Finished prints',
     finishedDescription: 'When anyone marks a print as done.',
     low: 'Low spools',
