@@ -4,7 +4,8 @@ import type { Picture } from '#shared/contract/print-files.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { toPicture } from '../drivers/picture.ts';
 
-export const MAX_FRAME_BYTES = 2 * 1024 * 1024;
+/** Enough for a 4K JPEG of high quality. */
+export const MAX_FRAME_BYTES = 8 * 1024 * 1024;
 const MAX_HEADER_BYTES = 4096;
 
 /** A small file can declare a picture that takes a browser gigabytes to show. */

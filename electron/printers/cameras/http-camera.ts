@@ -9,10 +9,12 @@ import { Authenticator } from './login.ts';
 import { createPacer, MIN_PIECE_BYTES } from './pace.ts';
 
 const SNAPSHOT_INTERVAL_MS = 1_000;
+const REDIRECTS = new Set([301, 302, 303, 307, 308]);
+const MAX_REDIRECTS = 3;
 
 /**
  * Yields a camera's images until `signal` aborts or the stream ends. The response shows whether the address is an
- * MJPEG stream or a snapshot to poll. Redirects are not followed, and the printer's key is not sent.
+ * MJPEG stream or a snapshot to poll. Redirects are followed only on the same host, and the printer's key is not sent.
  */
 export async function* readHttpCamera(
   address: string,
@@ -20,10 +22,10 @@ export async function* readHttpCamera(
   policy: AddressPolicy,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  const url = new URL(address);
-  const hostname = await resolveCamera(url, policy);
-  const client = url.protocol === 'https:' ? https : http;
-  const get = async (authorization: Readonly<Record<string, string>>) => {
+  const first = new URL(address);
+  const hostname = await resolveCamera(first, policy);
+  const get = (url: URL) => async (authorization: Readonly<Record<string, string>>) => {
+    const client = url.protocol === 'https:' ? https : http;
     const headers = { host: url.host, ...authorization };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const request = client.get(url, { hostname, headers, agent: false, signal }, resolve);
@@ -34,10 +36,17 @@ export async function* readHttpCamera(
     return { response, status: response.statusCode ?? 0, challenge: response.headers['www-authenticate'] };
   };
   const authenticator = new Authenticator(login);
+  const follow = async (url: URL, redirects = 0): Promise<IncomingMessage> => {
+    // Another port may be another program, which must not get the login.
+    const asker = url.port === first.port ? authenticator : new Authenticator(null);
+    const { response, status } = await asker.request('GET', url.pathname + url.search, get(url));
+    if (status === 200) return response;
+    const next = REDIRECTS.has(status) ? redirectOnHost(url, response.headers.location) : null;
+    if (next !== null && redirects < MAX_REDIRECTS) return follow(next, redirects + 1);
+    throw new DriverError(status === 404 ? 'fileMissing' : 'badResponse', `HTTP ${status}`);
+  };
   for (;;) {
-    const { response, status } = await authenticator.request('GET', url.pathname + url.search, get);
-    if (status !== 200)
-      throw new DriverError(status === 404 ? 'fileMissing' : 'badResponse', `HTTP ${status}`);
+    const response = await follow(first);
     try {
       const boundary = /^multipart\/.*boundary="?([^";]+)/i.exec(response.headers['content-type'] ?? '')?.[1];
       if (boundary !== undefined) {
@@ -50,6 +59,13 @@ export async function* readHttpCamera(
     }
     await sleep(SNAPSHOT_INTERVAL_MS, undefined, { signal });
   }
+}
+
+/** Where a redirect leads, or null if it leaves the host, gives up HTTPS or brings a login of its own. */
+function redirectOnHost(from: URL, location: string | undefined): URL | null {
+  const to = location === undefined ? null : URL.parse(location, from.href);
+  if (to?.hostname !== from.hostname || to.username + to.password !== '') return null;
+  return to.protocol === 'https:' || to.protocol === from.protocol ? to : null;
 }
 
 /** The response's own iterator would join the pieces, and so hide that each tiny one has taken time. */

@@ -221,9 +221,35 @@ describe('Cameras', () => {
     expect((await owner.view('P', 'small', 0)).problem).toBeNull();
   });
 
+  it('follows a redirect on its host to a 4K picture, and passes that on', async () => {
+    const picture = jpeg(3_500_000);
+    const { viewer } = await setUp((response) =>
+      response.req.url === '/'
+        ? response.writeHead(302, { location: '/now.jpg' }).end()
+        : response.end(picture),
+    );
+    await expect.poll(async () => (await frameOf(viewer, 1_000))?.bytes.length, WAIT).toBe(picture.length);
+  });
+
+  it('gives up on redirects that go round', async () => {
+    const { owner, errors, requests } = await setUp(
+      (response) => response.writeHead(302, { location: '/' }).end(),
+      { retryMs: 60_000 },
+    );
+    await frameOf(owner, 0);
+    await expect.poll(() => errors, WAIT).toMatchObject([{ code: 'badResponse' }]);
+    expect(requests.total).toBe(4);
+  });
+
   it.each<[string, (response: ServerResponse) => unknown]>([
     ['another format', (response) => response.writeHead(200, { 'content-type': 'image/jpeg' }).end('<svg/>')],
-    ['a redirect', (response) => response.writeHead(302, { location: '/other' }).end(jpeg(9))],
+    [
+      'a redirect to another host',
+      (response) =>
+        response
+          .writeHead(302, { location: `http://localhost:${response.req.socket.localPort}/` })
+          .end(jpeg(9)),
+    ],
     [
       'a picture of four gigapixels',
       (response) => response.end(Buffer.from('ffd8ffe00004ffc000ffc0001108fde8fde803', 'hex')),
