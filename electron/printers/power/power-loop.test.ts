@@ -39,6 +39,32 @@ describe.each<Host>(['dies', 'complains'])('a printer whose host %s', (host) => 
     expect([f.shop.printer('P').fault, f.relay.switches]).toEqual([null, [false, true]]);
   });
 
+  it.each([1, 120])(
+    'starts its job when switched on %d s after someone else switched it off',
+    async (seconds) => {
+      const f = await PowerFixture.confirmed(host);
+      f.hostSeesRelay = true;
+      f.savePlug(null);
+      await f.wait(2);
+      f.relay.set(false);
+      f.releaseJob();
+      await f.wait(seconds);
+      expect(f.relay.on).toBe(false);
+      await f.setPower(true);
+      await f.wait(130);
+      expect([f.phase, f.shop.printer('P').fault, f.summary.starts]).toEqual(['on', null, 1]);
+    },
+  );
+
+  it('does not take a power cut in mid-print for a shutdown', async () => {
+    const f = await PowerFixture.confirmed(host);
+    f.releaseJob();
+    await f.wait(10);
+    f.relay.set(false);
+    await f.wait(20);
+    expect(needs(f)).toContain(host === 'dies' ? 'offline' : 'fault');
+  });
+
   it.each([true, false])('is woken after a print only if that ejected its part (%s)', async (ejects) => {
     const f = await PowerFixture.confirmed(host);
     f.shop.do({ type: 'printer.edit', id: 'P', selfClearing: true });

@@ -12,6 +12,7 @@ import { type CheckedRelay, PlugReader, type ReaderPorts } from './plug-reader.t
 import {
   hasJobSoon,
   hasOtherLoad,
+  isFoundOff,
   isUnused,
   isUp,
   MAX_IDLE_SHUTDOWNS,
@@ -115,6 +116,8 @@ export class PowerLoop {
       if (relay instanceof DriverError) throw relay;
       if (on) {
         if (phase === 'off' || phase === 'notUp') await this.#record(view, relay.on ? 'foundOn' : 'askedOn');
+        else if (phase === undefined && isFoundOff(view.printer, relay.on, this.#ports.report()))
+          await this.#record(await this.#record(view, 'foundOff'), 'askedOn');
         else if (!relay.on) await relay.set(true, () => this.#isCurrent(view));
       } else if (relay.on) await this.#switchOff(view, 'askedOff');
       else if (phase !== undefined) await this.#record(view, 'leftOff');
@@ -137,6 +140,7 @@ export class PowerLoop {
     const { shutdown } = plug;
     if (shutdown === null) {
       if (relay?.on && this.#isDueOff(view)) await this.#switchOff(view, 'idle');
+      else if (isFoundOff(printer, relay?.on, this.#ports.report())) await this.#record(view, 'foundOff');
       return;
     }
     const now = this.#ports.uptime();

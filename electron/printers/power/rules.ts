@@ -107,6 +107,12 @@ export function hasJobSoon(shop: Shop, printer: Printer, now: number): boolean {
 
 export const isUp = (report: PrinterReport): boolean => report.state === 'idle' || isRunning(report);
 
+/** Whether someone else has switched the printer off. In mid-print that is a failure, and must not pass for a shutdown. */
+export const isFoundOff = (printer: Printer, on: boolean | undefined, report: PrinterReport): boolean =>
+  on === false && isDown(report) && !mustStayOn(printer);
+
+const isDown = ({ state }: PrinterReport) => state === 'off' || state === 'offline' || state === 'error';
+
 /**
  * What the owner remembers of one step of a shutdown: when it first saw the step, when the relay came on (null if it
  * has not), and how many firmware restarts it has tried. Times are uptimes in ms.
@@ -142,7 +148,9 @@ export function nextPowerAction(facts: ShutdownFacts): PowerAction | null {
     case 'off':
       if (on === true) return 'foundOn';
       if (on === null) return isSettled ? 'up' : null;
-      return Math.min(upMs, offMs) >= POWER_TIMING.noEffect ? 'noEffect' : null;
+      if (Math.min(upMs, offMs) < POWER_TIMING.noEffect) return null;
+      // Only a relay that PrintRaft has switched off is switched back on.
+      return shutdown.by === 'plug' ? 'up' : 'noEffect';
     case 'switchingOn':
       if (isSettled && on !== false) return 'up';
       return ageMs >= POWER_TIMING.boot ? 'notUp' : nextInBoot(facts);
@@ -169,7 +177,6 @@ function nextInBoot({
   }
   // Whoever used the plug's button may be printing from the printer's card, and connecting resets some boards.
   if (on === null || memory.onAt === null || shutdown.by === 'plug' || printer.fault !== null) return null;
-  const isDown = ['off', 'offline', 'error'].includes(report.state);
   const isDue = now - memory.onAt >= POWER_TIMING.reconnect * (memory.reconnects + 1);
-  return isDown && isDue && memory.reconnects < MAX_RECONNECTS ? 'reconnect' : null;
+  return isDown(report) && isDue && memory.reconnects < MAX_RECONNECTS ? 'reconnect' : null;
 }

@@ -80,6 +80,7 @@ export const savePlug = command(
  * - `idle`, `askedOff`: the owner is about to switch it off, by itself or for a person.
  * - `off`: no request to switch it off can still arrive, and the plug is off.
  * - `leftOff`: the plug is off, and a person wants it to stay so.
+ * - `foundOff`: someone has switched it off at the plug, or through its host.
  * - `askedOn`: a person wants it on.
  * - `foundOn`: someone has switched it on at the plug.
  * - `up`: the printer is on, and no request to switch it off can still arrive.
@@ -90,6 +91,7 @@ const PowerEvent = z.enum([
   'askedOff',
   'off',
   'leftOff',
+  'foundOff',
   'askedOn',
   'foundOn',
   'up',
@@ -107,6 +109,7 @@ const TRANSITIONS: Readonly<Record<PowerEvent, Transition>> = {
   askedOff: { from: ['on', 'off', 'switchingOn', 'notUp'], to: 'switchingOff', by: 'person' },
   off: { from: ['switchingOff', 'switchingOn'], to: 'off' },
   leftOff: { from: ['off', 'switchingOn', 'notUp'], to: 'off', by: 'person' },
+  foundOff: { from: ['on'], to: 'off', by: 'plug' },
   askedOn: { from: ['off', 'notUp'], to: 'switchingOn', by: 'person' },
   foundOn: { from: ['off', 'notUp'], to: 'switchingOn', by: 'plug' },
   up: { from: ['switchingOff', 'off', 'switchingOn', 'notUp'], to: 'on' },
@@ -130,7 +133,7 @@ export const recordPower = command(
     const { from, to, by = plug.shutdown?.by ?? 'person' } = TRANSITIONS[event];
     const phase = plug.shutdown?.phase ?? 'on';
     if ((plug.shutdown?.step ?? null) !== after || !from.includes(phase)) return STALE_REPORT;
-    if (to === 'switchingOff' && mustStayOn(printer)) return STALE_REPORT;
+    if ((to === 'switchingOff' || event === 'foundOff') && mustStayOn(printer)) return STALE_REPORT;
     const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
     enter(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
     // Whoever switched the printer on may have printed, too.

@@ -37,6 +37,8 @@ export class PowerFixture extends LoopFixture {
   plug: SimulatedPlug | null;
   /** How long the printer takes to answer once it has power. */
   bootMs = 90_000;
+  /** Whether a host that stays on knows that the relay is off, as Moonraker does of its own devices. */
+  hostSeesRelay = false;
   /** Called as a request to switch is about to be sent, and to carry it. */
   beforeSet = () => Promise.resolve();
   deliver = (arrive: () => void) => Promise.resolve().then(arrive);
@@ -170,6 +172,7 @@ export class PowerFixture extends LoopFixture {
 
   protected override report(): PrinterReport {
     const temperatures = (['nozzle', 'bed'] as const).map((heater) => ({ heater, ...this.machine[heater] }));
-    return { ...super.report(), temperatures, ...this.reported, ...(this.#isBoardLost && LOST_BOARD) };
+    const lost = this.hostSeesRelay && !this.relay.on ? ({ state: 'off' } as const) : LOST_BOARD;
+    return { ...super.report(), temperatures, ...this.reported, ...(this.#isBoardLost && lost) };
   }
 }
