@@ -67,6 +67,7 @@ export function WorkstationCard({
             )}
           </p>
         )}
+        {pinned && <p className="muted">{t('shop.workstation.afterRestart')}</p>}
         {lags.length > 1 && <LagSparkline lags={lags} />}
       </div>
       {members !== null && (

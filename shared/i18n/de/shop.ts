@@ -33,6 +33,8 @@ export const shop: Translation<typeof english> = {
     label: 'Computer {{name}}',
     self: 'Dieser Computer',
     pinned: 'Immer an',
+    afterRestart:
+      'Nach einem Neustart, etwa für ein Windows-Update, bleibt die Desktop-App aus, bis sich jemand anmeldet. Abhilfe: automatische Anmeldung einrichten oder das Headless-Paket nutzen, das keine Anmeldung braucht.',
     unknown: 'Zurzeit nicht bekannt',
     leaving: 'Verlässt die Werkstatt',
     waits: 'Online, wartet auf die anderen',

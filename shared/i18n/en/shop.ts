@@ -30,6 +30,8 @@ export const shop = {
     label: 'Computer {{name}}',
     self: 'This computer',
     pinned: 'Always on',
+    afterRestart:
+      'After a restart, as for a Windows update, the desktop app stays off until someone signs in. Have this computer sign in automatically, or use the headless package, which needs no sign-in.',
     unknown: 'Status unknown',
     leaving: 'Leaving the shop',
     waits: 'Online, waiting for the others',
