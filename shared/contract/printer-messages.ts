@@ -23,6 +23,7 @@ export function formatPrinterProblem(
 ): string {
   if (code === 'preflight')
     return translator.t('live.problems.preflight', { blockers: formatBlockers(translator, blockers) });
+  if (code === 'duplicate' && detail !== '') return translator.t('live.duplicateOf', { name: detail });
   const problem = withDetail(translator, translator.t(`live.problems.${code}`), detail);
   if (blockedBy) return `${problem} ${formatNetworkAdvice(translator, blockedBy)}`;
   return fileRemains ? `${problem} ${translator.t('live.outcome.fileRemains')}` : problem;

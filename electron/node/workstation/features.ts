@@ -1,6 +1,7 @@
 /** The services that use the log: files, secrets, printers and notifications. */
 import type { Health } from '#shared/contract/health.ts';
 import type { ServiceList } from '../service-list.ts';
+import { addressesOf } from '../../printers/connection/host-addresses.ts';
 import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
 import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
@@ -54,6 +55,7 @@ export function addFeatures(
     new PrinterService({
       ...common,
       channel: transport.channel('printers'),
+      addressesOf,
       library,
       photos: new PhotoStore(photosDir(options.directory), options.quotas.photos, freeBytes),
       outbox,

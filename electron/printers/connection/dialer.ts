@@ -3,20 +3,22 @@ import type { ConnectionInput, ConnectionTest } from '#shared/contract/printer-c
 import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
-import { recognise } from '#shared/domain/printers/identity.ts';
+import { mergeMarks, recognise } from '#shared/domain/printers/identity.ts';
 import { type Marks, NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { Drivers } from '../drivers/drivers.ts';
+import { type DuplicatePorts, findDuplicate } from './duplicates.ts';
 import { checkReport, type Dial, toProblem } from './supervisor.ts';
 
-export type DialerPorts = Readonly<{
-  shop: () => Pick<Shop, 'printers'>;
-  drivers: Drivers;
-  /** Must look the secret up before its first `await`, so that it matches the address that was read with it. */
-  readSecret: (name: string) => Promise<string | null>;
-  loopbackOnly: boolean;
-}>;
+export type DialerPorts = DuplicatePorts &
+  Readonly<{
+    shop: () => Pick<Shop, 'printers'>;
+    drivers: Drivers;
+    /** Must look the secret up before its first `await`, so that it matches the address that was read with it. */
+    readSecret: (name: string) => Promise<string | null>;
+    loopbackOnly: boolean;
+  }>;
 
 export type Pins = Pick<Connection, 'identity' | 'fingerprint'>;
 export const UNPINNED: Pins = { identity: null, fingerprint: null };
@@ -174,20 +176,26 @@ async function open(
   options.signal.throwIfAborted();
   const { connect, manifest } = requireDriver(ports, kind);
   const driver = await connect({ ...target, ...options, loopbackOnly: ports.loopbackOnly });
-  const { identity } = driver.info;
-  // Two records for one machine would each believe that they know the state of its plate.
-  if (identity !== null && manifest.traits.uniqueIdentity)
-    for (const other of ports.shop().printers.values())
-      if (other.id !== id && other.connection?.identity === identity) throw new DriverError('duplicate');
-  if (marks === null || (identity !== null && manifest.traits.uniqueIdentity)) return driver;
-
-  const others = [...ports.shop().printers.values()].flatMap(({ id: other, connection }) =>
-    other !== id && connection?.kind === kind && connection.identified ? connection : [],
-  );
-  const reported = { identity, marks: driver.info.marks ?? NO_MARKS };
-  const verdict = recognise({ identity: target.identity, marks }, reported, others);
-  // A server may learn its name only from firmware that is still starting.
-  if (verdict === 'unclear' && reported.marks.name === null) throw new DriverError('notReady');
-  if (verdict !== 'same') throw new DriverError('identityChanged', reported.marks.name ?? '');
+  const { traits } = manifest;
+  const reported = { identity: driver.info.identity, marks: driver.info.marks ?? NO_MARKS };
+  const { printers } = ports.shop();
+  if (marks !== null && (reported.identity === null || !traits.uniqueIdentity)) {
+    const others = [...printers.values()].flatMap(({ id: other, connection }) =>
+      other !== id && connection?.kind === kind && connection.identified ? connection : [],
+    );
+    const verdict = recognise({ identity: target.identity, marks }, reported, others);
+    // A server may learn its name only from firmware that is still starting.
+    if (verdict === 'unclear' && reported.marks.name === null) throw new DriverError('notReady');
+    if (verdict !== 'same') throw new DriverError('identityChanged', reported.marks.name ?? '');
+  }
+  const answer = {
+    ...reported,
+    kind,
+    traits,
+    url: target.url,
+    marks: mergeMarks(marks ?? NO_MARKS, reported.marks),
+  };
+  const duplicate = await findDuplicate(ports, [...printers.values()], printers.get(id), answer);
+  if (duplicate) throw new DriverError('duplicate', duplicate.name);
   return driver;
 }

@@ -285,7 +285,12 @@ export class PrinterConnection {
     this.#ports.submit({ type: 'printer.identify', printer: this.#id, generation, traits, ...details }).then(
       (result) => {
         if (!result.ok && result.refusal.code === 'duplicatePrinter')
-          this.#session?.close(new DriverError('duplicate'));
+          this.#session?.close(
+            new DriverError(
+              'duplicate',
+              this.#ports.shop().printers.get(result.refusal.params.printer)?.name,
+            ),
+          );
       },
       () => (this.#identifiedAt = null),
     );

@@ -5,6 +5,7 @@ import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../support/solo.ts';
+import { addressesOf } from '../../printers/connection/host-addresses.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import { serveMoonraker } from '../../printers/drivers/moonraker/simulator/moonraker.ts';
 import { ControlOutbox } from '../../printers/outbox/control-outbox.ts';
@@ -51,6 +52,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
     ),
     discover: () => Promise.resolve(announced),
     loopbackOnly: true,
+    addressesOf,
     readSecret: (name) => Promise.resolve(keys.get(name) ?? null),
     savePlug: () => Promise.reject(new Error('There are no plugs here.')),
     saveConnection({ secret, ...settings }) {
@@ -77,9 +79,10 @@ function setUp({ expect, onTestFinished }: TestContext) {
     onTestFinished(() => running.close());
     return running;
   }
-  async function add(id: string, kind: DriverKind, { url, secret }: RunningPrinter) {
+  async function add(id: string, kind: DriverKind, { url, secret }: RunningPrinter, connects = true) {
     await solo.execute({ type: 'printer.create', id, maker: 'Test', model: 'Box' });
     await service.handlers.setConnection({ printer: id, connection: { kind, url, secret } }, {});
+    if (!connects) return;
     await expect.poll(() => record(id)?.connection?.identified, { timeout: 25_000 }).toBe(true);
     await solo.execute({ type: 'printer.clear', id });
   }
@@ -161,6 +164,22 @@ describe.concurrent('addresses', () => {
     await move('octoprint', b, { port: portOf(b) });
     await context.expect.poll(() => record('A')?.connection?.identityInDoubt, { timeout: 25_000 }).toBe(true);
   });
+
+  it.for(['moonraker', 'octoprint', 'prusalink'] as const)(
+    'knows a %s printer again under its host name, and connects only the first record',
+    async (kind, context) => {
+      const { service, record, shows, simulate, add } = setUp(context);
+      const printer = await simulate(kind);
+      await add('Lefty', kind, printer);
+      const connection = { kind, url: printer.url.replace('127.0.0.1', 'localhost'), secret: printer.secret };
+      const problem = { code: 'duplicate', detail: 'Lefty' };
+      context.expect(await service.handlers.testConnection({ connection })).toEqual({ ok: false, problem });
+      await add('Again', kind, { ...printer, url: connection.url }, false);
+      await shows('Again', { state: 'offline', problem });
+      await shows('Lefty', { state: 'idle' });
+      context.expect(record('Lefty')?.connection?.lookalikes).toEqual([]);
+    },
+  );
 
   it('follows a new host name on the same board', async (context) => {
     const { record, simulate, add, move } = setUp(context);

@@ -35,7 +35,8 @@ export function AddPrinter() {
   const tester = useConnectionTest(form);
   const { kind = '', brand = '', announced = '' } = useWatch({ control: form.control });
   const isConnected = kind in MANIFESTS;
-  const hasFailed = isConnected && tester.result !== undefined && tester.result?.ok !== true;
+  const isDuplicate = tester.lastProblem === 'duplicate';
+  const hasFailed = isConnected && tester.result !== undefined && tester.result?.ok !== true && !isDuplicate;
   const connection = useRef<ConnectionInput | null>(null);
   const info = useRef<PrinterInfo>(undefined);
   const [dialog] = useState(() => useUiStore.getState().dialog);

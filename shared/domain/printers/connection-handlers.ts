@@ -13,7 +13,7 @@ import { byId, Id, requiredLine } from '../text.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import { HIDDEN_QUERY, withQuery } from '../../lib/hidden-query.ts';
 import { type Connection, MAX_ADDRESS, Traits } from './connection-schema.ts';
-import { isSameEndpoint, looksAlike, mergeMarks } from './identity.ts';
+import { isSameEndpoint, isSameMachine, looksAlike, mergeMarks } from './identity.ts';
 import { Machine, Marks, NO_MARKS, reportedText, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { updateLookalikes } from './lookalikes.ts';
 import { isGenericModel } from '../machines/models.ts';
@@ -202,14 +202,17 @@ function withStartOptions(
 function checkUnique(
   draft: Draft,
   id: Id,
-  { traits, url, identity, marks }: Connection,
+  { kind, traits, url, identity, marks }: Connection,
+  isFirstContact = false,
 ): CommandResult | null {
   const hasSerial = identity !== null && traits.uniqueIdentity;
   // Swapped addresses are corrected one at a time. Meanwhile, only the record with the right identity connects.
   const isDistinct = (other: Connection) =>
     identity !== null && other.identity !== null && !looksAlike(other, { identity, marks });
   const isSame = (other: Connection) =>
-    (isSameEndpoint(other.url, url) && !isDistinct(other)) || (hasSerial && other.identity === identity);
+    (isSameEndpoint(other.url, url) && !isDistinct(other)) ||
+    (hasSerial && other.identity === identity) ||
+    (isFirstContact && isSameMachine(other, { kind, identity, marks }));
   const [printer] = [...draft.all('printers')]
     .filter((other) => other.id !== id && other.connection !== null && isSame(other.connection))
     .map((other) => other.id)
@@ -318,7 +321,7 @@ export const identifyPrinter = command({ permission: null }, Description, (draft
   };
   const slots = Math.max(printer.slots, Slots.safeParse(body.slots).data ?? 1);
   const result =
-    checkUnique(draft, printer.id, connection) ??
+    checkUnique(draft, printer.id, connection, !identified) ??
     edit(draft, 'printers', printer.id, {
       connection,
       slots,

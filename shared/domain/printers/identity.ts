@@ -6,10 +6,12 @@
  */
 import { distinct } from '../../lib/arrays.ts';
 import { type Marks, MAX_MACS, NO_MARKS } from '../machines/schema.ts';
+import { lowerCase } from '../letter-case.ts';
 import { isSameValue } from '../canonical.ts';
 import { type Connection, Traits } from './connection-schema.ts';
 
 type Description = Readonly<{ identity: string | null; marks: Marks }>;
+type Kind = Pick<Connection, 'kind'>;
 
 /** Sorts the marks that both have into those that agree and those that do not. */
 function compareMarks(one: Marks, other: Marks) {
@@ -25,6 +27,20 @@ function compareMarks(one: Marks, other: Marks) {
 /** Whether nothing tells two printers of one kind apart. */
 export const looksAlike = (one: Description, other: Description): boolean =>
   one.identity === other.identity && compareMarks(one.marks, other.marks).changed.length === 0;
+
+/**
+ * Whether the hardware shows two descriptions to be of one machine. A cloned SD card copies everything else. A printer
+ * may speak two protocols, which then have only its network interface in common.
+ */
+export function isSameMachine(one: Description & Kind, other: Description & Kind): boolean {
+  if (one.kind !== other.kind) {
+    const digits = (mac: string) => lowerCase(mac).replaceAll(':', '');
+    const macs = new Set(one.marks.macs.map(digits));
+    return other.marks.macs.some((mac) => macs.has(digits(mac)));
+  }
+  const { same } = compareMarks(one.marks, other.marks);
+  return looksAlike(one, other) && (same.includes('board') || same.includes('macs'));
+}
 
 /** What is reported now replaces what was pinned. A server lists only the network interfaces that are in use. */
 export const mergeMarks = (pinned: Marks, reported: Marks = NO_MARKS): Marks => ({

@@ -93,6 +93,7 @@ export const live: Translation<typeof english> = {
     question: 'Wartet auf eine Antwort am Drucker.',
     other: 'In Benutzung.',
   },
+  duplicateOf: 'Das ist {{name}}. Dieser Drucker ist bereits vorhanden.',
   withDetail: '{{message}} ({{detail}})',
   heaters: {
     nozzle: 'Düse',

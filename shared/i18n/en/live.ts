@@ -87,6 +87,7 @@ export const live = {
     question: 'Waiting for an answer at the printer.',
     other: 'In use.',
   },
+  duplicateOf: 'This is {{name}}, which you already have.',
   withDetail: '{{message}} ({{detail}})',
   heaters: {
     nozzle: 'Nozzle',
