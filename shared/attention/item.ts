@@ -133,6 +133,14 @@ export const ITEM_SCHEMAS = [
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
+  item('model', ['setModel'], 'A printer has not reported its model, and nobody has entered it.', {
+    suggestions: z
+      .array(z.object({ maker: z.string(), model: z.string(), slicerModels: z.array(z.string()).readonly() }))
+      .meta({
+        description: 'What waiting files are sliced for, likeliest first. Each is a body for `printer.edit`.',
+      }),
+    jobs: z.array(Named).meta({ description: 'The jobs whose files suggest them.' }),
+  }),
   item('waiting', CURES, 'An automatic printer does not start a job that waits for it.', {
     job: Named,
     wait: AnyWait.meta({ description: 'Why not. Its `code` is one of those in `GET /api/v2/dispatch`.' }),

@@ -167,13 +167,13 @@ describe('printers', () => {
     expect(formatItem(ENGLISH, plate!).detail).toMatch(/^Failed · Zed Ltd/);
   });
 
-  it('names the job that confirming a plate starts, whichever plate is confirmed first', () => {
+  it('names for each plate the job that confirming it starts', () => {
     const shop = automaticShop('P1', 'P2').do(ALWAYS_STAFFED);
     shop.do({ type: 'printer.restarted', printer: 'P1' }, { type: 'printer.restarted', printer: 'P2' });
     shop.do(fileJob('Urgent', { priority: 2 }), fileJob('Later'));
     expect(list(shop)).toMatchObject([
       { id: 'plate/P1', unconfirmed: 'restarted', next: { id: 'Urgent' } },
-      { id: 'plate/P2', next: { id: 'Urgent' } },
+      { id: 'plate/P2', next: { id: 'Later' } },
     ]);
   });
 

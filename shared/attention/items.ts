@@ -2,12 +2,14 @@
 import type { Health } from '../contract/health.ts';
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Permission } from '../domain/access/permissions.ts';
+import { causeOf } from '../dispatch/waits.ts';
 import { keepsSpools } from '../domain/jobs/allocation.ts';
 import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
 import { compareNatural } from '../lib/strings.ts';
 import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
+import { modelItems } from './models.ts';
 import { orderItems } from './orders.ts';
 import { partItems } from './parts.ts';
 import type { AttentionPlan } from './plan.ts';
@@ -58,9 +60,16 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     asked.has(item.job.id) &&
     ['reorder', 'changeSpool'].includes(item.action) &&
     keepsSpools(shop);
+  // The question about a model stands for what the printer cannot take without one.
+  const models = modelItems(shop);
+  const awaitsModel = (item: AttentionItem) =>
+    item.kind === 'waiting' &&
+    causeOf(item.wait).code === 'model' &&
+    models.some(({ subject, severity }) => subject.id === item.subject.id && severity === 'task');
   return [
-    ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item)),
-    ...queueItems(shop, plan),
+    ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item) && !awaitsModel(item)),
+    ...models,
+    ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id)))),
     ...folderItems(shop, health),
     ...storeItems(shop, now),
     ...orderItems(shop, plan),

@@ -7,6 +7,7 @@ import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
+import { ownModelName } from '../domain/machines/models.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { joinFacts } from '../i18n/bidi.ts';
 import { attention } from '../i18n/en/attention.ts';
@@ -120,6 +121,8 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [t(`attention.titles.${item.kind}`), item.reason ? formatProblem(translator, item.reason) : ''];
     case 'waiting':
       return [formatWaitTitle(translator, item), formatWaiting(translator, item)];
+    case 'model':
+      return formatModelQuestion(translator, item);
     case 'notReady':
       return [t('attention.titles.notReady'), formatProblem(translator, item.problem)];
     case 'failed':
@@ -339,6 +342,26 @@ function formatOrderItem(
         ),
       ];
   }
+}
+
+/** Whether English puts "an" before a model's name. Capitals such as MK or XL are spelt out. */
+const TAKES_AN = /^(?:[AEIO]|Ul|[FHLMNRSX](?![a-zAEIOU]))/;
+
+function formatModelQuestion(
+  translator: Translator,
+  { suggestions, jobs }: ItemOf<'model'>,
+): [string, string] {
+  const { t } = translator;
+  const [first, second] = suggestions;
+  if (first === undefined) return [t('attention.model.which'), t('attention.model.why')];
+  const model = ownModelName(first);
+  const files = formatNames(translator, distinct(namesOf(jobs)));
+  return [
+    second
+      ? t('attention.model.which')
+      : t(`attention.model.${TAKES_AN.test(model) ? 'isAn' : 'isA'}`, { model }),
+    t('attention.model.waiting', { files }),
+  ];
 }
 
 function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [string, string] {

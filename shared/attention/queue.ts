@@ -9,13 +9,25 @@ import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printers.ts';
 import { jobSubmission } from './submission.ts';
 
-export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
+/** @param awaitingModel the jobs that may fit a printer once someone has said which model it is */
+export function queueItems(
+  shop: Shop,
+  plan: AttentionPlan,
+  awaitingModel: ReadonlySet<string>,
+): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
   const group = (kind: 'late' | 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
     const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
     return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
-  const held = open.filter(isOnHold).sort(inQueueOrder);
+  // A job that is being cancelled is held until its printers have stopped.
+  const ending = new Set(
+    [...shop.printers.values()].flatMap(({ print }) => {
+      const { attempt, job } = shop.prints.get(print) ?? {};
+      return attempt?.cancelsJob ? job : [];
+    }),
+  );
+  const held = open.filter((job) => isOnHold(job) && !ending.has(job.id)).sort(inQueueOrder);
   const wanted = new Set(plan.agenda?.held.values());
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
@@ -30,8 +42,10 @@ export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
       'task',
       plan.lateness?.late.map(({ job }) => job).filter((id) => shop.jobs.get(id)?.order === null),
     ),
-    ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit : []),
-    ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) => heldItem(shop, printer, job)),
+    ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit.filter((id) => !awaitingModel.has(id)) : []),
+    ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) =>
+      ending.has(job) ? [] : heldItem(shop, printer, job),
+    ),
     // The count is that of the filter on Jobs, so it includes the jobs with an item of their own.
     ...group('held', 'notice', held.some(({ id }) => !wanted.has(id)) ? held.map(({ id }) => id) : []),
     ...(plan.stock?.colours ?? []),

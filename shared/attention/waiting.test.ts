@@ -45,6 +45,12 @@ function today(shop: ShopFixture, report: Report = {}, halt?: PlanInput['halt'])
 
 const onePrinter = () => automaticShop('P1').do({ type: 'printer.retire', id: 'P2' });
 
+it('does not offer to release a job that is being cancelled', () => {
+  const shop = automaticShop('P1', 'P2').do(fileJob('J', { copies: 3 }));
+  shop.do(dispatch(shop, 'J')).do(reportsOf(shop, 'P1').advance('starting'), { type: 'job.cancel', id: 'J' });
+  expect([shop.job('J').status, today(shop)]).toEqual(['Running', []]);
+});
+
 const PASSING: [Report, RegExp][] = [
   [busy('question', 'Load filament?'), /openPrinter: .*Load filament/],
   [busy('calibrating'), /openPrinter: In use: Calibrating/],

@@ -1,4 +1,5 @@
 /** Puts preflight's blockers and their fixes into words. */
+import { lacksModel } from '../domain/preflight/blockers.ts';
 import { colourName, isHex } from '../domain/filaments/matching.ts';
 import type { Blocker, Product } from '../domain/preflight/schema.ts';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
@@ -59,6 +60,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t(`blockers.${blocker.code}`, { printer: blocker.printer });
     case 'model': {
       const wants = andList(distinct(blocker.wants.map(translator.modelName)));
+      if (lacksModel(blocker)) return t('blockers.modelNotSet', { wants });
       const { has } = blocker;
       return has === null ? t('blockers.noSuchModel', { wants }) : t('blockers.model', { wants, has });
     }
@@ -192,6 +194,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'unlinked':
       return t('blockers.fixes.unlinked', { slot: blocker.slot });
     case 'model':
+      if (lacksModel(blocker)) return t('blockers.fixes.setModel');
       return t(blocker.has === null ? 'blockers.fixes.sliceForShop' : 'blockers.fixes.model');
     case 'changer':
     case 'missingTool':

@@ -23,6 +23,7 @@ import { copiesOn, type Model, type PlanInput, type PrinterState } from './model
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { awaitingSpool, isObserved, planStarts, shopWait } from './planner.ts';
 import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } from './supply.ts';
+import { previewStarts } from './preview.ts';
 import { Round } from './round.ts';
 import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
 import { awakeWait, hasPrint, nearestOf } from './waits.ts';
@@ -108,7 +109,7 @@ export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const running = model.printers.filter(
     ({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now,
   );
-  const tasks = yield* planTasks(model, next);
+  const tasks = yield* planTasks(input, model, next);
   for (const state of running.sort((a, b) => a.freeAt - b.freeAt)) {
     const round = new Round(model, 'predict', state.freeAt);
     yield* round.assign([state], (match) => bookNext(round, match, next));
@@ -132,17 +133,14 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
 }
 
 /** @param next receives the job of each printer that is not printing */
-function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, Tasks> {
+function* planTasks(input: PlanInput, model: Model, next: Map<Id, NextJob>): Generator<undefined, Tasks> {
   const starting = new Round(model, 'start', model.now);
   yield* starting.assign(yield* readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
   const left = partsLeft(model);
-  // People confirm plates one at a time and in any order, and each then starts the best job that is left.
-  const onceConfirmed = new Map<Id, Id>();
-  for (const state of idle)
-    if (isAutomatic(state.printer) && isInService(model, state.printer))
-      yield* starting.assign([state], ({ fit }) => onceConfirmed.set(state.printer.id, fit.work.job.id));
+  const unconfirmed = idle.filter(({ printer }) => isAutomatic(printer) && isInService(model, printer));
+  const previews = unconfirmed.length > 0 ? yield* previewStarts(input) : undefined;
 
   const round = new Round(model, 'prepare', model.now);
   const spoolChanges: SpoolChange[] = [];
@@ -167,8 +165,13 @@ function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, 
     },
   );
   const stalls = yield* findStalls(model, idle, left, next);
-  for (const [printer, job] of onceConfirmed)
-    if (!spoolChanges.some((change) => change.printer === printer)) next.set(printer, { job, chosen: [] });
+  // The button that confirms a plate starts the job of its preview.
+  for (const { printer } of unconfirmed) {
+    const preview = previews?.get(printer.id);
+    if (preview === undefined || spoolChanges.some((change) => change.printer === printer.id)) continue;
+    if (preview.instead) next.delete(printer.id);
+    else next.set(printer.id, { job: preview.job, chosen: [] });
+  }
   return { spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs), starts, stalls };
 }
 

@@ -5,6 +5,7 @@ import { type MachineStatus, reportedMachine } from '../domain/machines/status.t
 import type { Printer, Shop } from '../domain/model.ts';
 import { type jobBlock, type PrinterBlock, printerBlock } from '../domain/preflight/automatic.ts';
 import { statusBlockers, unsettledTrays } from '../domain/preflight/availability.ts';
+import { lacksModel } from '../domain/preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../domain/preflight/schema.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
@@ -245,6 +246,7 @@ export const ruleOf = (wait: Wait): Rule => RULES[causeOf(wait).code];
 /** The buttons that remove a cause, best first. Every blocker has one. */
 export function fixesFor(cause: Wait | Blocker): readonly Fix[] {
   if ('link' in cause) return ['chooseSpool'];
+  if (cause.code === 'model' && lacksModel(cause)) return ['editPrinter'];
   // The record cannot overrule what the printer says about its nozzle.
   if ('reported' in cause) return ['addFile'];
   const { cure, fixes } = RULES[cause.code];

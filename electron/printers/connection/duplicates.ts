@@ -41,7 +41,8 @@ export async function findDuplicate(
 /** Whether two addresses lead to one server. A host's standard port is a proxy for the server that has the same id. */
 async function isSameServer({ addressesOf }: DuplicatePorts, { url, identity }: Answer, otherUrl: string) {
   if (!addressesOf) return false;
-  const [one, other] = [new URL(url), new URL(otherUrl)];
+  const one = new URL(url);
+  const other = new URL(otherUrl);
   const isProxied = identity !== null && (one.port === '' || other.port === '');
   if (one.pathname !== other.pathname || (one.port !== other.port && !isProxied)) return false;
   const [ips, otherIps] = await Promise.all([addressesOf(one.hostname), addressesOf(other.hostname)]);

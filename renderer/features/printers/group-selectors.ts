@@ -1,11 +1,11 @@
 /** Finds printers by their user-defined group, such as a room, and by text. */
+import { UNKNOWN_MODEL } from '#shared/domain/machines/common-models.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { ifShort } from '../../lib/if-short.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
-import { UNKNOWN_MODEL } from './new-printer.ts';
 
 /** A null `group` matches all. The group `''` holds ungrouped printers. */
 export type PrinterScope = Readonly<{ retired: boolean; group: string | null; search: string }>;

@@ -1,9 +1,9 @@
 import { useWatch } from 'react-hook-form';
+import { COMMON_MODELS } from '#shared/domain/machines/common-models.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { SuggestField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { COMMON_MODELS } from './new-printer.ts';
 
 /** Manufacturer and model, as free text with suggestions. */
 export function ModelFields() {

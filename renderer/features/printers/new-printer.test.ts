@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type Printer, printerFields } from '#shared/domain/printers/schema.ts';
-import { describePrinter, learnModel } from './new-printer.ts';
+import { describePrinter } from './new-printer.ts';
 
 const printer = (fields: Partial<Printer> = {}) =>
   newRecord(printerFields, { id: 'P', maker: 'Klipper', model: 'Unknown', createdAt: 0, ...fields });
@@ -35,29 +35,5 @@ describe('describePrinter', () => {
   it('keeps what was typed', () => {
     const typed = { maker: 'Bambu', model: 'P1P', name: 'Panda' };
     expect(describePrinter(typed, 'Bambu Lab', { ...P1S, name: 'Attic' }, [])).toEqual(typed);
-  });
-});
-
-describe('learnModel', () => {
-  it.each([
-    ['Voron_v2_350', 'Voron', '2.4 350'],
-    ['MK4S', 'Prusa', 'MK4S'],
-    ['ENDER3V2', 'Creality', 'Ender-3 V2'],
-    ['Sovol SV08', 'Sovol', 'SV08'],
-    ['Kingroon KP3S', 'Klipper', 'Kingroon KP3S'],
-  ])('reads %s', (slicedFor, maker, model) => {
-    expect(learnModel([printer()], slicedFor)).toEqual({ type: 'printer.edit', id: 'P', maker, model });
-  });
-
-  it.each([
-    ['a generic profile', [printer()], 'Generic Klipper Printer'],
-    ['a file of another printer', [printer(), printer(P1S)], 'Bambu Lab P1S'],
-    ['a file of another brand', [printer({ maker: 'Voron' })], 'MK4S'],
-    ['a Bambu Lab file, which no other firmware runs', [printer()], 'Bambu Lab P1S'],
-    ['a file for one of two', [printer(), printer()], 'MK4S'],
-    ['a file that would start by itself', [printer({ autoDispatch: true })], 'MK4S'],
-    ['a second model', [printer({ model: '2.4' })], 'MK4S'],
-  ])('learns nothing from %s', (_, printers, slicedFor) => {
-    expect(learnModel(printers, slicedFor)).toBeNull();
   });
 });

@@ -8,7 +8,12 @@ function plateWithButton() {
   const shop = automaticShop('P1').do(fileJob('first'), fileJob('shown'));
   endAs(shop.do(dispatch(shop, 'first')), 'done');
   const printer = shop.printer('P1');
-  const start = plannedStart(shop, printer, { job: 'shown', decision: 'waited', otherColour: false });
+  const start = plannedStart(shop, printer, {
+    job: 'shown',
+    decision: 'waited',
+    otherColour: false,
+    instead: false,
+  });
   const after = printer.connection?.lastPrint;
   return { shop, click: allOf({ type: 'printer.clear', id: 'P1', after }, start?.command) };
 }

@@ -14,7 +14,12 @@ import { isReadyAfter } from '../dispatch/selectors.ts';
 import { useQueueShop } from '../jobs/queue-store.ts';
 import { planStart, type QueueShop } from '../jobs/start-plan.ts';
 
-export type Start = Readonly<{ name: string; command: Extract<SingleInput, { type: 'job.start' }> }>;
+export type Start = Readonly<{
+  name: string;
+  command: Extract<SingleInput, { type: 'job.start' }>;
+  /** See `Preview`. */
+  instead?: boolean;
+}>;
 
 /** One command that does all of these or nothing. */
 export function allOf(...steps: readonly (SingleInput | false | null | undefined)[]): CommandInput {
@@ -49,8 +54,12 @@ export function useDirectStart(printer: string, job: string | null | undefined):
 export function plannedStart({ jobs }: Shop, printer: Printer, preview: Preview | undefined): Start | null {
   const job = jobs.get(preview?.job);
   if (!preview || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
-  const { decision } = preview;
-  return { name: job.name, command: { type: 'job.start', id: job.id, printer: printer.id, decision } };
+  const { decision, instead } = preview;
+  return {
+    name: job.name,
+    instead,
+    command: { type: 'job.start', id: job.id, printer: printer.id, decision },
+  };
 }
 
 export type Loaded = Readonly<{ slot: number; spool: string | undefined }>;

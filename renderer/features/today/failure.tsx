@@ -3,9 +3,11 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isOnHold, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Print, Printer } from '#shared/domain/model.ts';
+import { failureHold } from '#shared/domain/preflight/automatic.ts';
 import { isUnresolved } from '#shared/domain/prints/resolution.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { line } from '#shared/domain/text.ts';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -30,11 +32,15 @@ import { FaultSteps, formatFault, releaseCommand, useNeedsRestart } from './faul
 import { PrintSummary } from './print-summary.tsx';
 
 const FAILURES = ['spaghetti', 'detached', 'clog', 'layerShift', 'warped', 'other'] as const;
+/** The reason that ends the job. */
+const NOT_NEEDED = 'notNeeded';
 /** The reasons that do not count as a failure of the printer or the job. */
-const CHANGES_OF_MIND = ['wrongFile', 'notNeeded'] as const;
+const CHANGES_OF_MIND = ['wrongFile', NOT_NEEDED] as const;
 
 /** The answer that a print which has ended made its parts after all. */
 const GOOD = 'good';
+
+const mayRetry = (reason: string | undefined) => reason !== GOOD && reason !== NOT_NEEDED;
 
 const Answer = z.object({
   // A radio group without a choice gives null.
@@ -116,6 +122,10 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const needsRestart = useNeedsRestart(printer.id);
   const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId));
   const canRetry = job?.completedAt === null || hasFile;
+  const settings = useReplica(({ tables }) => settingsOf(tables));
+  // A person's hold ends only if this person asks for the print again.
+  const [wasHeld] = useState(job !== undefined && isOnHold(job) && failureHold(job, settings) === null);
+  const otherPrints = (job?.running ?? 0) - Number(print.outcome === 'running');
   const usage = useEndingUsage(job, false);
   const estimates = stage === 'byHand' ? usage.values(print) : {};
   const { again, other } = useStartsAfterFailure(print, releases);
@@ -124,14 +134,16 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   /** What the answer does besides recording why. */
   const planOf = (values: Partial<Values>) => {
     const isGood = values.reason === GOOD;
-    const retry = canRetry && !isGood && values.retry === 'yes';
+    const endsJob = values.reason === NOT_NEEDED && job?.completedAt === null;
+    const retry = canRetry && mayRetry(values.reason) && values.retry === 'yes';
     const cleared = Boolean(plate) && values.cleared === 'yes';
     const repeats = isGood ? job && waitingCopies(job) > 1 && other !== null : retry;
-    return { retry, cleared, start: cleared ? (repeats && again) || other : null };
+    return { retry, endsJob, cleared, start: cleared ? (repeats && again) || other : null };
   };
 
   const labelOf = (values: Partial<Values>) => {
-    const { retry, cleared, start } = planOf(values);
+    const { retry, endsJob, cleared, start } = planOf(values);
+    if (endsJob && !start) return t(cleared ? 'tasks.failure.clearCancelJob' : 'jobs.cancel');
     if (stage === 'running') return t('live.actions.cancel');
     if (releases)
       return start ? t('tasks.release.submitStart', { name: start.name }) : t('tasks.release.submit');
@@ -165,12 +177,12 @@ function Failure({ print, printer, releases = false }: FailureProps) {
         ...estimates,
         reason: releases || stage === 'failed' || stage === 'byHand' ? 'other' : '',
         note: '',
-        retry: 'yes',
+        retry: wasHeld ? '' : 'yes',
         // A printer that has had a fault heats again only if the person asks for it.
         cleared: releases ? '' : 'yes',
       }}
       command={({ materials, ...values }, changed) => {
-        const { retry, cleared, start } = planOf(values);
+        const { retry, endsJob, cleared, start } = planOf(values);
         const answer = (): (SingleInput | false | null)[] => {
           if (values.reason === GOOD) return [{ type: 'print.correct', id, outcome: 'done' }];
           const reason = values.reason === 'other' ? values.note : t(`parts.reasons.${values.reason}`);
@@ -186,12 +198,14 @@ function Failure({ print, printer, releases = false }: FailureProps) {
           const { fileId, plateIndex } = print;
           return [
             { type: isFailure ? 'print.fail' : 'print.cancel', id, reason, retry: values.retry === 'yes' },
+            endsJob && job !== undefined && { type: 'job.cancel', id: job.id },
             retry && hasFile && { type: 'job.create', fileId, plateIndex, printer: printer.id },
           ];
         };
         // A hold after repeated failures has its own button.
         const clear = cleared && ({ type: 'printer.clear', id: printer.id, after: plate?.after } as const);
-        return allOf(...answer(), releases && releaseCommand(seen), clear, start?.command);
+        const resume = retry && wasHeld && job && ({ type: 'job.hold', id: job.id, held: false } as const);
+        return allOf(...answer(), resume, releases && releaseCommand(seen), clear, start?.command);
       }}
       before={stage === 'running' ? stop : undefined}
     >
@@ -199,9 +213,10 @@ function Failure({ print, printer, releases = false }: FailureProps) {
       {releases && <FaultSteps printer={seen.id} />}
       <PrintSummary print={print} />
       {/* A fault is the reason, unless it came when the parts were nearly done. */}
-      {(!releases || mayBeWhole(print)) && <ReasonFields reasons={reasons} />}
+      {(!releases || mayBeWhole(print)) && <ReasonFields reasons={reasons} isHeld={wasHeld} />}
       {stage === 'byHand' && <UsageFields print={print} defaults={estimates} hint={usage.hint(print)} />}
       {canRetry && <RetryField />}
+      {job?.completedAt === null && <EndsJob name={job.name} otherPrints={otherPrints} />}
       {plate && <CheckboxField name="cleared" label={t('printers.actions.clear')} />}
       <div className="task-done">
         <InlineNotice scope={scope} />
@@ -223,18 +238,30 @@ const Label = ({ of }: Readonly<{ of: (values: Partial<Values>) => string }>) =>
 function RetryField() {
   const { t } = useTranslator();
   return (
-    useWatch<Values>({ name: 'reason' }) !== GOOD && <CheckboxField name="retry" label={t('jobs.again')} />
+    mayRetry(useWatch<Values>({ name: 'reason' })) && <CheckboxField name="retry" label={t('jobs.again')} />
+  );
+}
+
+function EndsJob({ name, otherPrints }: Readonly<{ name: string; otherPrints: number }>) {
+  const { t } = useTranslator();
+  return (
+    useWatch<Values>({ name: 'reason' }) === NOT_NEEDED && (
+      <p className="task-next" role="status">
+        {t('tasks.failure.endsJob', { name })}{' '}
+        {otherPrints > 0 && <strong>{t('tasks.failure.stopsOthers', { count: otherPrints })}</strong>}
+      </p>
+    )
   );
 }
 
 type Reason = (typeof FAILURES)[number] | (typeof CHANGES_OF_MIND)[number] | typeof GOOD;
 
-function ReasonFields({ reasons }: Readonly<{ reasons: readonly Reason[] }>) {
+function ReasonFields({ reasons, isHeld }: Readonly<{ reasons: readonly Reason[]; isHeld: boolean }>) {
   const { t } = useTranslator();
   const { setValue } = useFormContext<Values>();
   const reason = useWatch<Values>({ name: 'reason' });
   const suggestRetry = (picked: string) =>
-    setValue('retry', FAILURES.some((one) => one === picked) ? 'yes' : '', { shouldDirty: true });
+    setValue('retry', !isHeld && FAILURES.some((one) => one === picked) ? 'yes' : '', { shouldDirty: true });
   return (
     <>
       <ChoiceField

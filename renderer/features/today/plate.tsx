@@ -28,7 +28,8 @@ import { PrintSummary } from './print-summary.tsx';
 
 /** Says everything that confirming the plate does. */
 function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | undefined): string {
-  if (start) return t('schedule.plate.start', { name: start.name });
+  if (start)
+    return t(start.instead ? 'schedule.plate.startInstead' : 'schedule.plate.start', { name: start.name });
   return t(resumes ? 'schedule.plate.resume' : 'printers.actions.clear');
 }
 

@@ -35,6 +35,7 @@ import { allOf } from './direct-start.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
+import { ModelAnswers } from './model-answers.tsx';
 import { UnknownSkuMenu } from './unknown-sku.tsx';
 import { ShadeButton } from './shade-button.tsx';
 
@@ -79,6 +80,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'controlOff':
     case 'stock':
       return <Cure item={item} roomy={roomy} />;
+    case 'model':
+      return <ModelAnswers item={item} />;
     case 'identity':
       return <Open href={routeHref('printers', id)} />;
     case 'offline':
@@ -180,16 +183,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'late':
     case 'unfit':
     case 'held':
-      if (item.action === 'release')
-        return (
-          <Runs
-            needs="job.hold"
-            command={{ type: 'job.hold', id: item.jobs[0]?.id ?? '', held: false }}
-            printer={id}
-          >
-            {t('tasks.actions.releaseJob')}
-          </Runs>
-        );
+      if (item.action === 'release') return <HeldJob printer={id} job={item.jobs[0]?.id ?? ''} />;
       if (item.jobs.length === 1) return <Open href={routeHref('jobs', item.jobs[0]?.id)} />;
       return (
         <Open
@@ -237,6 +231,22 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'joinRequest':
       return <Open href={settingsHref('computers')} />;
   }
+}
+
+function HeldJob({ printer, job: id }: Readonly<{ printer: string; job: string }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <Runs needs="job.hold" command={{ type: 'job.hold', id, held: false }} printer={printer}>
+        {t('tasks.actions.releaseJob')}
+      </Runs>
+      <span className="task-second">
+        <DialogButton needs="job.cancel" dialog={{ form: 'job.cancel', id }}>
+          {t('jobs.cancel')}
+        </DialogButton>
+      </span>
+    </>
+  );
 }
 
 /** One tap is too easy for a print that is known to have ended early. Its dialog still offers the choice. */

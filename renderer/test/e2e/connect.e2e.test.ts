@@ -137,6 +137,22 @@ it('asks for Klipper’s key only once the printer does', async () => {
   expect(await response.json()).toMatchObject({ maker: 'Voron' });
 });
 
+it('does not add a printer again under its host name', async () => {
+  const { url } = await simulate('moonraker', { secret: '' });
+  const page = await fixture().ui.open(1);
+  const dialog = await openByButton(page, 'Add printer', 'Add printer');
+  await fill(dialog, { Brand: 'Voron (Klipper)', Address: url, ID: 'Lefty' });
+  await submit(dialog, 'Add printer');
+  await expect
+    .poll(async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/Lefty`)).json())
+    .toMatchObject({ connection: { identified: true } });
+  await openByButton(page, 'Add printer', 'Add printer');
+  await fill(dialog, { Brand: 'Voron (Klipper)', Address: url.replace('127.0.0.1', 'localhost') });
+  await button(dialog, 'Add printer').click();
+  await expectText(dialog, 'This is Lefty, which you already have.');
+  expect(await button(dialog, 'Add it anyway').count()).toBe(0);
+});
+
 it('shows a PNG camera whose password is in its address, and hides that password', async () => {
   const page = await fixture().ui.open(1);
   const png = await page.screenshot({ type: 'png' });

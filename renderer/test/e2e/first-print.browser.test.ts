@@ -32,7 +32,7 @@ async function announce(url: string): Promise<void> {
 }
 
 it.runIf(process.platform === 'linux')(
-  'takes six clicks and one field, and then asks for nothing',
+  'takes seven clicks and one field, and then asks for nothing',
   async () => {
     const printer = await startSimulatedPrinter('moonraker', { secret: '' });
     onTestFinished(() => printer.close());
@@ -57,9 +57,12 @@ it.runIf(process.platform === 'linux')(
       await chooser
     ).setFiles({ name: 'hook.gcode', mimeType: 'text/plain', buffer: Buffer.from(GCODE) });
 
+    await page.getByText('Is this printer a Voron 2.4 350?').waitFor();
+    expect(await get('printers/PR-0001')).toMatchObject({ model: 'Unknown' });
+    await button(page, 'Yes, it is').click();
     await button(page, 'Plate is clear, start hook').click();
     await expect.poll(() => get('printers/PR-0001/status')).toMatchObject({ state: 'printing' });
-    expect(await interactions()).toEqual({ clicks: 6, fields: 1 });
+    expect(await interactions()).toEqual({ clicks: 7, fields: 1 });
     expect(await get('printers/PR-0001')).toMatchObject({ maker: 'Voron', model: '2.4 350' });
     expect(await get('settings')).toMatchObject({ currency: 'USD' });
     expect(await get('attention')).toMatchObject({ items: [] });

@@ -123,6 +123,17 @@ it('finishes a run-out in two clicks, and does not repeat it if the printer will
   await expectRecord('spools/B-blue', { retired: false, printer: 'B' });
 });
 
+it('ends the job of a print that is no longer needed', async () => {
+  const { printer, page } = await printing('N', true);
+  await page.evaluate(() => (location.hash = '#/printers/N'));
+  const dialog = await openByButton(page, 'Cancel print', 'Cancel the print on N?');
+  await dialog.getByRole('radio', { name: 'No longer needed' }).check();
+  await expectText(dialog, 'This cancels the job corner-bracket.');
+  await submit(dialog, 'Cancel job');
+  await expectRecord('jobs/J-N', { status: 'Cancelled', failed: 0 });
+  expect(printer.starts).toHaveLength(1);
+});
+
 it('counts the parts of a print that failed near its end in one click, and of another only in the dialog', async () => {
   const { printer, page, rows } = await printing('D', true);
   printer.advance(HOUR_MS * 0.48);

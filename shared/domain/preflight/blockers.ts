@@ -39,6 +39,9 @@ const MANUAL = new Set<BlockerCode>([
   'unlinked',
 ]);
 
+/** Whether the file may well suit the printer, because nobody has said which model that is. */
+export const lacksModel = ({ has }: BlockerOf<'model'>): boolean => has !== null && isGenericModel(has);
+
 export function severityOf(blocker: Blocker): Severity {
   switch (blocker.code) {
     case 'material':
@@ -47,8 +50,7 @@ export function severityOf(blocker: Blocker): Severity {
       // Without a lasting problem, the start waits a little, and is checked again once the printer answers.
       return blocker.problem === undefined ? 'soft' : 'hard';
     case 'model':
-      // Nobody has said what this printer is.
-      return blocker.has !== null && isGenericModel(blocker.has) ? 'soft' : 'hard';
+      return lacksModel(blocker) ? 'soft' : 'hard';
     case 'nozzle':
       return blocker.reported ? 'hard' : 'soft';
     case 'wrongSlot':

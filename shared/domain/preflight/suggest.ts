@@ -8,7 +8,8 @@ import type { Shortfall } from '../jobs/allocation.ts';
 import type { Job, Printer, Shop } from '../model.ts';
 import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
-import { severityOf } from './blockers.ts';
+import { lacksModel, severityOf } from './blockers.ts';
+import { suggestModel } from '../machines/suggested-model.ts';
 import type { Blocker } from './schema.ts';
 import { ShopFacts, type Statuses } from './facts.ts';
 import type { Choice, MappedMaterial } from './mapping.ts';
@@ -82,17 +83,25 @@ export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonl
   const compatible: Printer[] = [];
   let closest: Printer | undefined;
   let nearest: readonly Blocker[] = [];
+  let likely: Readonly<{ closest: Printer; nearest: readonly Blocker[] }> | undefined;
   for (const printer of printers) {
     if (job.printer !== null && job.printer !== printer.id) continue;
     const { blockers } = facts.compatibility(job, printer);
     // A shortage of slots can be made up for by changing spools.
     const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
+    const mayBeItsModel = (one: Blocker) =>
+      one.code === 'model' &&
+      lacksModel(one) &&
+      one.wants.some((name) => suggestModel(name, printer, printers));
+    if (permanent.some(mayBeItsModel)) likely ??= { closest: printer, nearest: permanent };
     if (permanent.length === 0) compatible.push(printer);
     else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) {
       closest = printer;
       nearest = permanent;
     }
   }
+  if (likely && nearest.some(({ code }) => code === 'model' || code === 'format'))
+    return { compatible, ...likely };
   // If several printers are all the wrong model, naming one of them would be arbitrary.
   if (job.printer === null && printers.length > 1)
     nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));

@@ -176,7 +176,7 @@ describe('a job', () => {
 
   it('is held by failures on two printers, and starts afresh once it is released', () => {
     print('P1', 'failed');
-    shop.do({ type: 'print.fail', id: print('P2', 'cancelled') });
+    print('P2', 'failed');
     const held = shop.job('J');
     expect(held.held).toBe(true);
     shop.do({ type: 'job.hold', id: 'J', held: false });
@@ -184,6 +184,22 @@ describe('a job', () => {
     undo();
     print('P1', 'failed');
     expect(isHeld()).toBe(false);
+  });
+
+  it.each(['failed', 'cancelled', 'running'] as const)(
+    'prints again if a person says so of a %s print',
+    (state) => {
+      shop.do({ type: 'print.fail', id: print('P1', 'failed') });
+      shop.do({ type: 'print.fail', id: state === 'running' ? start('P2') : print('P2', state) });
+      if (state === 'running') end('P2', 'cancelled');
+      expect(shop.job('J')).toMatchObject({ held: false, failed: 2 });
+    },
+  );
+
+  it('is held again by failures that nobody has answered', () => {
+    shop.do({ type: 'print.fail', id: print('P1', 'failed') });
+    print('P2', 'failed');
+    expect(isHeld()).toBe(true);
   });
 
   it('is not held if a copy has finished in between', () => {

@@ -74,6 +74,19 @@ it('a cancellation is no failure, and can hold the job', () => {
   expect(shop.printer('P1').connection?.failures).toBe(0);
 });
 
+it.each(['before', 'after'])('a print that is no longer needed ends its job, %s it has stopped', (when) => {
+  start();
+  if (when === 'after') stop();
+  const commands = [
+    { type: 'print.cancel', id: 'P-0001', reason: 'No longer needed', retry: false },
+    { type: 'job.cancel', id: 'J' },
+  ] as const;
+  shop.do({ type: 'batch', commands: [...commands] });
+  if (when === 'before') stop();
+  expect(shop.job('J')).toMatchObject({ status: 'Cancelled', failed: 0 });
+  expect(isUnresolved(shop.print('P-0001'))).toBe(false);
+});
+
 describe('a late second click', () => {
   it('does not clear the next plate of a printer that is not connected', () => {
     shop.do(printer('M'), job('K', { copies: 2 }));

@@ -12,6 +12,7 @@ import { stopPrint } from './attempts.ts';
 import { isUndoneStart } from './lookup.ts';
 import { BadParts } from './rejects.ts';
 import type { Resolution } from './schema.ts';
+import { liftFailureHold } from './trouble.ts';
 
 /**
  * Whether a printer has reported that the print stopped early, and nobody has answered. Ending a print by hand counts
@@ -27,7 +28,8 @@ export function isUnresolved(print: Print): boolean {
 const Answer = ById.extend({
   reason: BadParts.shape.reason,
   retry: z.boolean().default(true).meta({
-    description: 'Leaves the copy in the queue. Otherwise, its job is put on hold. It never releases a job.',
+    description:
+      "Leaves the copy in the queue, and ends a hold for failures, but not a person's. Otherwise, its job is put on hold.",
   }),
 });
 
@@ -48,7 +50,8 @@ function resolveAs(outcome: Resolution['outcome'], summary: string) {
       if (!stopped.ok) return stopped;
     }
     edit(draft, 'prints', id, { resolution: { outcome, reason, retry } });
-    if (!retry) holdJobOf(draft, print);
+    if (retry) liftFailureHold(draft, job);
+    else holdJobOf(draft, print);
     if (!isRunning) carryOut(draft, id);
     draft.event = { action, printer, note: reason };
     return accept(id);

@@ -32,6 +32,11 @@ export function forgetFailedStarts(draft: Draft, job: Id): void {
   reviseFailures(draft, job, (old) => old.filter(({ code }) => code === 'printFailed'));
 }
 
+/** Call when a person asks for a failed print again. They have seen the failure, so the job starts afresh. */
+export function liftFailureHold(draft: Draft, job: Id | null): void {
+  if (draft.get('jobs', job)?.held) reviseFailures(draft, job, () => []);
+}
+
 /** Call after each command. An undo restores a job's hold by itself. */
 export function reviewFailures(draft: Draft, isUndo: boolean): void {
   for (const { before, print } of changedOutcomes(draft)) {
@@ -49,8 +54,10 @@ function reviewJob(draft: Draft, before: Print, print: Print): void {
       edit(draft, 'jobs', job, { held: false, heldBy: null });
   } else if (before.outcome === 'failed')
     reviseFailures(draft, job, (old) => old.filter((failure) => failure.print !== id));
-  else if (outcome === 'failed' && before.outcome !== 'done' && isReported(print))
+  else if (outcome === 'failed' && before.outcome !== 'done' && isReported(print)) {
     addJobFailure(draft, job, { code: 'printFailed', detail: print.failureReason, printer, print: id });
+    if (print.resolution?.retry) liftFailureHold(draft, job);
+  }
 }
 
 /** Whether the print ran on a connected printer and stopped early. Whoever rejects parts is asking for new ones. */

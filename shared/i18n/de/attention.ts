@@ -97,6 +97,16 @@ export const attention: Translation<typeof english> = {
     tag: 'Schlagwort fehlt',
     notAllowed: 'Material nicht erlaubt',
   },
+  model: {
+    isA: 'Ist dieser Drucker ein {{model}}?',
+    isAn: 'Ist dieser Drucker ein {{model}}?',
+    which: 'Welches Modell ist dieser Drucker?',
+    why: 'Er meldet es nicht, und eine Datei wird nur auf dem Modell gedruckt, für das sie geslict ist.',
+    waiting: 'Wartet auf die Antwort: {{files}}',
+    yes: 'Ja',
+    other: 'Anderes Modell…',
+    choose: 'Modell wählen…',
+  },
   heaters: { nozzle: 'Düse noch an', bed: 'Bett noch an', chamber: 'Kammer noch an' },
   cures: {
     coolDown: 'Nach dem Bestätigen oder Abkühlen startet der Auftrag.',

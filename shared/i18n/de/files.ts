@@ -163,7 +163,6 @@ export const files: Translation<typeof english> = {
     offered: 'Ist das das Modell, das noch zu slicen war?',
     useFor: 'Ja, für {{name}} verwenden',
     ownPart: 'Nein, einreihen',
-    learnt: 'Das Modell von {{printer}} ist jetzt {{model}}, wie in dieser Datei.',
     addDetails: 'Angaben ergänzen',
     cancel: 'Übertragung von {{name}} abbrechen',
     cancelAll: 'Alle abbrechen',

@@ -13,6 +13,7 @@ export const schedule: Translation<typeof english> = {
     nothing:
       'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
     start: 'Geräumt, {{name}} starten',
+    startInstead: 'Geräumt, {{name}} stattdessen hier starten',
     held: 'Bis jemand den Drucker geprüft hat, startet nichts.',
     resume: 'Geräumt, fortsetzen',
   },

@@ -96,6 +96,16 @@ export const attention = {
     tag: 'Tag missing',
     notAllowed: 'Material not allowed',
   },
+  model: {
+    isA: 'Is this printer a {{model}}?',
+    isAn: 'Is this printer an {{model}}?',
+    which: 'Which model is this printer?',
+    why: 'It does not say, and a file prints only on the model that it is sliced for.',
+    waiting: 'Waiting for your answer: {{files}}',
+    yes: 'Yes, it is',
+    other: 'Another model…',
+    choose: 'Choose model…',
+  },
   heaters: { nozzle: 'Nozzle left on', bed: 'Bed left on', chamber: 'Chamber left on' },
   /** The cures after which a job starts without another question. */
   cures: {

@@ -153,7 +153,6 @@ export const files = {
     offered: 'Is this the model that was waiting to be sliced?',
     useFor: 'Yes, use it for {{name}}',
     ownPart: 'No, queue it',
-    learnt: 'The model of {{printer}} is now {{model}}, as in this file.',
     addDetails: 'Add details',
     cancel: 'Cancel the upload of {{name}}',
     cancelAll: 'Cancel all',

@@ -127,7 +127,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
   const translator = useTranslator();
   const { t } = translator;
   const { uploader } = useClients();
-  const { key, file, target, status, learnt } = upload;
+  const { key, file, target, status } = upload;
   const { name, size } = file;
   const folder = useUploadFolder();
   const percent =
@@ -149,7 +149,6 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
         <p className={status.state === 'failed' ? 'field-error' : 'hint numeric'}>
           {formatStatus(translator, upload)}
         </p>
-        {learnt && <p className="hint">{t('files.uploads.learnt', learnt)}</p>}
         {status.state === 'offered' && <Offer upload={upload} file={status.record} />}
         {(status.state === 'incomplete' || status.state === 'model') && (
           <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>

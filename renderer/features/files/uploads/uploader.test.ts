@@ -67,14 +67,14 @@ it('puts new files into a folder, and leaves known ones where they are', async (
   expect(run.mock.calls).toEqual([[{ type: 'file.edit', id: fileId('b'), folder: 'Acme' }]]);
 });
 
-it('says which printer has taken its model from a file', async () => {
-  const { add, replica } = setup();
+it('never gives a printer the model that a file is sliced for', async () => {
+  const { add, replica, run } = setup();
   const entity = newRecord(printerFields, { id: 'P', maker: 'Klipper', model: 'Unknown', createdAt: 0 });
   replica.setState(({ tables }) => ({
     tables: withChanges(tables, [{ table: 'printers', id: 'P', entity }]),
   }));
-  const uploads = await add(files('a', 'b'), 'queue');
-  expect(uploads.map(({ learnt }) => learnt)).toEqual([{ printer: 'P', model: 'MK4S' }, undefined]);
+  await add(files('a'), 'queue');
+  expect(run.mock.calls).toMatchObject([[{ type: 'job.create' }]]);
 });
 
 describe('with a model', () => {

@@ -7,13 +7,11 @@ import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import { awaitsSlicing, findPlate } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { distinctBy } from '#shared/lib/arrays.ts';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { suggestionItems } from '#shared/attention/parts.ts';
 import type { Allows } from '#shared/contract/requirements.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { demandsOf } from '#shared/domain/slicing/tasks.ts';
-import { learnModel } from '../../printers/new-printer.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 import { partsOfFile } from '../parts.ts';
 
@@ -71,8 +69,6 @@ export type Upload = Readonly<{
   file: File;
   target: UploadTarget;
   status: UploadStatus;
-  /** The model that a printer has taken from this file. */
-  learnt?: Readonly<{ printer: string; model: string }>;
 }>;
 
 export type Uploader = Readonly<{
@@ -152,19 +148,6 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
   };
 
-  /** Files for several models leave it open which one a new printer is. */
-  const completePrinter = async (uploads: readonly Upload[]) => {
-    const printers = [...replica.getState().tables.printers.values()];
-    const modelOf = ({ status }: Upload) => ('record' in status && status.record.printerModel) || '';
-    const [lesson, another] = distinctBy(uploads, modelOf).flatMap((one) => {
-      const edit = modelOf(one) && learnModel(printers, modelOf(one));
-      return edit ? { key: one.key, edit } : [];
-    });
-    if (!lesson || another || !allows('printer.edit')) return;
-    const { key, edit } = lesson;
-    if (await run(edit)) update(key, { learnt: { printer: edit.id, model: edit.model } });
-  };
-
   /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
   const addPlates = async (id: string, uploads: readonly Upload[]) => {
     const { parts } = replica.getState().tables;
@@ -197,7 +180,6 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
       store.setState(({ uploads }) => ({ uploads: [...uploads, ...added] }));
       const done = previous.then(async () => {
         for (const entry of added) await send(entry);
-        await completePrinter(added.flatMap(({ key }) => find(key) ?? []));
         await queueUploaded(target);
         const uploads = added.flatMap(({ key }) => find(key) ?? []);
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));

@@ -1,0 +1,34 @@
+/** What a sliced file suggests about a printer whose model nobody knows. Only a person's answer makes it a fact. */
+import type { Printer } from '../printers/schema.ts';
+import { COMMON_MODELS, splitModel } from './common-models.ts';
+import { isGenericModel, matchModel, modelName } from './models.ts';
+
+/** The fields with which the printer takes the file. */
+export type SuggestedModel = Pick<Printer, 'maker' | 'model' | 'slicerModels'>;
+
+/**
+ * Returns null if the printer has a model or takes the file already, or if the file is probably for another printer.
+ * @param printers the shop's printers that are not retired
+ */
+export function suggestModel(
+  slicedFor: string,
+  printer: Printer,
+  printers: readonly Printer[],
+): SuggestedModel | null {
+  if (!isGenericModel(printer.model) || matchModel(slicedFor, printer) !== 'other') return null;
+  const { maker, model } = splitModel(modelName(slicedFor, []));
+  if (maker !== printer.maker) {
+    // A Bambu Lab printer is always known by its brand, and its G-code suits no other.
+    if (maker === 'Bambu Lab' || (maker !== '' && printer.maker in COMMON_MODELS)) return null;
+    const takers = printers.filter(
+      (one) => matchModel(slicedFor, one) !== 'other' || (isGenericModel(one.model) && one.maker === maker),
+    );
+    // Printers of one model are usually connected in the same way.
+    const isAlike = ({ connection }: Printer) => connection?.kind === printer.connection?.kind;
+    if (takers.length > 0 && !takers.some(isAlike)) return null;
+  }
+  const suggested = { maker: maker || printer.maker, model, slicerModels: printer.slicerModels };
+  return matchModel(slicedFor, suggested) === 'other'
+    ? { ...suggested, slicerModels: [...printer.slicerModels, slicedFor] }
+    : suggested;
+}
