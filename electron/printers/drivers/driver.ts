@@ -9,6 +9,7 @@ import type { FileMetadata, PlateFilament } from '#shared/domain/files/schema.ts
 import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import type { StartChoices } from '#shared/drivers/start-options.ts';
 import type { ReadingBuffer } from './readings.ts';
+import type { Reception } from './reception.ts';
 import type { OnTraffic, Traffic } from './traffic.ts';
 
 /** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */
@@ -57,10 +58,12 @@ export type ConnectOptions = Readonly<{
    * because a printer that is silent for about 4 s is shown as stale, and may get another owner.
    */
   onAlive: () => void;
-  /** Called once if an established connection breaks or falls silent. The caller reconnects. */
+  /** Called once if an established connection breaks, or falls silent outside an upload. The caller reconnects. */
   onLost: (error: DriverError) => void;
   /** Receives everything that is sent and received, except file contents. `HttpClient` and `tapSocket` call it. */
   onTraffic?: OnTraffic | undefined;
+  /** Set by `withLifetime`, and shared by the parts of a driver. `HttpClient` and `Poller` use it. */
+  reception?: Reception;
   /** Overrides how often a polled printer is read, and how long an answer may take. */
   pollMs?: number;
   timeoutMs?: number;

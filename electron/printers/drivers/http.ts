@@ -11,6 +11,7 @@ import type { PrinterProblemCode } from '#shared/domain/printers/connection-sche
 import { readJson } from '../../platform/json.ts';
 import { guardedHost, networkError } from './address.ts';
 import { type ConnectOptions, type Download, DriverError, type Upload } from './driver.ts';
+import { receiving } from './reception.ts';
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_MAX_BYTES = 1024 * 1024;
@@ -25,7 +26,7 @@ const stallFactor = ({ sizeBytes }: Upload) =>
 type Fields = Readonly<Record<string, string>>;
 export type HttpOptions = Pick<
   ConnectOptions,
-  'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs' | 'onTraffic'
+  'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs' | 'onTraffic' | 'reception'
 >;
 export type HttpMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
@@ -120,11 +121,10 @@ export class HttpClient {
         ...result,
       });
     try {
-      const response = await this.#exchange(
-        method,
-        this.url(path),
-        request,
-        request.keepAlive ?? ((method === 'GET' || method === 'HEAD') && request.maySend === undefined),
+      const reuse =
+        request.keepAlive ?? ((method === 'GET' || method === 'HEAD') && request.maySend === undefined);
+      const response = await receiving(request.file && this.#options.reception, () =>
+        this.#exchange(method, this.url(path), request, reuse),
       );
       tap(response);
       return response;

@@ -2,13 +2,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { networkError } from './address.ts';
-import type { ConnectOptions, Driver } from './driver.ts';
+import type { ConnectOptions, Driver, DriverError } from './driver.ts';
+import { Reception } from './reception.ts';
 
 const DEFAULT_POLL_MS = 2000;
 
-type PollerOptions = Pick<ConnectOptions, 'signal' | 'pollMs' | 'onAlive' | 'onReport' | 'onLost'>;
+type PollerOptions = Pick<
+  ConnectOptions,
+  'signal' | 'pollMs' | 'onAlive' | 'onReport' | 'onLost' | 'reception'
+>;
 
-/** Reads a printer at intervals and on demand, one read at a time. A failed read ends the connection. */
+/**
+ * Reads a printer at intervals and on demand, one read at a time. A failed read ends the connection, unless it only
+ * went unanswered during an upload.
+ */
 export class Poller {
   readonly #options: PollerOptions;
   readonly #read: () => Promise<PrinterReport>;
@@ -16,6 +23,7 @@ export class Poller {
   #timer: NodeJS.Timeout | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #queued: Promise<PrinterReport> | null = null;
+  #askedAt = 0;
   #published: PrinterReport | null = null;
 
   /** @param maySkip asked when the interval has passed, but not when a read is requested */
@@ -30,7 +38,7 @@ export class Poller {
   status(): Promise<PrinterReport> {
     if (this.#queued === null) {
       this.#queued = this.#running.then(() => this.#poll());
-      this.#running = this.#queued.catch((error: unknown) => this.#options.onLost(networkError(error)));
+      this.#running = this.#queued.catch((error: unknown) => this.#failed(networkError(error)));
     }
     return this.#queued;
   }
@@ -48,15 +56,25 @@ export class Poller {
   }
 
   async #poll(): Promise<PrinterReport> {
-    const { signal, pollMs = DEFAULT_POLL_MS } = this.#options;
     this.#queued = null;
+    this.#askedAt = performance.now();
     clearTimeout(this.#timer);
     const report = await this.#read();
     this.#options.onAlive();
     this.publish(report);
+    this.#schedule();
+    return report;
+  }
+
+  #failed(error: DriverError): void {
+    if (error.code === 'timeout' && this.#options.reception?.excuses(this.#askedAt)) this.#schedule();
+    else this.#options.onLost(error);
+  }
+
+  #schedule(): void {
+    const { signal, pollMs = DEFAULT_POLL_MS } = this.#options;
     if (!signal.aborted)
       this.#timer = setTimeout(() => (this.#maySkip() ? this.#timer?.refresh() : this.refresh()), pollMs);
-    return report;
   }
 }
 
@@ -80,6 +98,7 @@ export async function withLifetime(
     const driver = await open({
       ...options,
       signal: lifetime.signal,
+      reception: new Reception(),
       onLost(error) {
         // Nothing is reported after the close, and a deferred reading may be the print's last.
         options.readings?.flush();

@@ -3,10 +3,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
 import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
+import { Reception } from '../reception.ts';
 import { cameraOf } from './camera.ts';
 import { controlsOf, settingsOf } from './controls.ts';
 import { Downloads } from './download.ts';
 import { placesOf } from './locate.ts';
+import { refusalDetail } from './faults.ts';
 import { isFullStatus, isRefusal, isRunning, isStatus, type Message, type Print } from './messages.ts';
 import { type Request, Session } from './session.ts';
 import { projectFile } from './start.ts';
@@ -20,6 +22,8 @@ const TIMEOUT_MS = 10_000;
 const STORAGE_TIMEOUT_MS = 60_000;
 /** How long to wait for an answer that not every firmware gives. */
 const OPTIONAL_ANSWER_MS = 2000;
+/** How many time limits an A1 gets to speak again after an upload (Bambuddy, issue 3538). */
+const RECOVERY_TIMEOUTS = 6;
 /** After this long without a packet, the printer is asked for one. */
 const QUIET_MS = 1500;
 /** OpenBambuAPI advises this for a P1, which lags while it builds its whole status. */
@@ -59,6 +63,7 @@ class Control {
   private readonly options: ConnectOptions;
   private readonly serial: string;
   private readonly session: Session;
+  private readonly reception = new Reception();
   private readonly timeoutMs: number;
   private readonly optionalMs: number;
   /** The last report passed on. Null until the connection is established. */
@@ -115,6 +120,7 @@ class Control {
       this.ping().catch((error: unknown) => session.close(networkError(error)));
     }, this.timeoutMs / 2);
     this.quiet = setInterval(() => {
+      if (this.reception.isActive) session.forgivePings();
       if (this.needsFirmware()) session.request(GET_VERSION, QUIET_MS).catch(() => undefined);
       else session.ping();
     }, QUIET_MS);
@@ -135,6 +141,14 @@ class Control {
     if ((this.report().storage?.state ?? 'ready') !== 'ready') throw new DriverError('storageMissing');
   }
 
+  /** Runs an upload. An A1 says nothing while it receives a file, and may stay silent for a while after it. */
+  whileReceiving(upload: () => Promise<void>): Promise<void> {
+    return this.reception.during(async () => {
+      await upload();
+      await this.session.request(this.pingRequest(), this.timeoutMs * RECOVERY_TIMEOUTS).catch(() => null);
+    });
+  }
+
   async start(request: StartRequest, model: string | null): Promise<void> {
     // An A1 mini that refuses a start also aborts the print that is running.
     if (this.report().state !== 'idle') throw new DriverError('busy');
@@ -152,8 +166,8 @@ class Control {
     } else if (this.rejectsUnsigned) {
       throw new DriverError('developerMode');
     } else if (isRefusal(answer)) {
-      const reason = answer.reason?.replaceAll(this.options.secret, '…') ?? '';
-      throw new DriverError(/busy/i.test(reason) ? 'busy' : 'refused', reason);
+      const detail = refusalDetail(answer).replaceAll(this.options.secret, '…');
+      throw new DriverError(/busy|0500-4004/i.test(detail) ? 'busy' : 'refused', detail);
     }
   }
 
@@ -165,12 +179,19 @@ class Control {
   }
 
   private async require(request: Request): Promise<void> {
-    if ((await this.session.request(request, this.timeoutMs)) === null) throw new DriverError('timeout');
+    const askedAt = performance.now();
+    if ((await this.session.request(request, this.timeoutMs)) !== null) return;
+    if (!this.reception.excuses(askedAt)) throw new DriverError('timeout');
+    return this.require(request);
   }
 
   /** An MQTT ping would only prove that the broker is alive. */
+  private pingRequest(): Request {
+    return { ...(this.version ? GET_VERSION : PUSH_ALL), isAnswer: () => true };
+  }
+
   private ping(): Promise<void> {
-    return this.require({ ...(this.version ? GET_VERSION : PUSH_ALL), isAnswer: () => true });
+    return this.require(this.pingRequest());
   }
 
   /** Firmware that is printing reports every second or two, so asking it instead of the broker costs little. */
@@ -255,7 +276,7 @@ export const connectBambu: Connect = async (options) => {
     upload: async (file) => {
       control.requireStorage();
       await downloads
-        .giveWayTo(() => uploadFile(storage, file, allowsClearData))
+        .giveWayTo(() => control.whileReceiving(() => uploadFile(storage, file, allowsClearData)))
         .catch((error: unknown) => {
           // The card may have been taken out meanwhile.
           control.requireStorage();

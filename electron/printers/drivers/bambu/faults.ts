@@ -1,5 +1,5 @@
 /** Describes `print_error` and HMS (health management system) codes, which printers send without any text. */
-import type { PrinterFault } from '#shared/contract/printer-status.ts';
+import { faultDetail, type PrinterFault } from '#shared/contract/printer-status.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { hasBit, type Print } from './messages.ts';
 
@@ -79,6 +79,12 @@ export const codesOf = (status: Print): Code[] => [
   ...errorCode(status.print_error),
   ...hmsCodes(status).filter(({ code }) => code !== SIGNATURE_REJECTED),
 ];
+
+/** A refusal's code, as Bambu Lab's wiki lists it, and what it means or else the printer's reason. */
+export function refusalDetail({ err_code = 0, reason = '' }: Print): string {
+  const [fault] = faultsOf(errorCode(err_code));
+  return fault ? faultDetail({ ...fault, text: fault.text || reason }) : reason;
+}
 
 /** Lists each group in turn, with its most serious code first. */
 export function faultsOf(...groups: (readonly Code[])[]): PrinterFault[] {

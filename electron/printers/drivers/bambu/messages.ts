@@ -66,6 +66,8 @@ const Print = z.object({
   sequence_id: Numeric,
   result: Text,
   reason: Text,
+  /** Why a command was refused, numbered like `print_error`. */
+  err_code: Numeric,
   /** 0 for a full status and 1 for a delta. The H2D leaves it out. */
   msg: Numeric,
   /** Feature flags. */
@@ -146,7 +148,9 @@ export type Print = z.output<typeof Print>;
 
 export const Message = z.object({
   print: lenient(Print),
-  system: lenient(Print.pick({ command: true, sequence_id: true, result: true, reason: true })),
+  system: lenient(
+    Print.pick({ command: true, sequence_id: true, result: true, reason: true, err_code: true }),
+  ),
   info: object({
     module: list(z.object({ name: Text, sw_ver: Text, product_name: Text, project_name: Text })),
   }),

@@ -121,6 +121,11 @@ export class Session {
     if (!this.failure) this.client.sendPing();
   }
 
+  /** Keeps the client from closing the session because the broker has not answered its pings so far. */
+  forgivePings(): void {
+    if (!this.failure) this.client.reschedulePing(true);
+  }
+
   close(error: DriverError): void {
     if (this.failure) return;
     this.failure = error;

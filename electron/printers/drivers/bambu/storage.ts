@@ -41,8 +41,7 @@ export async function withSession<T>(endpoint: Endpoint, use: (client: Client) =
   endpoint.signal.addEventListener('abort', close);
   try {
     endpoint.signal.throwIfAborted();
-    // Data connections must resume this session, and TLS 1.3 tickets can arrive too late for that.
-    const options = { ...tlsOptions(endpoint), maxVersion: 'TLSv1.2' as const };
+    const options = tlsOptions(endpoint);
     await client.connectImplicitTLS(options.host, endpoint.port, options);
     checkCertificate(client.ftp.socket as TLSSocket, endpoint);
     await client.login(USER, endpoint.secret);

@@ -12,10 +12,16 @@ export type Endpoint = Pick<
 > &
   Readonly<{ hostname: string; port: number; timeoutMs: number }>;
 
-/** No public authority signs these certificates, so callers must use `checkCertificate` before sending anything. */
+/**
+ * No public authority signs these certificates, so callers must use `checkCertificate` before sending anything.
+ *
+ * Some P2S never answer an offer of TLS 1.3 (ha-bambulab, issue 2072). Its tickets can also arrive too late for FTP's
+ * data connections, which must resume the session.
+ */
 export const tlsOptions = ({ hostname, loopbackOnly }: Endpoint) => ({
   ...guardedHost(hostname, loopbackOnly),
   rejectUnauthorized: false,
+  maxVersion: 'TLSv1.2' as const,
 });
 
 /** Returns what to pin. Throws `identityChanged` or `certificateChanged` if this is not the expected printer. */

@@ -6,6 +6,7 @@ import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
+import { answerTimer } from '../reception.ts';
 import { Frame } from './messages.ts';
 
 /** A list of 1,000 files takes about 1 MB. */
@@ -56,11 +57,11 @@ export class PrinterSocket {
    * result is null if the printer sends something else after `patienceMs`. Silence ends the connection.
    */
   next<T>(read: (frame: Frame) => T | undefined, patienceMs = Infinity): Promise<T | null> {
-    const { timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options;
+    const { reception, timeoutMs = DEFAULT_TIMEOUT_MS } = this.#options;
     const askedAt = performance.now();
     return new Promise((resolve, reject) => {
       if (this.#failure) throw this.#failure;
-      const timer = setTimeout(() => this.#fail(new DriverError('timeout')), timeoutMs);
+      const timer = answerTimer(reception, () => this.#fail(new DriverError('timeout')), timeoutMs);
       const listener = (event: Frame | DriverError) => {
         const answer = event instanceof DriverError ? null : read(event);
         if (answer === undefined && performance.now() - askedAt < patienceMs) return;

@@ -18,6 +18,7 @@ import {
 } from '../driver.ts';
 import { DEFAULT_TIMEOUT_MS, encodePath, HttpClient } from '../http.ts';
 import { withLifetime } from '../poller.ts';
+import { receiving } from '../reception.ts';
 import { slotMap } from './canvas.ts';
 import { DISCOVERY_PORT } from './discovery.ts';
 import { Attributes, FileDetails, FileList, METHOD } from './messages.ts';
@@ -159,7 +160,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     start: (request) => start(watch, request),
     ...(canDelete(version) && { remove: (file) => remove(watch, file) }),
     async upload(file) {
-      await sendFile(web, file);
+      await receiving(options.reception, () => sendFile(web, file));
       // Some firmware is said to ignore the MD5, and some does not describe its files.
       const { size } = FileDetails.parse(await watch.fileDetails(file.name, 'status').catch(() => ({})));
       if (size !== null && size !== file.sizeBytes) throw new DriverError('fileDiffers');

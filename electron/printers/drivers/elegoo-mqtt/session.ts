@@ -50,7 +50,7 @@ export class Session {
   readonly #client: MqttClient;
   readonly #pacer: Pacer;
   readonly #waiters = new Map<number | 'registration', (event: Message | DriverError) => void>();
-  readonly #quiet = setInterval(() => this.#client.connected && this.#client.sendPing(), QUIET_MS);
+  readonly #quiet = setInterval(() => this.#ping(), QUIET_MS);
   #heartbeat: NodeJS.Timeout | undefined;
   /** A late answer may be meant for an earlier session with the same client id. */
   #lastId = randomInt(1_000_000_000);
@@ -127,6 +127,12 @@ export class Session {
     this.#pacer.stop(error);
     for (const waiter of this.#waiters.values()) waiter(error);
     this.#options.onLost(error);
+  }
+
+  #ping(): void {
+    if (!this.#client.connected) return;
+    if (this.#options.reception?.isActive) this.#client.reschedulePing(true);
+    this.#client.sendPing();
   }
 
   #listen(): void {

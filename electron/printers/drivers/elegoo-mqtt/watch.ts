@@ -77,11 +77,13 @@ export class Watch {
     this.session.request({ method, priority }).catch(ignore);
   }
 
-  #read(method: number, priority: Priority): Promise<Result> {
+  #read(method: number, priority: Priority, isRepeat = false): Promise<Result> {
     const request = { method, priority, waitMs: this.#options.timeoutMs * REPEAT_SHARE };
+    const askedAt = performance.now();
     return this.session.request(request).catch((error: unknown) => {
-      if (networkError(error).code !== 'timeout') throw error;
-      return this.session.request(request);
+      const isExcused = this.#options.reception?.excuses(askedAt) && !this.#options.signal.aborted;
+      if (networkError(error).code !== 'timeout' || (isRepeat && !isExcused)) throw error;
+      return this.#read(method, priority, !isExcused);
     });
   }
 

@@ -24,6 +24,7 @@ import {
   STOCK_NOZZLE_UM,
 } from '../driver.ts';
 import { withLifetime } from '../poller.ts';
+import { receiving } from '../reception.ts';
 import { slotMap } from './canvas.ts';
 import { isOtherModel } from './discovery.ts';
 import { Files } from './files.ts';
@@ -73,7 +74,7 @@ async function open(options: ConnectOptions, settleMs: number): Promise<Driver> 
     const note = ({ error }: Frame) => errors.add(error);
     session.on('frame', note);
     try {
-      await files.send(file);
+      await receiving(options.reception, () => files.send(file));
       const deadline = performance.now() + MAX_CHECK_MS;
       do {
         if (performance.now() > deadline) throw new DriverError('timeout');

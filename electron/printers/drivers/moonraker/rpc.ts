@@ -7,6 +7,7 @@ import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
 import { DEFAULT_TIMEOUT_MS } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
+import { answerTimer } from '../reception.ts';
 import { RpcMessage } from './messages.ts';
 
 const MAX_MESSAGE_BYTES = 1024 * 1024;
@@ -57,7 +58,7 @@ export async function openRpc(
     quiet?.refresh();
     options.onAlive();
   };
-  const startTimer = () => setTimeout(() => fail(new DriverError('timeout')), timeoutMs);
+  const startTimer = () => answerTimer(options.reception, () => fail(new DriverError('timeout')), timeoutMs);
   signal.addEventListener('abort', () => fail(new DriverError('unreachable')), { once: true });
   socket.on('open', () => (quiet = setInterval(() => socket.ping(), QUIET_MS)));
   socket.on('pong', heard);

@@ -391,7 +391,7 @@ export function describeDriverContract(
     for (; ; timeoutMs *= 2) {
       const opening = openDriver(connect, { url: link.url, secret }, { timeoutMs });
       if (timeoutMs > 10_000 || (await problemOf(opening)) !== 'timeout')
-        return { link, printer, ...(await opening) };
+        return { link, printer, timeoutMs, ...(await opening) };
     }
   }
 
@@ -527,6 +527,30 @@ export function describeDriverContract(
     it.each(['hang', 'garbage', 'endless'] as const)('reports a lost connection: %s', async (fault) => {
       const { link, losses } = await behindLink();
       link.fault = fault;
+      await eventually(() => losses).toEqual([expect.any(DriverError)]);
+    });
+
+    /** An upload that calls `midway` once, when half of the file has been read. */
+    function uploadWith(midway: () => unknown) {
+      let called: Promise<unknown> | undefined;
+      async function* content() {
+        yield* CHUNKS.slice(0, 2);
+        await (called ??= Promise.resolve(midway()));
+        yield* CHUNKS.slice(2);
+      }
+      return upload(CONTENT, { open: () => Promise.resolve(Readable.from(content())) });
+    }
+
+    it('keeps a printer that is silent while it receives a file', async () => {
+      const { driver, link, printer, losses, timeoutMs } = await behindLink();
+      await driver.upload(uploadWith(() => link.holdAnswers(3 * timeoutMs)));
+      expect(await driver.status()).toMatchObject({ state: 'idle' });
+      expect([printer.files.get(name)?.sizeBytes, losses]).toEqual([CONTENT.length, []]);
+    });
+
+    it('loses a printer that goes away while it receives a file', async () => {
+      const { driver, link, losses } = await behindLink();
+      await problemOf(driver.upload(uploadWith(() => (link.fault = 'hang'))));
       await eventually(() => losses).toEqual([expect.any(DriverError)]);
     });
 

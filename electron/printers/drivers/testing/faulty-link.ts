@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 
 /** `mute` delivers requests and loses the answers. `drip` sends an answer that never completes. */
@@ -19,7 +20,19 @@ function* endless() {
 export async function startFaultyLink(target: string, fault: LinkFault | null = null) {
   const url = new URL(target);
   const { hostname, port } = url;
-  const link = { url: '', fault };
+  /** What the printer has sent during `holdAnswers`. */
+  let held: (() => void)[] | null = null;
+  const link = {
+    url: '',
+    fault,
+    /** Delivers nothing from the printer for this long, and then everything. */
+    async holdAnswers(ms: number) {
+      const waiting: (() => void)[] = (held = []);
+      await sleep(ms);
+      held = null;
+      for (const send of waiting) send();
+    },
+  };
   const sockets = new Set<Socket>();
 
   const answers: Partial<Record<LinkFault, (client: Socket) => void>> = {
@@ -34,7 +47,8 @@ export async function startFaultyLink(target: string, fault: LinkFault | null = 
     },
   };
   const deliver = (send: () => void) => {
-    if (link.fault === null) send();
+    if (held) held.push(send);
+    else if (link.fault === null) send();
     else if (link.fault === 'slow') setTimeout(send, DELAY_MS);
   };
 

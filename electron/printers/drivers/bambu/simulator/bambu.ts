@@ -1,5 +1,6 @@
 /** A Bambu Lab printer's three TLS servers: MQTT, FTP and the camera. */
 import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createServer, type TLSSocket } from 'node:tls';
 import { generate, type Packet, parser } from 'mqtt-packet';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
@@ -117,12 +118,27 @@ export async function serveBambu(printer: SimulatedPrinter, options: ServerOptio
     );
 
   const quirks: FtpQuirks = {};
-  const mqtt = await serve(options.port, (socket) => serveMqtt(socket, options, firmware, subscribers));
+  const mqtt = await serve(options.port, (socket) => {
+    // Firmware 01.02 of the P2S already stalls in the handshake, which cannot be imitated here.
+    if (options.model === 'P2S' && socket.getProtocol() === 'TLSv1.3') return;
+    serveMqtt(socket, options, firmware, subscribers);
+  });
+  /** An A1 sends nothing over MQTT while it receives a file. */
+  const fallSilent = async (transfer: Promise<unknown>) => {
+    const sockets = options.model?.startsWith('A1') ? [...subscribers] : [];
+    for (const socket of sockets) socket.cork();
+    await transfer;
+    if (firmware.recoveryMs > 0) await sleep(firmware.recoveryMs, undefined, { ref: false });
+    for (const socket of sockets) socket.uncork();
+  };
   let sessions = 0;
   const ftp = await serve(0, (socket) => {
     socket.on('close', () => sessions--);
     if (++sessions > (quirks.maxSessions ?? Infinity)) socket.end('421 There are too many connections.\r\n');
-    else serveFtp(socket, printer, options.secret, tls, quirks).catch(() => socket.destroy());
+    else
+      serveFtp(socket, printer, options.secret, tls, quirks, (transfer) => void fallSilent(transfer)).catch(
+        () => socket.destroy(),
+      );
   });
   const camera = await serve(0, (socket) => serveCamera(socket, options));
   const unsubscribe = printer.subscribe((event) => {

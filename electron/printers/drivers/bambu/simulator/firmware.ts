@@ -28,6 +28,8 @@ const FAULT_CODES = {
 };
 const SPEEDS = [0.5, 1, 1.24, 1.66];
 const CANCEL_CODE = 0x0300400c;
+/** The `err_code` of a refusal, by its reason. */
+const REFUSAL_CODES: Partial<Record<string, number>> = { busy: 0x05004004, fileMissing: 0x05004002 };
 const NO_MAPPING = { kind: 'filament', code: '0700-8012', text: '' } as const;
 /** What a status shows while the printer is occupied outside a print. */
 const TASKS = {
@@ -111,6 +113,8 @@ export class Firmware {
   slowStartMs = 0;
   /** Answers a command to dry with success and does nothing, as a P1 always does. */
   ignoresDrying = false;
+  /** How long an A1 stays silent after it has received a file, in real time. It is always silent during the transfer. */
+  recoveryMs = 0;
   /** Captured payloads to send instead of the printer's own. */
   capture: Readonly<{ info: object; print: object }> | null = null;
   /** Every `project_file` command received. */
@@ -154,7 +158,8 @@ export class Firmware {
     if (print) {
       if (print.command === 'project_file') this.projects.push(print);
       const reason = this.developerMode ? this.#execute(print) : 'mqtt message verify failed';
-      this.#publish({ print: { ...print, result: reason === '' ? 'success' : 'failed', reason } });
+      const result = reason === '' ? 'success' : 'failed';
+      this.#publish({ print: { ...print, result, reason, err_code: REFUSAL_CODES[reason] } });
     }
   }
 

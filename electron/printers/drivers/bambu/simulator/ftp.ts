@@ -51,6 +51,7 @@ export async function serveFtp(
   secret: string,
   tls: TlsOptions,
   quirks: FtpQuirks,
+  onReceiving: (transfer: Promise<unknown>) => void,
 ) {
   const reply = (line: string) => socket.write(`${line}\r\n`);
   let user = '';
@@ -87,8 +88,10 @@ export async function serveFtp(
         if (!printer.settings.hasStorage) return '553 Could not create file.';
         reply('150 Ready.');
         const stream = await data.socket;
-        const content =
-          stream && (await buffer(stream.iterator({ destroyOnReturn: false })).catch(() => null));
+        if (!stream) return '426 Transfer failed.';
+        const transfer = buffer(stream.iterator({ destroyOnReturn: false })).catch(() => null);
+        onReceiving(transfer);
+        const content = await transfer;
         if (!content) return '426 Transfer failed.';
         const result = storeUpload(
           printer,
