@@ -303,3 +303,14 @@ it('counts a hold as a stop only if PrintRaft chose it', () => {
   for (const id of ['P1', 'P2']) shop.do({ type: 'printer.dismiss', id }, clearPlate(shop, id));
   expect(stops(shop)).toEqual(['held/P1']);
 });
+
+it.each([
+  ['model', /^\S+ start: Start by hand: This printer model is new to PrintRaft/],
+  ['changer', /^\S+ start: Start by hand: Its filament changer is new to PrintRaft/],
+] as const)('starts nothing by itself on a printer with an unknown %s, and says why', (unknownPart, item) => {
+  const shop = onePrinter().do(fileJob('A'));
+  shop.do(reportsOf(shop, 'P1').machine({ unknownPart }));
+  expect(today(shop, { unknownPart })).toEqual([expect.stringMatching(item)]);
+  expect(shop.try(dispatch(shop, 'A')).ok).toBe(false);
+  expect(shop.try({ type: 'job.start', id: 'A', printer: 'P1' }).ok).toBe(true);
+});

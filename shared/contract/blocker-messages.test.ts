@@ -16,6 +16,7 @@ const WITH_VALUES: readonly Blocker[] = [
   { code: 'format', wants: ['3mf'], has: 'gcode' },
   { code: 'mayBeCut', fileId: 'abc' },
   { code: 'slicedMaterial', wants: 'PETG', has: 'PLA' },
+  { code: 'unknownPart', part: 'changer' },
   { code: 'changer', wants: 'MMU3' },
   { code: 'missingTool', tool: 2, slots: 1 },
   { code: 'unlistedTool', tool: 2 },
@@ -58,7 +59,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
       expect(text).toMatch(/^\S.*[^.]$/u);
       expect(text).not.toMatch(/undefined|NaN|\{\{|blockers\./);
     }
-    for (const value of Object.values({ ...blocker, code: '', axis: '', heater: '', fileId: '' }))
+    for (const value of Object.values({ ...blocker, code: '', part: '', axis: '', heater: '', fileId: '' }))
       if (typeof value === 'string') expect(texts.join()).toContain(value);
     if (language !== 'en') expect(texts[1]).not.toBe(formatFix(ENGLISH, blocker));
   });

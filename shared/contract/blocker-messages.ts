@@ -55,6 +55,8 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t(`blockers.fault.${blocker.fault.kind === 'temperature' ? 'temperature' : 'other'}`);
     case 'heaters':
       return t(`blockers.heaters.${blocker.heater}`, { target: number(blocker.target) });
+    case 'unknownPart':
+      return t(`blockers.unknownPart.${blocker.part}`);
     case 'otherPrinter':
     case 'spoolElsewhere':
       return t(`blockers.${blocker.code}`, { printer: blocker.printer });
@@ -215,6 +217,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'sharedSpool':
       return t('blockers.fixes.otherSpool');
     case 'changeByHand':
+    case 'unknownPart':
       return t('blockers.fixes.unknownModel');
     case 'busy':
     case 'inUse':

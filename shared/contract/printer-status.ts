@@ -159,6 +159,7 @@ export const PrinterReport = z.object({
   storage: Storage.nullable(),
   trays: z.array(Tray).max(40),
   toolMapping: Machine.shape.toolMapping,
+  unknownPart: Machine.shape.unknownPart,
   units: z.array(FilamentUnit).max(16),
   speedPercent: Amount,
   light: z.boolean().nullable(),

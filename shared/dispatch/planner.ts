@@ -226,7 +226,8 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
   if (fits.length === 0) return null;
   if (!fits.some(({ automatic }) => automatic)) {
     const blockers = fits.flatMap(({ group }) => facts.compatibility(job, group.sample).blockers);
-    return { code: blockers.some(({ code }) => code === 'unscanned') ? 'unscanned' : 'unknownModel' };
+    const has = (code: string) => blockers.some((blocker) => blocker.code === code);
+    return { code: (['unscanned', 'unknownPart'] as const).find(has) ?? 'unknownModel' };
   }
   if (halt) return { code: halt };
   if (!settings.printerControl) return { code: 'controlOff' };

@@ -37,7 +37,7 @@ export type Wait =
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
       | { code: 'noPrinter' | 'notLoaded' | 'noFreePrinter'; nearest?: Nearest | undefined }
-      | { code: 'unknownModel' | 'unscanned' | 'shortfall' | 'stock' }
+      | { code: 'unknownModel' | 'unknownPart' | 'unscanned' | 'shortfall' | 'stock' }
     >;
 
 /** Returns why a printer cannot take any job, apart from `shopWait`. */
@@ -145,7 +145,7 @@ const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
  * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is there to
  *   refill, and filament that other jobs were promised.
  * - `failures`, `failedStarts`: filament and the queue, from a printer or a file that keeps failing.
- * - `onTrial`: an unattended print, from a driver that has never worked on this machine.
+ * - `onTrial`, `unknownPart`: an unattended print, from a driver that has never worked on this machine.
  * - `spoolChange`: urgent work and the night, from a printer that never stands still.
  * - Approval, holds, pauses, quiet hours and staggering: what the shop has chosen.
  */
@@ -212,6 +212,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   noFile: BY_HAND,
   stock: BY_HAND,
   changeByHand: BY_HAND,
+  unknownPart: BY_HAND,
   sharedSpool: BY_HAND,
   noPrinter: { ...BY_HAND, fixes: ['addPrinter'] },
   noJob: BY_HAND,

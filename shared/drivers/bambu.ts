@@ -9,7 +9,11 @@ const X1 = ['X1', 'X1 Carbon', 'X1E'];
 const P1 = ['P1P', 'P1S'];
 const A1 = ['A1', 'A1 mini'];
 const TWO_NOZZLES = ['H2D', 'H2D Pro', 'H2C', 'X2D'];
-const WITH_AUTO = ['P2S', 'H2S', 'A2L', ...TWO_NOZZLES];
+const SEVERAL_HOTENDS = [...TWO_NOZZLES, 'H3C', 'P3C'];
+const WITH_AUTO = ['P2S', 'H2S', 'A2L', ...SEVERAL_HOTENDS];
+
+/** The models whose start command is known. */
+export const BAMBU_MODELS: readonly string[] = [...X1, ...P1, ...A1, ...WITH_AUTO];
 
 /**
  * What each model can do is from Bambu Studio's printer definitions (`resources/printers`). As there, a calibration
@@ -48,7 +52,7 @@ export const BAMBU_START_OPTIONS = {
     choices: AUTO_ON_OFF,
     default: 'off',
     byModel: [
-      { models: TWO_NOZZLES, default: 'auto' },
+      { models: SEVERAL_HOTENDS, default: 'auto' },
       { models: [...X1, ...P1, ...A1, ...WITH_AUTO], default: 'off', choices: ['off'] },
     ],
   },

@@ -29,6 +29,7 @@ export interface RawFilament extends Extruder {
   defaultColour?: boolean;
   profileName?: string;
   profileId?: string;
+  hotend?: Readonly<{ group: number; flow: string | undefined }>;
   grams?: number;
   /** The part of the amounts that the slicer did not state. See `withFlushing`. */
   flushGrams?: number;
@@ -135,6 +136,7 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
   const colourHex = isColourless(raw.colour ?? '')
     ? null
     : valid(shape.colourHex, raw.colour?.slice(0, '#rrggbb'.length));
+  const hotend = valid(shape.hotend, raw.hotend);
   const nozzleUm = toNozzle(raw.nozzleMm ?? print.nozzleMm);
   return {
     tool: raw.tool,
@@ -148,6 +150,7 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
     ...(colourHex && raw.defaultColour && { defaultColour: true }),
     ...(nozzleUm && nozzleUm !== fileNozzleUm && { nozzleUm }),
     ...(raw.side && { side: raw.side }),
+    ...(hotend && { hotend }),
   };
 }
 

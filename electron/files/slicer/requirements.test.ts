@@ -92,6 +92,19 @@ describe('nozzles', () => {
     ]);
   });
 
+  it('names the hotend only for a side that has a rack', async () => {
+    const hotendOf = async (map: string, counts: string[]) => {
+      const settings = {
+        'Metadata/project_settings.config': JSON.stringify({ extruder_max_nozzle_count: counts }),
+      };
+      const file = project(orca(H2D), maps(map), 'group_id="2" volume_type="High Flow"', settings);
+      return (await filamentsOf(file))[0]?.hotend;
+    };
+    expect(await hotendOf('1 2', ['1', '6'])).toEqual({ group: 2, flow: 'High Flow' });
+    expect(await hotendOf('1 1', ['1', '6'])).toBeUndefined();
+    expect(await hotendOf('1 2', ['1', '1'])).toBeUndefined();
+  });
+
   it.each([
     ['the map in the G-code', orca({ ...H2D, filament_map: '2,1' }), 'left', 400],
     ["the plate's map", project(orca({ ...H2D, filament_map: '1,1' }), maps('1 2')), 'right', 600],

@@ -45,6 +45,7 @@ const Settings = z.object({
   printer_model: Text,
   nozzle_diameter: Texts,
   physical_extruder_map: Texts,
+  extruder_max_nozzle_count: Texts,
   filament_settings_id: Texts,
 });
 type Settings = z.output<typeof Settings>;
@@ -87,6 +88,11 @@ function extruderOf(
   return extruders[Number(number) - 1] ?? (stated?.side ? stated : extruders[Number.parseInt(group ?? '')]);
 }
 
+const hotendOf = ({ group_id, volume_type }: Summary['filament'][number]) => ({
+  group: Number.parseInt(group_id ?? ''),
+  flow: volume_type || undefined,
+});
+
 /**
  * Merges the summary's filaments with the G-code's. The summary is more reliable about which are used, but it rounds
  * lengths to centimetres.
@@ -99,6 +105,7 @@ function mergeFilaments(summary: Summary | undefined, print: RawPrint, settings?
         settings?.nozzle_diameter ?? [],
         settings?.physical_extruder_map ?? [],
       );
+  const hasRack = settings?.extruder_max_nozzle_count.some((count) => Number(count) > 1);
   const merged = summary?.filament.map((filament): RawFilament => {
     const tool = Number(filament.id) - 1;
     const lengthMm = decimal(filament.used_m, 1000);
@@ -123,6 +130,7 @@ function mergeFilaments(summary: Summary | undefined, print: RawPrint, settings?
         profile?.nozzleMm ??
         extruders[tool]?.nozzleMm,
       side: extruder?.side,
+      ...(hasRack && extruder?.side === 'right' && { hotend: hotendOf(filament) }),
     };
   });
   return merged?.some(isUsed) ? merged : print.filaments;

@@ -32,6 +32,7 @@ export const START_REFUSALS: readonly PrinterProblemCode[] = [
   'switchedOff',
   'fileMissing',
   'trayMissing',
+  'hotendMissing',
   'wrongKey',
   'refused',
 ];
@@ -90,6 +91,8 @@ export type StartRequest = Readonly<{
   plateIndex: number;
   /** The tray for each tool that the plate uses. Empty unless the report's `toolMapping` is `mapped`. */
   trays: readonly Readonly<{ tool: number; slot: number }>[];
+  /** What the plate says about each tool that it uses, for a printer that has to be told which hotends to take. */
+  filaments?: readonly Pick<PlateFilament, 'tool' | 'colourHex' | 'nozzleUm' | 'side' | 'hotend'>[];
   /** The shop's overrides of the manifest's start options. `resolveStartOptions` adds the model's defaults. */
   options?: StartChoices;
   /**

@@ -29,8 +29,9 @@ export type TrackedMachine = Readonly<{
   facts: ReadonlyMap<string | number, Fact>;
 }>;
 
-const layoutOf = ({ toolMapping, trays }: Machine) => [
+const layoutOf = ({ toolMapping, unknownPart, trays }: Machine) => [
   toolMapping,
+  unknownPart ?? null,
   ...trays.map(({ slot, label }) => [slot, label]),
 ];
 
@@ -78,7 +79,7 @@ export function settledMachine(
     const movingMs = fact?.isMoving && report.state === 'printing' ? MOVING_MS : 0;
     return fact !== undefined && now - fact.since >= Math.max(waitMs(fact), movingMs);
   }
-  const { toolMapping, trays } = hasSettled('layout') ? machine : committed;
+  const { toolMapping, unknownPart, trays } = hasSettled('layout') ? machine : committed;
   const settled: Machine = {
     nozzles: hasSettled('nozzles') ? machine.nozzles : committed.nozzles,
     trays: trays.map((tray) => {
@@ -87,6 +88,7 @@ export function settledMachine(
       return source.trays.find((other) => other.slot === slot && other.label === label) ?? tray;
     }),
     toolMapping,
+    ...(unknownPart && { unknownPart }),
   };
   return isSameValue(settled, committed) ? null : settled;
 }

@@ -1,5 +1,6 @@
 /** Sends the start of an attempt whose file is on the printer. */
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, START_REFUSALS } from '../drivers/driver.ts';
 import { NotCommitted, notCommitted } from '../outbox/outbox.ts';
@@ -20,6 +21,12 @@ type Loop = Readonly<{
   /** Fetches a fresh report. Rejects with DriverError. */
   refresh: () => Promise<void>;
 }>;
+
+function filamentsOf({ files }: Shop, { fileId, plateIndex }: AttemptedPrint) {
+  const file = files.get(fileId);
+  const plate = file?.plates.find(({ index }) => index === plateIndex);
+  return plate?.filaments.map((filament) => ({ nozzleUm: file?.nozzleUm ?? undefined, ...filament })) ?? [];
+}
 
 /**
  * The only place that starts a print. Only the call that committed `starting` may send the start command, so no later
@@ -80,6 +87,7 @@ export async function startAttempt(
       name: print.attempt.fileName,
       plateIndex: print.plateIndex ?? 1,
       trays: traysFor(after.print ?? print, after.report),
+      filaments: filamentsOf(shop(), print),
       options: after.connection.startOptions,
       ensureInTime,
     });

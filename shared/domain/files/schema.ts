@@ -37,6 +37,8 @@ export const PlateFilament = z.strictObject({
   nozzleUm: Nozzle.optional(),
   /** The side of that nozzle, on a printer whose slots are shared between two nozzles. */
   side: z.enum(['left', 'right']).optional(),
+  /** If that side has a rack: filaments of one `group` share a hotend, whose `flow` is, for example, `High Flow`. */
+  hotend: z.strictObject({ group: Count, flow: requiredLine(40).optional() }).optional(),
 });
 export type PlateFilament = z.output<typeof PlateFilament>;
 

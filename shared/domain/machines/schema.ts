@@ -37,13 +37,20 @@ export const TrayFacts = z.object({
 });
 export type TrayFacts = z.output<typeof TrayFacts>;
 
+export const UnknownPart = z.enum(['model', 'changer']);
+
 /** The facts that change only when someone works on the printer. The owner commits them once they have settled. */
 export const Machine = z.object({
-  nozzles: z.array(Nozzle).max(16).meta({ description: 'One for each extruder, in the printer’s order.' }),
+  nozzles: z.array(Nozzle).max(16).meta({
+    description: 'One for each extruder, in the printer’s order, and those that it can take from a rack.',
+  }),
   trays: z.array(TrayFacts).max(40),
   toolMapping: z.enum(['fixed', 'mapped']).meta({
     description:
       'With `fixed`, tool n feeds from slot n + 1. With `mapped`, each start says which slots to use.',
+  }),
+  unknownPart: UnknownPart.optional().meta({
+    description: 'What the driver does not know about this printer. Nothing then starts on it automatically.',
   }),
 });
 export type Machine = Readonly<z.output<typeof Machine>>;

@@ -28,12 +28,12 @@ export type MachineStatus = Machine &
 /** Returns the nozzles, trays and tool mapping in a status, or null if the printer's state makes them unreliable. */
 export function reportedMachine(status: MachineStatus | undefined): Machine | null {
   if (status === undefined || status.stale || ['offline', 'off', 'error'].includes(status.state)) return null;
-  const { nozzles, toolMapping } = status;
+  const { nozzles, toolMapping, unknownPart } = status;
   const trays = status.trays.map((tray): TrayFacts => {
     const { slot, label, external, loaded, material, colourHex, profileId, tag } = tray;
     return { slot, label, external, loaded, material, colourHex, profileId, tag, nozzles: tray.nozzles };
   });
-  return { nozzles, trays, toolMapping };
+  return { nozzles, trays, toolMapping, ...(unknownPart && { unknownPart }) };
 }
 
 /** The tools whose sensor detects no filament. A sensor that is out of date, or in use by a print, says nothing. */

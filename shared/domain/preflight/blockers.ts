@@ -35,6 +35,7 @@ const MANUAL = new Set<BlockerCode>([
   'unknownModel',
   'unscanned',
   'changeByHand',
+  'unknownPart',
   'sharedSpool',
   'unlinked',
 ]);

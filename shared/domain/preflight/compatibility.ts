@@ -15,11 +15,11 @@ import type { Blocker } from './schema.ts';
 import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
 
 /** Everything about a printer that `compatibilityBlockers` and `requirementsOf` read, apart from its id. */
-export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Machine): string {
+export function profileKey(printer: Printer, { nozzles, trays, toolMapping, unknownPart }: Machine): string {
   const { maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots } = printer;
   return JSON.stringify([
     [maker, model, slicerModels, nozzlesUm, plate, widthMm, depthMm, heightMm, tags, slots],
-    [printer.connection?.traits, printer.connection?.machine.nozzles, nozzles, toolMapping],
+    [printer.connection?.traits, printer.connection?.machine.nozzles, nozzles, toolMapping, unknownPart],
     printer.selfClearing && printer.maxEjectHeightMm,
     trays.map((tray) => [tray.slot, tray.external, tray.nozzles]),
   ]);
@@ -42,6 +42,8 @@ export function compatibilityBlockers(
     ...volumeBlockers(requirements, job, printer),
     ...ejectionBlockers(requirements, printer),
   ];
+  if (requirements.isSent && machine.unknownPart)
+    blockers.push({ code: 'unknownPart', part: machine.unknownPart });
   const wants = job.plate ?? requirements.plate?.plateType;
   if (wants !== undefined && printer.plate !== '' && !isSamePlate(wants, printer.plate))
     blockers.push({ code: 'plateType', wants, has: printer.plate });

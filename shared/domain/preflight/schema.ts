@@ -1,6 +1,6 @@
 /** Why a plate cannot print on a printer. `wants` is what the job or its file needs, and `has` is what is there. */
 import { z } from 'zod';
-import { PrinterFault } from '../machines/schema.ts';
+import { PrinterFault, UnknownPart } from '../machines/schema.ts';
 
 const of = <const C extends string, S extends z.ZodRawShape>(code: C, shape: S) =>
   z.object({ code: z.literal(code), ...shape });
@@ -61,6 +61,8 @@ export const Blocker = z.discriminatedUnion('code', [
   of('slots', { wants: number, has: number }),
   /** The print pauses for a person to change the filament. */
   of('changeByHand', {}),
+  /** The printer's driver does not know its model or its filament changer, so the start command may be wrong. */
+  of('unknownPart', { part: UnknownPart }),
   /** `reported` means that the printer says so, and not only its record. */
   of('nozzle', {
     wantsUm: number,

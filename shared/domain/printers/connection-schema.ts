@@ -40,6 +40,7 @@ export const PRINTER_PROBLEMS = [
   'unsupportedFile',
   'fileMissing',
   'trayMissing',
+  'hotendMissing',
   'refused',
   'noEffect',
   'notStopped',

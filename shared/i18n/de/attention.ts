@@ -81,6 +81,7 @@ export const attention: Translation<typeof english> = {
     noFile: 'Auftrag ohne Datei',
     unknownModel: 'Druckermodell unbekannt',
     changeByHand: 'Von Hand starten',
+    unknownPart: 'Von Hand starten',
     recordOnly: 'Von Hand starten',
     stock: 'Von Hand starten',
     noPrinter: 'Von Hand starten',

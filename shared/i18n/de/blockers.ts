@@ -66,6 +66,10 @@ export const blockers: Translation<typeof english> = {
   unlistedTool: 'die Datei nutzt Werkzeug {{tool}}, das im Auftrag fehlt',
   forTool: 'Werkzeug {{tool}}: {{text}}',
   changeByHand: 'der Druck pausiert für einen Filamentwechsel',
+  unknownPart: {
+    model: 'PrintRaft kennt dieses Druckermodell noch nicht, daher den Start beobachten',
+    changer: 'PrintRaft kennt diesen Filamentwechsler noch nicht, daher den Start beobachten',
+  },
   sharedSpool: 'zwei Farben kämen von einer Spule',
   slotEmpty: 'Platz {{slot}} ist leer',
   noFilament: 'der Sensor erkennt kein Filament',

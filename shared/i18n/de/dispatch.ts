@@ -50,6 +50,8 @@ export const dispatch: Translation<typeof english> = {
     noPrinter: 'Von Hand starten.',
     unscanned: 'Seine Datei wird noch geprüft.',
     unknownModel: 'Seine Datei nennt kein passendes Druckermodell.',
+    unknownPart:
+      'PrintRaft kennt den Drucker oder seinen Filamentwechsler noch nicht. Den Auftrag von Hand starten und beobachten.',
     shortfall: 'Es ist nicht genug Filament auf Lager.',
     notLoaded: 'Kein passender Drucker hat genug von seinem Filament geladen.',
     stock: 'Der Bestand wartet auf einen Drucker, den kein anderer Auftrag braucht.',

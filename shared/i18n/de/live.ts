@@ -43,6 +43,7 @@ export const live: Translation<typeof english> = {
     unsupportedFile: 'Der Drucker kann diesen Dateityp nicht drucken.',
     fileMissing: 'Die Druckdatei wurde nicht gefunden.',
     trayMissing: 'Ein benötigtes Filament liegt in keinem Fach.',
+    hotendMissing: 'Im Magazin fehlt ein Hotend für diese Platte. Bitte Anzahl, Größe und Durchfluss prüfen.',
     refused: 'Der Drucker hat den Befehl abgelehnt.',
     noEffect: 'Der Drucker hat den Befehl noch nicht ausgeführt. Bitte am Drucker nachsehen.',
     notStopped:

@@ -80,6 +80,7 @@ export const attention = {
     noFile: 'Job has no file',
     unknownModel: 'Printer model unknown',
     changeByHand: 'Start by hand',
+    unknownPart: 'Start by hand',
     recordOnly: 'Start by hand',
     stock: 'Start by hand',
     noPrinter: 'Start by hand',

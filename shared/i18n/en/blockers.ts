@@ -64,6 +64,10 @@ export const blockers = {
   unlistedTool: 'the file uses tool {{tool}}, which the job does not list',
   forTool: 'tool {{tool}} {{text}}',
   changeByHand: 'the print pauses for a change of filament',
+  unknownPart: {
+    model: 'this printer model is new to PrintRaft, so watch the start',
+    changer: 'its filament changer is new to PrintRaft, so watch the start',
+  },
   sharedSpool: 'two colours would print from one spool',
   slotEmpty: 'slot {{slot}} is empty',
   noFilament: 'the sensor detects no filament',

@@ -47,6 +47,8 @@ export const dispatch = {
     noPrinter: 'Start by hand.',
     unscanned: 'Its file is still being checked.',
     unknownModel: 'Its file does not name a matching printer model.',
+    unknownPart:
+      'The printer or its filament changer is new to PrintRaft. Start the job by hand, and watch it.',
     shortfall: 'There is not enough filament in stock.',
     notLoaded: 'No suitable printer has enough of its filament loaded.',
     stock: 'Stock waits for a printer that no other job needs.',

@@ -37,6 +37,7 @@ export const live = {
     unsupportedFile: 'The printer cannot print this type of file.',
     fileMissing: 'The print file could not be found.',
     trayMissing: 'No tray holds a filament that this print needs.',
+    hotendMissing: 'The rack lacks a hotend that this plate needs. Check their number, size and flow.',
     refused: 'The printer refused the command.',
     noEffect: 'The printer has not carried out the command yet. Check the printer.',
     notStopped:

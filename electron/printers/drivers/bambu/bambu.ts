@@ -10,9 +10,10 @@ import { Downloads } from './download.ts';
 import { placesOf } from './locate.ts';
 import { refusalDetail } from './faults.ts';
 import { isFullStatus, isRefusal, isRunning, isStatus, type Message, type Print } from './messages.ts';
+import { modelOf, unknownPartOf } from './models.ts';
 import { type Request, Session } from './session.ts';
 import { projectFile } from './start.ts';
-import { infoOf, modelOf, StatusTracker } from './status.ts';
+import { infoOf, StatusTracker } from './status.ts';
 import { removeFile, uploadFile } from './storage.ts';
 import { openTls } from './tls.ts';
 import { filamentSetting } from './tray-setting.ts';
@@ -149,9 +150,10 @@ class Control {
     });
   }
 
-  async start(request: StartRequest, model: string | null): Promise<void> {
+  async start(request: StartRequest): Promise<void> {
     // An A1 mini that refuses a start also aborts the print that is running.
     if (this.report().state !== 'idle') throw new DriverError('busy');
+    const model = modelOf(this.serial, this.version);
     await this.command(printRequest(projectFile(request, model, this.tracker.status)));
   }
 
@@ -222,8 +224,13 @@ class Control {
   }
 
   private report(now = performance.now()): PrinterReport {
-    const model = modelOf(this.serial, this.version) ?? '';
-    const report = { ...this.tracker.report(now), ...settingsOf(this.tracker.status, model) };
+    const { status } = this.tracker;
+    const model = modelOf(this.serial, this.version);
+    const report = {
+      ...this.tracker.report(now),
+      ...settingsOf(status, model ?? ''),
+      ...unknownPartOf(model, status),
+    };
     return this.rejectsUnsigned ? { ...report, problem: { code: 'developerMode', detail: '' } } : report;
   }
 
@@ -283,7 +290,7 @@ export const connectBambu: Connect = async (options) => {
           throw error;
         });
     },
-    start: (request) => control.start(request, info.model),
+    start: (request) => control.start(request),
     setTray: async (setting) =>
       control.command(printRequest(filamentSetting(setting, control.tracker.status))),
     controls: controlsOf({

@@ -14,8 +14,9 @@ const HEATERS = [
   { models: /^A1 mini/, nozzleC: 300, bedC: 80 },
   { models: /^[AP]1/, nozzleC: 300, bedC: 100 },
   { models: /^X1E/, nozzleC: 320, bedC: 110 },
-  { models: /^(X1|P2)/, nozzleC: 300, bedC: 110 },
-  { models: /^H2/, nozzleC: 350, bedC: 120 },
+  { models: /^(X1|P[23])/, nozzleC: 300, bedC: 110 },
+  { models: /^X2/, nozzleC: 300, bedC: 120 },
+  { models: /^H[23]/, nozzleC: 350, bedC: 120 },
 ];
 /** The limits for an unknown model: the lowest that any model has. */
 const UNKNOWN_MODEL = { nozzleC: 300, bedC: 80 };
@@ -81,7 +82,7 @@ type Printer = Readonly<{
 /** The firmware has no emergency stop, and cannot be restarted. */
 export function controlsOf({ status, report, send }: Printer): Controls {
   const gcode = (lines: readonly string[]) => send({ command: 'gcode_line', param: `${lines.join('\n')}\n` });
-  const hasTwoNozzles = () => report().nozzles.length > 1;
+  const hasTwoNozzles = () => report().nozzles.some(({ side }) => side !== null);
   const canDry = () => report().units.some(({ maxDryingC }) => maxDryingC !== null);
   const drying = (unit: number, fields: object) =>
     send({

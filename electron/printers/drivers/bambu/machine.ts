@@ -1,14 +1,36 @@
 /** Reads a printer's nozzles, its storage and what occupies it outside a print, as Bambu Studio does. */
 import type { BusyWith, Nozzle, Storage } from '#shared/contract/printer-status.ts';
-import { bitsOf, type Print } from './messages.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { bitsOf, type Hotend, type Print } from './messages.ts';
+import { fedHotends, parkedHotends } from './rack.ts';
 
 const STANDARD_NOZZLE_MM = 0.4;
+const MAX_OTHER_SIZES = 6;
 const SIDES = ['right', 'left'] as const;
 
 const micrometres = (mm = 0) => (mm >= 0.001 && mm < 10 ? Math.round(mm * 1000) : null);
 
-/** Extruder 0 is the right one. The nozzles in an H2C's rack are not listed. */
-export function nozzlesOf({ ams, device, nozzle_diameter, nozzle_type }: Print): Nozzle[] {
+const toNozzle = (hotend: Hotend | undefined, side: Nozzle['side']): Nozzle => ({
+  diameterUm: micrometres(hotend?.diameter),
+  type: hotend?.type || null,
+  side,
+});
+
+/** One nozzle of each other size that an H2C's right extruder can fetch from its rack. */
+function otherSizes(status: Print, mounted: Hotend | undefined): Nozzle[] {
+  const sizes = distinct(parkedHotends(status).map(({ diameter = 0 }) => diameter));
+  return sizes
+    .filter((size) => size !== mounted?.diameter)
+    .toSorted((a, b) => a - b)
+    .slice(0, MAX_OTHER_SIZES)
+    .map((size) => ({ diameterUm: micrometres(size), type: null, side: 'right' }));
+}
+
+/** Extruder 0 is the right one. An H3C or P3C has one extruder, but each of its hotends is listed. */
+export function nozzlesOf(status: Print): Nozzle[] {
+  const { ams, device, nozzle_diameter, nozzle_type } = status;
+  const fed = fedHotends(status);
+  if (fed.length > 0) return fed.map((hotend) => toNozzle(hotend, null));
   const extruders = device?.extruder?.info ?? [];
   const fittedTo = (extruder: number) => {
     const nozzle = extruders.find(({ id }) => id === extruder)?.hnow ?? extruder;
@@ -16,10 +38,10 @@ export function nozzlesOf({ ams, device, nozzle_diameter, nozzle_type }: Print):
   };
   const feedsLeft = ams?.ams?.some(({ info }) => info !== undefined && SIDES[bitsOf(info, 8, 4)] === 'left');
   if (extruders.length > 1 || (extruders.length === 0 && feedsLeft))
-    return SIDES.map((side, extruder) => {
-      const { diameter, type } = fittedTo(extruder) ?? {};
-      return { diameterUm: micrometres(diameter), type: type || null, side };
-    });
+    return [
+      ...SIDES.map((side, extruder) => toNozzle(fittedTo(extruder), side)),
+      ...otherSizes(status, fittedTo(0)),
+    ];
   const { diameter, type } = fittedTo(0) ?? {};
   // If the old and the new field disagree, the one that the firmware does not maintain still has its default.
   const mm =

@@ -61,6 +61,18 @@ const Unit = z.object({
 /** `unplugged` is not the printer's: see `keepUnplugged`. */
 export type Unit = z.output<typeof Unit> & { unplugged?: boolean };
 
+const Hotend = z.object({
+  id: Id,
+  diameter: Numeric,
+  type: Text,
+  /** The colour of the filament that it last held. */
+  color_m: Text,
+  /** On an H3C or P3C: its position in the rack, and the unit and tray whose filament is in it, a byte each. */
+  addr_id: Numeric,
+  snow: Numeric,
+});
+export type Hotend = z.output<typeof Hotend>;
+
 const Print = z.object({
   command: Text,
   sequence_id: Numeric,
@@ -129,7 +141,8 @@ const Print = z.object({
       state: Numeric,
       info: list(z.object({ id: Id, temp: Numeric, hnow: Numeric, snow: Numeric })),
     }),
-    nozzle: object({ info: list(z.object({ id: Id, diameter: Numeric, type: Text })) }),
+    /** `src_id` and `tar_id` are the rack positions before and after the last change of hotends. */
+    nozzle: object({ info: list(Hotend), src_id: Numeric, tar_id: Numeric }),
   }),
   ipcam: object({ rtsp_url: Text }),
   ams: object({
@@ -152,7 +165,9 @@ export const Message = z.object({
     Print.pick({ command: true, sequence_id: true, result: true, reason: true, err_code: true }),
   ),
   info: object({
-    module: list(z.object({ name: Text, sw_ver: Text, product_name: Text, project_name: Text })),
+    module: list(
+      z.object({ name: Text, sw_ver: Text, hw_ver: Text, product_name: Text, project_name: Text }),
+    ),
   }),
 });
 export type Message = z.output<typeof Message>;

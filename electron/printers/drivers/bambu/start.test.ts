@@ -24,6 +24,8 @@ describe('start options', () => {
     ['H2D Pro', 2, 2, 2, true, false],
     ['H2C', 2, 2, 2, true, false],
     ['X2D', 2, 2, 2, false, false],
+    ['H3C', 2, 2, 2, false, false],
+    ['P3C', 2, 2, 2, false, false],
     ['Z9', 1, 1, 0, false, false],
     [null, 1, 1, 0, false, false],
   ])('sends the defaults of model %s', (model, bed, flow, offset, vibration, inspection) => {

@@ -4,6 +4,7 @@ import { BAMBU_START_OPTIONS } from '#shared/drivers/bambu.ts';
 import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import type { StartRequest } from '../driver.ts';
 import type { Print } from './messages.ts';
+import { nozzleMapping } from './rack.ts';
 import { amsMapping } from './trays.ts';
 
 const MODES = ['off', 'on', 'auto'];
@@ -26,9 +27,9 @@ function optionFields(model: string | null, overrides: StartRequest['options']) 
   };
 }
 
-/** Throws `trayMissing` if the trays cannot be mapped. */
+/** Throws `trayMissing` or `hotendMissing` if the tools cannot be mapped. */
 export function projectFile(request: StartRequest, model: string | null, status: Print) {
-  const { name, plateIndex, trays, options } = request;
+  const { name, plateIndex, trays, filaments = [], options } = request;
   // A printer can take a repeated id for the previous print, and ignore the command.
   const id = String(randomInt(1, 2 ** 31 - 1));
   return {
@@ -46,5 +47,6 @@ export function projectFile(request: StartRequest, model: string | null, status:
     bed_type: 'auto',
     ...optionFields(model, options),
     ...amsMapping(status, trays),
+    ...(model === 'H2C' && nozzleMapping(status, filaments)),
   };
 }

@@ -238,11 +238,11 @@ describe('trays', () => {
   });
 
   it('shows an unknown unit as it is, after the known slots, and does not map it', () => {
-    const print = full({ ams: [unit(32, '0', '8'), unit(128, '0')], tray_exist_bits: '10000' });
-    expect(slots(track(print))).toEqual(['1 HT-A', '2 Ext', '3 AMS 32-1', '4 AMS 32-9']);
+    const print = full({ ams: [unit(64, '0', '8'), unit(128, '0')], tray_exist_bits: '10000' });
+    expect(slots(track(print))).toEqual(['1 HT-A', '2 Ext', '3 AMS 64-1', '4 AMS 64-9']);
     expect(track(print).trays[2]).toMatchObject({ loaded: null, material: 'PLA', external: false });
     const status = Message.parse({ print }).print!;
-    expect(() => amsMapping(status, [{ tool: 0, slot: 3 }])).toThrow('trayMissing: AMS 32-1');
+    expect(() => amsMapping(status, [{ tool: 0, slot: 3 }])).toThrow('trayMissing: AMS 64-1');
   });
 });
 

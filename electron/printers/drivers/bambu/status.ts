@@ -11,6 +11,7 @@ import { CODE_DELAY_MS } from './ending.ts';
 import { codesOf, faultsOf, needsDeveloperMode } from './faults.ts';
 import { nozzlesOf, storageOf, taskOf } from './machine.ts';
 import { amount, isActive, isAtRest, isRunning, mergeStatus, type Message, type Print } from './messages.ts';
+import { firmwareOf, modelOf } from './models.ts';
 import { baseName, mayHaveStarted, nameOf, Run } from './run.ts';
 import { isHolderEmpty, keepUnplugged, traysOf } from './trays.ts';
 
@@ -24,19 +25,6 @@ const LAST_SPOOL_MS = 5000;
 const START_MS = 300_000;
 /** How many runs' files can still be found by what the printer said at the time. */
 const KEPT_RUNS = 20;
-
-/** Older firmware has no `product_name`. These are project names and the first characters of serial numbers. */
-const MODELS = new Map(
-  Object.entries({
-    C11: 'P1P',
-    C12: 'P1S',
-    N1: 'A1 mini',
-    N2S: 'A1',
-    '00M': 'X1 Carbon',
-    '00W': 'X1',
-    '03W': 'X1E',
-  }),
-);
 
 /** The other series have an RTSP camera and a chamber sensor. */
 export const isA1OrP1 = ({ ipcam }: Print) => ipcam?.rtsp_url === undefined;
@@ -205,14 +193,6 @@ export class StatusTracker {
       emptyTools: isHolderEmpty(status) ? [0] : [],
     };
   }
-}
-
-const firmwareOf = (version: Message['info']) => version?.module?.find(({ name }) => name === 'ota');
-
-export function modelOf(serial: string, version: Message['info']): string | null {
-  const { product_name, project_name = '' } = firmwareOf(version) ?? {};
-  const product = product_name?.replace(/^Bambu Lab /, '').replace('-Carbon', ' Carbon');
-  return product || (MODELS.get(project_name) ?? MODELS.get(serial.slice(0, 3))) || project_name || null;
 }
 
 export function infoOf(

@@ -1,19 +1,14 @@
-/** Translates between PrintRaft's slots and Bambu Lab's units and trays. The numbering follows Bambu Studio. */
+/** Translates between PrintRaft's slots and Bambu Lab's units and trays. */
 import { isColourless } from '#shared/domain/filaments/matching.ts';
-import type { Tray } from '#shared/contract/printer-status.ts';
+import type { Nozzle, Tray } from '#shared/contract/printer-status.ts';
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { nozzlesOf } from './machine.ts';
-import { bitsOf, hasBit, type Print, type TrayFields, type Unit } from './messages.ts';
+import { bitsOf, hasBit, type Hotend, type Print, type TrayFields, type Unit } from './messages.ts';
+import { fedHotends } from './rack.ts';
+import { AMS_LITE_OF_A2L, FIRST_HT_UNIT, FIRST_LITE_BIT, layoutOf, TRAYS_PER_AMS } from './units.ts';
 
 const MAX_TRAYS = 40;
-const TRAYS_PER_AMS = 4;
-const MAX_AMS = 4;
-const MAX_HT = 8;
-const AMS_LITE_OF_A2L = 16;
-const FIRST_LITE_BIT = 24;
-/** An AMS HT has one tray. */
-const FIRST_HT_UNIT = 128;
 const LEFT_HOLDER = 254;
 const MAIN_HOLDER = 255;
 const NO_AMS_TRAY = -1;
@@ -22,22 +17,6 @@ const UNUSED = { ams_id: NONE, slot_id: NONE };
 /** The value in place of a unit's extruder if a Filament Track Switch lets the unit feed either. */
 const TRACK_SWITCH = 0xe;
 
-/** `firstBit` is in `tray_exist_bits`, `unitBit` in `ams_exist_bits`, and `firstId` in `ams_mapping`. */
-function layoutOf(unit: number) {
-  const letter = (index: number) => String.fromCharCode('A'.charCodeAt(0) + index);
-  const numbered = (name: string) =>
-    Array.from({ length: TRAYS_PER_AMS }, (_, index) => `${name}${index + 1}`);
-  const first = unit * TRAYS_PER_AMS;
-  const ht = unit - FIRST_HT_UNIT;
-  if (unit < MAX_AMS)
-    return { labels: numbered(letter(unit)), unitBit: unit, firstBit: first, firstId: first };
-  if (unit === AMS_LITE_OF_A2L)
-    return { labels: numbered('Lite-'), unitBit: 12, firstBit: FIRST_LITE_BIT, firstId: 0 };
-  if (ht >= 0 && ht < MAX_HT)
-    return { labels: [`HT-${letter(ht)}`], unitBit: 4 + ht, firstBit: 16 + ht, firstId: unit };
-  return null;
-}
-
 type Position = Readonly<{
   unit: number;
   index: number;
@@ -45,20 +24,27 @@ type Position = Readonly<{
   flatId: number | null;
   label: string;
   loaded: boolean | null;
-  /** The extruder that the tray feeds. Undefined if the printer does not say. */
+  /** The extruder that the tray feeds, or on an H3C or P3C the hotend. Undefined if the printer does not say. */
   extruder: number | undefined;
   fields: TrayFields | undefined;
 }>;
 
 /** An unplugged unit leaves a null for each tray. */
-function unitPositions({ id: unit, info, tray = [], unplugged }: Unit, bits?: string): (Position | null)[] {
-  const layout = layoutOf(unit);
-  const extruder = info === undefined ? undefined : bitsOf(info, 8, 4);
+function unitPositions(status: Print, { id: unit, info, tray = [], unplugged }: Unit): (Position | null)[] {
+  const layout = layoutOf({ id: unit, info });
+  const bits = status.ams?.tray_exist_bits;
+  const hotends = fedHotends(status);
+  // An ordinary AMS may be plugged into any input of a rack.
+  const extruder = info === undefined || hotends.length > 0 ? undefined : bitsOf(info, 8, 4);
   const known = layout?.labels.map((label, index): Position => {
-    const loaded = bits === undefined ? null : hasBit(bits, layout.firstBit + index);
+    const isPresent = bits === undefined ? null : hasBit(bits, layout.firstBit + index);
+    // The printer would start, and then stop for lack of filament (Bambuddy, issue 4051).
+    const isUnfed = layout.isLoadedByHand && !isIn(hotends[index], unit, index);
+    const loaded = isUnfed ? false : isPresent;
     // An emptied AMS HT goes on describing its last spool.
     const fields = loaded === false ? undefined : tray.find(({ id = 0 }) => id === index);
-    return { unit, index, flatId: layout.firstId + index, label, loaded, extruder, fields };
+    const feeds = layout.feedsRack ? index : extruder;
+    return { unit, index, flatId: layout.firstId + index, label, loaded, extruder: feeds, fields };
   });
   const positions =
     known ??
@@ -69,34 +55,48 @@ function unitPositions({ id: unit, info, tray = [], unplugged }: Unit, bits?: st
   return positions.map((position) => (unplugged ? null : position));
 }
 
-/** The printer's tray positions in slot order: each AMS, each AMS HT, the external holders, then unknown units. */
-function positionsOf({ ams, vir_slot, vt_tray }: Print): (Position | null)[] {
-  const units = (ams?.ams ?? []).toSorted((a, b) => a.id - b.id);
-  const internal = (isKnown: boolean) =>
-    units
-      .filter(({ id }) => (layoutOf(id) !== null) === isKnown)
-      .flatMap((unit) => unitPositions(unit, ams?.tray_exist_bits));
+const isIn = (hotend: Hotend | undefined, unit: number, index: number) =>
+  hotend?.snow === ((unit << 8) | index);
+
+/** Input 255 feeds the first extruder or hotend, 254 the second, and so on. */
+function holderPositions(status: Print): Position[] {
+  const { vir_slot, vt_tray } = status;
   const holders = vir_slot?.length ? vir_slot : vt_tray ? [vt_tray] : [];
-  const external = holders
-    .toSorted((a, b) => (a.id ?? 0) - (b.id ?? 0))
+  const hasRack = fedHotends(status).length > 0;
+  return holders
+    .toSorted((a, b) => ((a.id ?? 0) - (b.id ?? 0)) * (hasRack ? -1 : 1))
     .map((fields): Position => {
       // A single holder is addressed as 255, even where it reports itself as 254.
-      const side = holders.length === 1 ? '' : fields.id === LEFT_HOLDER ? '-L' : '-R';
-      const [unit, extruder] = side === '-L' ? [LEFT_HOLDER, 1] : [MAIN_HOLDER, 0];
-      return { unit, index: 0, flatId: NO_AMS_TRAY, label: `Ext${side}`, loaded: null, extruder, fields };
+      const isSingle = holders.length === 1 && !hasRack;
+      const hasOwnId = hasRack || (!isSingle && fields.id === LEFT_HOLDER);
+      const unit = hasOwnId ? (fields.id ?? MAIN_HOLDER) : MAIN_HOLDER;
+      const extruder = MAIN_HOLDER - unit;
+      const name = hasRack ? extruder + 1 : unit === LEFT_HOLDER ? 'L' : 'R';
+      const label = isSingle ? 'Ext' : `Ext-${name}`;
+      return { unit, index: 0, flatId: NO_AMS_TRAY, label, loaded: null, extruder, fields };
     });
-  return [...internal(true), ...external, ...internal(false)].slice(0, MAX_TRAYS);
+}
+
+/** The printer's tray positions in slot order: each AMS, each AMS HT, the external holders, then unknown units. */
+function positionsOf(status: Print): (Position | null)[] {
+  const units = (status.ams?.ams ?? []).toSorted((a, b) => a.id - b.id);
+  const internal = (isKnown: boolean) =>
+    units
+      .filter((unit) => (layoutOf(unit) !== null) === isKnown)
+      .flatMap((unit) => unitPositions(status, unit));
+  return [...internal(true), ...holderPositions(status), ...internal(false)].slice(0, MAX_TRAYS);
 }
 
 /** Returns the tray that feeds the active extruder, `none`, or undefined if that is not known. */
-function feedingOf({ ams, device }: Print, positions: readonly Position[]): Position | 'none' | undefined {
+function feedingOf(status: Print, positions: readonly Position[]): Position | 'none' | undefined {
+  const { ams, device } = status;
   const { info: extruders = [], state = 0 } = device?.extruder ?? {};
   const snow = extruders.find(({ id }) => id === ((state >> 4) & 0xf))?.snow;
   const named = positions.find(({ unit, index }) => ((unit << 8) | index) === snow);
   if (named) return named;
   const isNone = snow !== undefined && (snow & 0xff) === NONE;
-  // With two extruders, `tray_now` does not say which unit is meant.
-  const now = extruders.length > 1 ? undefined : ams?.tray_now;
+  // With two extruders or a rack, `tray_now` does not say which unit is meant.
+  const now = extruders.length > 1 || fedHotends(status).length > 0 ? undefined : ams?.tray_now;
   if (now === undefined) return isNone ? 'none' : undefined;
   if (now === NONE) return 'none';
   // A P2S counts within the unit (Bambuddy, issue 420), which only `snow` would name.
@@ -112,9 +112,12 @@ function feedingOf({ ams, device }: Print, positions: readonly Position[]): Posi
 const tagOf = ({ fields }: Position) =>
   fields?.tray_uuid && /[^0]/.test(fields.tray_uuid) ? fields.tray_uuid : null;
 
-function feedableNozzles({ extruder }: Position, count: number): number[] | null {
-  if (count === 1 || (count > 1 && extruder === TRACK_SWITCH)) return [...Array(count).keys()];
-  return extruder !== undefined && extruder < count ? [extruder] : null;
+function feedableNozzles({ extruder = -1 }: Position, nozzles: readonly Nozzle[]): number[] | null {
+  const all = [...nozzles.keys()];
+  if (all.length === 1 || (all.length > 1 && extruder === TRACK_SWITCH)) return all;
+  const side = nozzles[extruder]?.side;
+  if (side === undefined) return null;
+  return side === null ? [extruder] : all.filter((index) => nozzles[index]?.side === side);
 }
 
 /** The slots of an unplugged unit are left out, and the others keep their numbers. */
@@ -124,7 +127,7 @@ export function traysOf(status: Print): Tray[] {
     status,
     positions.filter((position) => position !== null),
   );
-  const nozzleCount = nozzlesOf(status).length;
+  const nozzles = nozzlesOf(status);
   return positions.flatMap((position, index) => {
     if (position === null) return [];
     const { label, flatId, loaded, fields } = position;
@@ -140,7 +143,7 @@ export function traysOf(status: Print): Tray[] {
       colourHex: rgb === undefined || isColourless(described.tray_color ?? '') ? null : `#${rgb}`,
       profileId: described.tray_info_idx || null,
       tag: tagOf(position),
-      nozzles: feedableNozzles(position, nozzleCount),
+      nozzles: feedableNozzles(position, nozzles),
       feeding: feeding === undefined ? null : feeding === position,
     };
   });
@@ -156,7 +159,8 @@ export function placeOfUnit(
   unit: number,
 ): Readonly<{ label: string; slots: number[] }> | null {
   const slots = positionsOf(status).flatMap((position, index) => (position?.unit === unit ? index + 1 : []));
-  const [first] = layoutOf(unit)?.labels ?? [];
+  const info = status.ams?.ams?.find(({ id }) => id === unit)?.info;
+  const [first] = layoutOf({ id: unit, info })?.labels ?? [];
   return first === undefined || slots.length === 0
     ? null
     : { label: `AMS ${first.replace(/-?1$/, '')}`, slots };
@@ -168,7 +172,7 @@ export function keepUnplugged(before: Print, status: Print): Print {
   const oldBits = before.ams?.ams_exist_bits;
   const bits = status.ams.ams_exist_bits;
   const listed = (status.ams.ams ?? []).map((unit) => {
-    const bit = layoutOf(unit.id)?.unitBit;
+    const bit = layoutOf(unit)?.unitBit;
     if (bit === undefined || oldBits === undefined || bits === undefined) return unit;
     // A delta cannot remove a unit from the list.
     return hasBit(bits, bit) === hasBit(oldBits, bit) ? unit : { ...unit, unplugged: !hasBit(bits, bit) };
@@ -221,9 +225,12 @@ export function commandedSlots(status: Print, command: Print): (number | null)[]
   if (detailed.length > 0) return detailed;
   if (use_ams === false)
     return slotsWhere(status, ams_mapping.length > 0 ? ams_mapping : [0], ({ label }) => label === 'Ext');
-  return slotsWhere(status, ams_mapping, ({ flatId, label }, id) =>
-    label === 'Ext' ? id === LEFT_HOLDER : id !== NO_AMS_TRAY && id === flatId,
-  );
+  return slotsWhere(status, ams_mapping, ({ unit, flatId, label }, id) => {
+    if (label === 'Ext') return id === LEFT_HOLDER;
+    // A start on the printer's screen numbers an AMS HT like any other unit (Bambuddy, issue 3947).
+    const isHt = unit >= FIRST_HT_UNIT && flatId === unit;
+    return id !== NO_AMS_TRAY && (id === flatId || (isHt && id === unit * TRAYS_PER_AMS));
+  });
 }
 
 /** Returns the mapping fields of `project_file`, indexed by tool. Throws `trayMissing` rather than let the printer guess. */

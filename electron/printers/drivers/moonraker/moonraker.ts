@@ -11,6 +11,7 @@ import {
 import { END_PROMPT, heatCommands } from '../gcode.ts';
 import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
+import { receiving } from '../reception.ts';
 import { SAFE_NAME } from './changers/changer.ts';
 import { sendToolMap } from './changers/tool-map.ts';
 import { describeFile, download } from './files.ts';
@@ -97,7 +98,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     },
     uptime: () => ({ startedAt: host.startedAt }),
     status,
-    upload: (file) => upload(http, file),
+    upload: (file) => receiving(options.reception, () => upload(http, file)),
     async start({ name, trays }) {
       // The last print's prompt would cover Klipper's screens during this one.
       if (tracker.console.prompt?.isObsolete && tracker.report().state === 'idle')

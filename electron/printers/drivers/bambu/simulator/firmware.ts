@@ -59,6 +59,7 @@ const Command = z.looseObject({
   use_ams: z.boolean().optional(),
   ams_mapping: z.array(z.number()).optional().catch(undefined),
   ams_mapping2: z.array(z.object({ ams_id: z.number(), slot_id: z.number() })).optional(),
+  nozzle_mapping: z.array(z.number()).optional(),
 });
 type Command = z.output<typeof Command>;
 const FilamentSetting = z.object({
@@ -119,6 +120,8 @@ export class Firmware {
   capture: Readonly<{ info: object; print: object }> | null = null;
   /** Every `project_file` command received. */
   readonly projects: Command[] = [];
+  /** How many prints an H2C began without being told which hotends to use. */
+  printsInTheAir = 0;
   /** How often the whole status was requested. */
   pushAlls = 0;
 
@@ -247,6 +250,8 @@ export class Firmware {
       const result = printer.start(fileAt(url), plate === undefined ? undefined : Number(plate));
       this.#starting = null;
       if (result === 'started' && toolMap === null) printer.pause(NO_MAPPING);
+      if (result === 'started' && !this.#hardware.knowsHotends(toolMap ?? [], request.nozzle_mapping))
+        this.printsInTheAir += 1;
       return result;
     };
     if (this.slowStartMs > 0 && this.#accepted === null && printer.active === null) {

@@ -9,6 +9,23 @@ const LEFT_HOLDER = 254;
 const MAIN_HOLDER = 255;
 const NONE = 255;
 
+/** The models whose hotends each have a tray and an external input. */
+const FED_RACKS: Partial<
+  Record<string, Readonly<{ unit: number; kind: number; count: number; firstId: number }>>
+> = {
+  H3C: { unit: 32, kind: 6, count: 9, firstId: 28 },
+  P3C: { unit: 33, kind: 7, count: 7, firstId: 37 },
+};
+/** The diameter of the hotend at each position of an H2C's rack. The one from position 20 is mounted. */
+const H2C_RACK = new Map([
+  [16, 0.2],
+  [17, 0.4],
+  [18, 0.6],
+  [19, 0.4],
+]);
+const MOUNTED_FROM = 20;
+const FIXED_HOTEND = 1;
+
 /** `bit` is its place in `tray_exist_bits`, and `flatId` its number in `ams_mapping`. A holder has neither. */
 type Bay = Readonly<{ unit: number; index: number; extruder: number; bit?: number; flatId?: number }>;
 
@@ -63,11 +80,25 @@ export class Hardware {
   }
 
   /**
-   * One for each slot. A model with two nozzles has an AMS on the left, an AMS HT on the right and two holders. The
+   * One for each slot. An H3C or P3C has its own AMS, and then its inputs. A model with two nozzles has an AMS on the left, an AMS HT on the right and two holders. The
    * others have as many AMS as the slots need, and then a holder, which is therefore slot 1 of a printer with one slot.
    */
   #bays(): Bay[] {
     const holder = { unit: MAIN_HOLDER, index: 0, extruder: 0 };
+    const rack = FED_RACKS[this.#model];
+    if (rack) {
+      const hotends = [...Array(rack.count).keys()];
+      return [
+        ...hotends.map((index) => ({
+          unit: rack.unit,
+          index,
+          extruder: 0,
+          bit: rack.firstId + index,
+          flatId: rack.firstId + index,
+        })),
+        ...hotends.map((index) => ({ ...holder, unit: MAIN_HOLDER - index })),
+      ];
+    }
     if (this.#isDual) {
       const ht = { unit: AMS_HT, index: 0, extruder: 0, bit: 16, flatId: AMS_HT };
       return [...four(0, 0, 0, 1), ht, { unit: LEFT_HOLDER, index: 0, extruder: 1 }, holder];
@@ -98,7 +129,8 @@ export class Hardware {
     detailed: readonly Readonly<{ ams_id: number; slot_id: number }>[] | undefined,
   ): (number | undefined)[] | null {
     const bays = this.#bays();
-    if (!useAms && !this.#isDual) return Array.from({ length: Math.max(1, flat.length) }, () => bays.length);
+    if (!useAms && !this.#isDual && !FED_RACKS[this.#model])
+      return Array.from({ length: Math.max(1, flat.length) }, () => bays.length);
     const slots =
       detailed?.map(({ ams_id, slot_id }) =>
         slot_id === NONE
@@ -106,6 +138,37 @@ export class Hardware {
           : bays.findIndex((bay) => bay.unit === ams_id && bay.index === slot_id) + 1,
       ) ?? flat.map((id) => (id < 0 ? undefined : bays.findIndex(({ flatId }) => flatId === id) + 1));
     return slots.includes(0) ? null : slots;
+  }
+
+  /** Whether an H2C has been told a hotend that it has for each of these slots. Otherwise it may print in the air. */
+  knowsHotends(slots: readonly (number | undefined)[], hotends: readonly number[] = []): boolean {
+    const extruders = slots.map((slot) => this.#bays()[(slot ?? 0) - 1]?.extruder);
+    if (this.#model !== 'H2C' || !extruders.includes(0)) return true;
+    return extruders.every((extruder, tool) => {
+      const id = hotends[tool] ?? -1;
+      return extruder === 0
+        ? H2C_RACK.has(id) || id === MOUNTED_FROM
+        : extruder === undefined || id === FIXED_HOTEND;
+    });
+  }
+
+  #hotends(ids: readonly number[], diameterOf: (id: number) => number) {
+    const rack = FED_RACKS[this.#model];
+    const hotend = (id: number, diameter: number) => ({ id, diameter, type: 'HS01' });
+    if (rack) {
+      const info = [...Array(rack.count).keys()].map((index) => ({
+        ...hotend(16 + index, diameterOf(index)),
+        addr_id: index,
+        snow: this.#printer.described(index + 1)
+          ? (rack.unit << 8) | index
+          : ((MAIN_HOLDER - index) << 8) | NONE,
+      }));
+      return { info };
+    }
+    const info = ids.map((id) => hotend(id, diameterOf(id)));
+    if (this.#model !== 'H2C') return { info };
+    const parked = Array.from(H2C_RACK, ([id, diameter]) => hotend(id, diameter));
+    return { info: [...info, ...parked], src_id: MOUNTED_FROM, tar_id: MOUNTED_FROM };
   }
 
   /** How the messages name each tool's slot: `mapping` is a status's, and the others are a command's. */
@@ -133,11 +196,13 @@ export class Hardware {
     const now = bays[(feeding ?? 0) - 1];
     this.#lastInHt = bays.find(({ unit }) => unit === AMS_HT)?.spool ?? this.#lastInHt;
 
+    const rack = FED_RACKS[this.#model];
+    const kindOf = (unit: number) => rack?.kind ?? (unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 5 : 3);
     const units = inAms.filter(({ index }) => index === 0);
     const ams = {
       ams: units.map(({ unit, extruder }) => ({
         id: String(unit),
-        ...(!isOld && { info: `1${extruder}0${unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 5 : 3}` }),
+        ...(!isOld && { info: `1${extruder}0${kindOf(unit)}` }),
         humidity: '4',
         ...(!isOld && { humidity_raw: '24', dry_time: this.#dryingMinutes(unit) }),
         tray: inAms
@@ -148,11 +213,13 @@ export class Hardware {
           }),
       })),
       ams_exist_bits: hex(
-        units.map(({ unit }) => (unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 12 : unit)),
+        units.map(({ unit }) =>
+          rack ? 7 + rack.kind : unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 12 : unit,
+        ),
       ),
       tray_exist_bits: hex(inAms.flatMap(({ spool, bit }) => (spool ? (bit ?? []) : []))),
-      // With two nozzles, `tray_now` does not say which unit is meant.
-      tray_now: String(now === undefined ? NONE : this.#isDual ? now.index : (now.flatId ?? 254)),
+      // With two nozzles or a rack, `tray_now` does not say which unit is meant.
+      tray_now: String(now === undefined ? NONE : this.#isDual || rack ? now.index : (now.flatId ?? 254)),
       // Whether the AMS reads its tags when it is switched on.
       power_on_flag: false,
     };
@@ -184,7 +251,7 @@ export class Hardware {
             temp: id === active ? Math.round(nozzle.actual) | (nozzle.target << 16) : 23,
           })),
         },
-        nozzle: { info: ids.map((id) => ({ id, diameter: diameterOf(id), type: 'HS01' })) },
+        nozzle: this.#hotends(ids, diameterOf),
       },
     };
   }
