@@ -154,3 +154,19 @@ it('tags a ready order once, and says what is wrong with a key', async () => {
     [{ id: 'gid://shopify/Order/1', tags: ['PrintRaft: parts ready'] }],
   ]);
 });
+
+it('takes over a pending order only if it is paid on delivery', async () => {
+  const { connect, connection, place, orders } = await start();
+  for (const method of [
+    'Cash on Delivery (COD)',
+    'Bank Deposit',
+    'cash_on_delivery',
+    'Money Order',
+    'Nachnahme',
+    'Promo code',
+  ])
+    place([item('a')], { displayFinancialStatus: 'PENDING', paymentGatewayNames: [method] });
+  place([item('a')], { displayFinancialStatus: 'EXPIRED', paymentGatewayNames: ['Cash on Delivery (COD)'] });
+  await connect(connection);
+  expect(orders().map((order) => /#\d+/.exec(order)?.[0])).toEqual(['#1001', '#1003', '#1005']);
+});

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName, parseValues, withoutBuyersText } from '#shared/domain/stores/options.ts';
+import { isCashOnDelivery } from '#shared/domain/stores/payment.ts';
 import type { StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
@@ -16,6 +17,7 @@ const LINES_PER_PAGE = 100;
 
 const orderFields = (lines: string) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
+  paymentGatewayNames
   billingAddress { name }
   lineItems(${lines}) {
     pageInfo { hasNextPage endCursor }
@@ -69,6 +71,7 @@ const Order = z.object({
   test: z.boolean(),
   displayFinancialStatus: z.string().nullable(),
   displayFulfillmentStatus: z.string(),
+  paymentGatewayNames: z.array(z.string()).catch([]),
   // Shopify withholds names from some apps.
   billingAddress: z.object({ name: Text }).nullable().catch(null),
   lineItems: z
@@ -97,7 +100,10 @@ function statusOf(order: Order): StoreOrder['status'] {
   const payment = order.displayFinancialStatus ?? '';
   if (order.cancelledAt !== null || payment === 'REFUNDED' || payment === 'VOIDED') return 'cancelled';
   if (order.displayFulfillmentStatus === 'FULFILLED') return 'shipped';
-  if (order.test || order.displayFulfillmentStatus === 'ON_HOLD' || !PAID.includes(payment)) return 'unpaid';
+  // A bank transfer is pending too, but has to arrive first.
+  const isDue =
+    PAID.includes(payment) || (payment === 'PENDING' && order.paymentGatewayNames.some(isCashOnDelivery));
+  if (order.test || order.displayFulfillmentStatus === 'ON_HOLD' || !isDue) return 'unpaid';
   return order.lineItems === null || order.lineItems.pageInfo.hasNextPage ? 'unreadable' : 'paid';
 }
 

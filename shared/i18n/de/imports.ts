@@ -83,6 +83,7 @@ export const imports: Translation<typeof english> = {
     lineStatus: 'Status der Position',
     paid: 'Bezahlt am',
     shipped: 'Versendet am',
+    onDelivery: 'Zahlungsart',
     cancelled: 'Storniert am',
     personalised: 'Personalisierung (wird nicht gespeichert)',
     message: 'Nachricht (wird nicht gespeichert)',

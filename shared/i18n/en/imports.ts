@@ -84,6 +84,7 @@ export const imports = {
     lineStatus: 'Line status',
     paid: 'Date paid',
     shipped: 'Date shipped',
+    onDelivery: 'Payment method',
     cancelled: 'Date cancelled',
     personalised: 'Personalisation (not stored)',
     message: 'Message (not stored)',

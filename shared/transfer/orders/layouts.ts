@@ -7,6 +7,7 @@ import { fileMessage } from '../../contract/file-issues.ts';
 import type { OrderPreset } from '../../contract/import-export.ts';
 import { omitFields } from '../../domain/fields.ts';
 import { orderFields } from '../../domain/orders/schema.ts';
+import { isCashOnDelivery } from '../../domain/stores/payment.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
 import { parseDate } from '../sheets/dates.ts';
@@ -58,6 +59,8 @@ export type OrderRow = Readonly<
     status: Status;
     payment: Status;
     lineStatus: Status;
+    /** Of the payment method, only whether it is cash on delivery is kept. */
+    onDelivery: true;
     /** Of these columns, only whether the cell is filled in is kept. */
     paid: true;
     shipped: true;
@@ -126,6 +129,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   currency: ['Currency', nonEmptyText],
   status: ['Status', status],
   payment: ['Payment status', status],
+  onDelivery: ['Payment method', { read: (cell) => ok(isCashOnDelivery(cell) || undefined) }],
   lineStatus: ['Line status', status],
   paid: ['Date paid', filledIn],
   shipped: ['Date shipped', filledIn],
@@ -175,6 +179,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     priceCents: 'Lineitem price',
     status: 'Fulfillment Status',
     payment: 'Financial Status',
+    onDelivery: 'Payment Method',
     lineStatus: 'Lineitem fulfillment status',
     cancelled: 'Cancelled at',
     message: 'Notes',

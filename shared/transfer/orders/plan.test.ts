@@ -427,3 +427,9 @@ describe('the plain format', () => {
     });
   });
 });
+
+it('imports a pending order that is paid on delivery', () => {
+  const pending = (method: string) => shopifyCsv({ 'Financial Status': 'pending', 'Payment Method': method });
+  expect(run(newShop(), pending('Cash on Delivery (COD)')).creates).toHaveLength(1);
+  expect(run(newShop(), pending('Bank Deposit')).creates).toHaveLength(0);
+});

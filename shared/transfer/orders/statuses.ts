@@ -18,7 +18,8 @@ export function skipReasons(
   const status = firstOf(rows, 'status');
   const payment = firstOf(rows, 'payment');
   const isCancelled = rows.some(({ cancelled }) => cancelled);
-  const isUnpaid = payment === 'pending' || rows.every((row) => 'paid' in row && row.paid === undefined);
+  const isOutstanding = payment === 'pending' || rows.every((row) => 'paid' in row && row.paid === undefined);
+  const isUnpaid = isOutstanding && !firstOf(rows, 'onDelivery');
   // A payment that is "completed" has shipped nothing.
   const paymentOf = (row: OrderRow) => [row.payment ?? payment].find((value) => value !== 'shipped');
   return (row) => {
