@@ -4,7 +4,7 @@ import type { Destination } from '#shared/contract/channels.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
 import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
-import { networkError } from '../printers/drivers/address.ts';
+import { isCertificateError, networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
 
 export const TIMEOUT_MS = 15_000;
@@ -65,7 +65,7 @@ export function toDeliveryError(error: unknown): DeliveryError {
   if (code === 'timeout' || code === 'loopbackOnly' || code === 'badResponse')
     return new DeliveryError(code, detail);
   if (code === 'wrongKey') return new DeliveryError('unauthorized');
-  return new DeliveryError(/CERT|SIGNATURE/.test(detail) ? 'certificate' : 'unreachable', detail);
+  return new DeliveryError(isCertificateError(error) ? 'certificate' : 'unreachable', detail);
 }
 
 /** Returns the login from the destination's fields, or else from its URL. A signing secret is never a password. */

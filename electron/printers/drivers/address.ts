@@ -43,3 +43,6 @@ export function networkError(error: unknown): DriverError {
   if (code === 'ERR_INVALID_CHAR') return new DriverError('wrongKey');
   return new DriverError(/^(HPE_|WS_ERR_|EPROTO$)/.test(code) ? 'badResponse' : 'unreachable', code);
 }
+
+export const isCertificateError = (error: unknown): boolean =>
+  /CERT|SIGNATURE/.test(networkError(error).detail);

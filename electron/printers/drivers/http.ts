@@ -27,7 +27,11 @@ type Fields = Readonly<Record<string, string>>;
 export type HttpOptions = Pick<
   ConnectOptions,
   'url' | 'secret' | 'loopbackOnly' | 'signal' | 'timeoutMs' | 'onTraffic' | 'reception'
->;
+> &
+  Readonly<{
+    /** For a device whose certificate no authority has signed. It is then no safer than plain HTTP. */
+    acceptsAnyCertificate?: boolean;
+  }>;
 export type HttpMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 
 export type HttpRequest = Readonly<{
@@ -208,6 +212,7 @@ export class HttpClient {
         method,
         headers: { ...this.#headers, ...request.headers },
         agent: reuse ? this.#agent : false,
+        ...(this.#options.acceptsAnyCertificate && { rejectUnauthorized: false }),
       });
       let size = 0;
       /** Returns false if the exchange had already ended. */

@@ -1,7 +1,12 @@
 /** What the protocol servers have in common. They listen on loopback by default. */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { type IncomingMessage, type Server as HttpServer, createServer } from 'node:http';
+import {
+  type IncomingMessage,
+  type RequestListener,
+  type Server as HttpServer,
+  createServer,
+} from 'node:http';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import type { SimulatedPrinter } from './printer.ts';
@@ -97,8 +102,11 @@ export type HttpCall = Readonly<{
 export type HttpReply = Readonly<{ status: number; headers?: Record<string, string>; body?: unknown }>;
 
 /** Answers 400 if `handle` throws. */
-export function createHttpServer(handle: (call: HttpCall) => HttpReply | Promise<HttpReply>): HttpServer {
-  return createServer((request, response) => {
+export function createHttpServer(
+  handle: (call: HttpCall) => HttpReply | Promise<HttpReply>,
+  create: (listener: RequestListener) => HttpServer = createServer,
+): HttpServer {
+  return create((request, response) => {
     const { method = 'GET', url = '/', headers } = request;
     buffer(request)
       .then(async (body) => {

@@ -16,6 +16,7 @@ import { SAFE_NAME } from './changers/changer.ts';
 import { sendToolMap } from './changers/tool-map.ts';
 import { describeFile, download } from './files.ts';
 import { listRuns } from './history.ts';
+import { underAcceptedHost } from './host-name.ts';
 import { Host } from './host.ts';
 import { marksOf } from './marks.ts';
 import {
@@ -44,7 +45,8 @@ const REFUSALS: readonly (readonly [string, PrinterProblemCode])[] = [
   ['Klippy Host not connected', 'notReady'],
 ];
 
-export const connectMoonraker: Connect = (options) => withLifetime(options, open);
+export const connectMoonraker: Connect = (options) =>
+  underAcceptedHost(options, (url) => withLifetime({ ...options, url }, open));
 
 async function open(options: ConnectOptions): Promise<Driver> {
   const { secret, timeoutMs = DEFAULT_TIMEOUT_MS } = options;

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { DriverError } from '../../drivers/driver.ts';
 import { HttpClient, parseJson } from '../../drivers/http.ts';
+import { underAcceptedHost } from '../../drivers/moonraker/host-name.ts';
 import { marksOf } from '../../drivers/moonraker/marks.ts';
 import { DatabaseItem, PowerDevices, SystemInfo } from '../../drivers/moonraker/messages.ts';
 import { optional } from '../../drivers/moonraker/watch.ts';
@@ -14,11 +15,17 @@ const readState = (status: string | null | undefined) =>
   status === 'on' ? true : status === 'off' ? false : null;
 
 export function connectMoonrakerPower(options: PlugOptions): PlugClient {
-  const http = new HttpClient(options, options.secret === '' ? {} : { 'X-Api-Key': options.secret });
+  const headers: Record<string, string> = options.secret === '' ? {} : { 'X-Api-Key': options.secret };
+  const clients = new Map<string, HttpClient>();
+  const clientFor = (url: string) =>
+    clients.getOrInsertComputed(url, () => new HttpClient({ ...options, url }, headers));
+  /** The client that the last read used. */
+  let http = clientFor(options.url);
   const pathOf = (device: string) => `/machine/device_power/device?device=${encodeURIComponent(device)}`;
 
   /** A cloned SD card has the same instance id, so the hardware counts too. */
-  async function identify(): Promise<string> {
+  async function identify(url: string): Promise<string> {
+    http = clientFor(url);
     const { board, macs } = marksOf(null, await http.get('/machine/system_info', SystemInfo));
     const instance = await optional(
       http,
@@ -32,7 +39,7 @@ export function connectMoonrakerPower(options: PlugOptions): PlugClient {
 
   return {
     async read(channel) {
-      const identity = await identify();
+      const identity = await underAcceptedHost(options, identify);
       if (identity !== (options.identity ?? identity)) throw new DriverError('identityChanged');
       const list = await http.request('GET', '/machine/device_power/devices');
       // Without a `[power]` section, the route does not exist.

@@ -33,6 +33,7 @@ async function answer(reply: (path: string) => HttpReply) {
 describe.each<[PlugFirmware, PlugKind]>([
   ['shelly1', 'shelly'],
   ['shelly2', 'shelly'],
+  ['shellySecure', 'shelly'],
   ['tasmota', 'tasmota'],
 ])('%s', (firmware, kind) => {
   async function serve(count = 1) {
@@ -140,4 +141,25 @@ it.each([
     await open('tasmota', await answer(() => ({ status: 200, body })), '', MAC)
   ).read();
   expect(relays.map(({ on, counterWh }) => [on, counterWh])).toEqual(expected);
+});
+
+describe('a Shelly with HTTPS', () => {
+  async function serve() {
+    const server = await servePlug('shellySecure', { mac: MAC, relays: [new SimulatedRelay()] }, PASSWORD);
+    onTestFinished(() => server.close());
+    return server;
+  }
+
+  it('is read under its https address, also once its nonce is old', async () => {
+    const client = await open('shelly', (await serve()).secureUrl, `:${PASSWORD}`);
+    for (let reads = 0; reads < 4; reads++) expect((await client.read()).identity).toBe(MAC);
+  });
+
+  it('is not followed to another host', async () => {
+    const { secureUrl, calls } = await serve();
+    const location = `${secureUrl.replace('127.0.0.1', 'localhost')}/shelly`;
+    const url = await answer(() => ({ status: 307, headers: { location } }));
+    await expect((await open('shelly', url)).read()).rejects.toThrow('plugAnswer');
+    expect(calls).toEqual([]);
+  });
 });

@@ -1,9 +1,10 @@
 /** Shelly plugs and relays: the first generation's HTTP API, and RPC from the second on. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import { isCertificateError } from '../../drivers/address.ts';
 import { answerChallenge, type Challenge, parseChallenge } from '../../drivers/digest.ts';
 import { DriverError } from '../../drivers/driver.ts';
-import { HttpClient, parseJson } from '../../drivers/http.ts';
+import { HttpClient, type HttpResponse, parseJson } from '../../drivers/http.ts';
 import { normaliseMac, type PlugClient, type PlugOptions, type Relay, splitLogin } from './plug.ts';
 
 const Amount = z.number().nonnegative().nullable().catch(null);
@@ -47,11 +48,40 @@ function switches(status: z.output<typeof Status>): Relay[] {
   });
 }
 
+/** Where a redirect leads, if that is HTTPS on the same host. */
+function secureTarget(from: string, { status, headers }: HttpResponse): string | null {
+  const target = status >= 300 && status < 400 ? URL.parse(headers.location ?? '') : null;
+  return target?.protocol === 'https:' && target.hostname === new URL(from).hostname ? target.origin : null;
+}
+
 export function connectShelly(options: PlugOptions): PlugClient {
-  const http = new HttpClient(options);
+  const entered = new HttpClient(options);
+  let unverified: HttpClient | undefined;
+  /** The client that last reached the plug. */
+  let http = entered;
   const login = splitLogin(options.secret);
   let generation = 1;
   let digest: { challenge: Challenge; count: number } | null = null;
+
+  /**
+   * From firmware 2.0 on, a plug may redirect to HTTPS, with a certificate from its factory. The identity still pins
+   * the plug, and its digest login never sends the password.
+   */
+  async function identify(): Promise<z.output<typeof Device>> {
+    const response = await http.request('GET', '/shelly').catch((error: unknown) => {
+      if (isCertificateError(error)) return null;
+      // Its owner may have turned HTTPS off again.
+      http = entered;
+      throw error;
+    });
+    const url = response === null ? options.url : secureTarget(options.url, response);
+    if (url !== null) http = unverified ??= new HttpClient({ ...options, url, acceptsAnyCertificate: true });
+    const answer = url === null && response ? response : await http.request('GET', '/shelly');
+    const device = parseJson(http.check(answer).body, Device);
+    // The first generation has no HTTPS, and its login would reveal the password.
+    if (device.gen === 1 && http === unverified) throw new DriverError('badResponse');
+    return device;
+  }
 
   function authorization(uri: string): string | null {
     if (options.secret === '') return null;
@@ -69,6 +99,11 @@ export function connectShelly(options: PlugOptions): PlugClient {
       return http.request('GET', path, { headers: value === null ? {} : { Authorization: value }, maySend });
     };
     let response = await send();
+    // Firmware 2.0 may answer an old nonce with this instead of a new challenge, and has then done nothing.
+    if (response.status === 429 && digest !== null) {
+      digest = null;
+      response = await send();
+    }
     const header = response.headers['www-authenticate'];
     const challenge = response.status === 401 ? parseChallenge(header, /^SHA-256$/i) : null;
     if (challenge !== null && options.secret !== '') {
@@ -80,7 +115,7 @@ export function connectShelly(options: PlugOptions): PlugClient {
 
   return {
     async read() {
-      const device = await http.get('/shelly', Device);
+      const device = await identify();
       const identity = normaliseMac(device.mac);
       if (identity !== (options.identity ?? identity)) throw new DriverError('identityChanged');
       generation = device.gen;

@@ -1,7 +1,10 @@
 /** Serves a simulated plug in each firmware's protocol, on loopback. */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
+import type { Server } from 'node:http';
+import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { createCertificate } from '../../drivers/bambu/simulator/certificate.ts';
 import { createHttpServer, HOST, type HttpCall, type HttpReply } from '../../simulator/server.ts';
 import type { SimulatedPlug } from './simulated-plug.ts';
 
@@ -84,23 +87,44 @@ const tasmota: Firmware = ({ mac, relays }, password, { url: { searchParams } })
   return ok(relay ? stateOf(Number(number) - 1) : { Command: 'Unknown' });
 };
 
-const FIRMWARES = { shelly1, shelly2, tasmota };
+const FIRMWARES = { shelly1, shelly2, shellySecure: shelly2, tasmota };
 export type PlugFirmware = keyof typeof FIRMWARES;
 
-/** `calls` has every request that it has received. */
+/**
+ * `calls` has every request that the firmware has received. `shellySecure` is firmware 2.0 with enhanced security: it
+ * redirects to HTTPS, has a certificate from its factory, and answers a nonce's third use with 429.
+ */
 export async function servePlug(firmware: PlugFirmware, plug: SimulatedPlug, password = '') {
   const calls: HttpCall[] = [];
-  const server = createHttpServer((call) => {
+  const servers: Server[] = [];
+  const isSecure = firmware === 'shellySecure';
+  function answer(call: HttpCall): HttpReply {
     calls.push(call);
-    return FIRMWARES[firmware](plug, password, call);
+    const isOldNonce = isSecure && /\bnc=0*3\b/.test(call.headers.authorization ?? '');
+    return isOldNonce ? { status: 429 } : FIRMWARES[firmware](plug, password, call);
+  }
+  async function serve(scheme: string, server: Server) {
+    servers.push(server);
+    await once(server.listen(0, HOST), 'listening');
+    return `${scheme}://${HOST}:${(server.address() as AddressInfo).port}`;
+  }
+  const tls = isSecure && (await createCertificate(plug.mac));
+  const secureUrl = tls
+    ? await serve(
+        'https',
+        createHttpServer(answer, (listener) => createServer(tls, listener)),
+      )
+    : '';
+  const redirect = ({ url }: HttpCall) => ({
+    status: 307,
+    headers: { location: secureUrl + url.pathname + url.search },
   });
-  await once(server.listen(0, HOST), 'listening');
   return {
-    url: `http://${HOST}:${(server.address() as AddressInfo).port}`,
+    url: await serve('http', createHttpServer(isSecure ? redirect : answer)),
+    secureUrl,
     calls,
     close() {
-      server.close();
-      server.closeAllConnections();
+      for (const server of servers) server.close().closeAllConnections();
     },
   };
 }

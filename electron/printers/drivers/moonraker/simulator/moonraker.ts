@@ -100,6 +100,17 @@ interface Client {
   subscription: { objects: Params['objects']; sent: Objects } | null;
 }
 
+const UNKNOWN_HOST: HttpReply = {
+  status: 401,
+  body: {
+    error: {
+      code: 401,
+      message: 'Unauthorized',
+      traceback: 'HTTP 401: Unauthorized (Unauthorized Host domain)',
+    },
+  },
+};
+
 class ApiError extends Error {
   readonly code: number;
 
@@ -140,11 +151,20 @@ class Moonraker {
     if (printer.active) lastCounted.delete(printer.active);
   }
 
+  /** Unlike the real one, it does not accept `localhost`. */
+  #isOwnHost(host: string): boolean {
+    return (
+      /^[\d.]+$|^\[/.test(host) ||
+      host.replace(/\.(local|internal)$/, '') === this.#options.name.toLowerCase()
+    );
+  }
+
   async answer(call: HttpCall): Promise<HttpReply> {
     const { pathname, search, searchParams } = call.url;
     const { camera, secret } = this.#options;
     if (camera && pathname + search === SNAPSHOT)
       return { status: 200, headers: { 'content-type': 'image/jpeg' }, body: camera() };
+    if (secret === '' && !this.#isOwnHost(call.url.hostname)) return UNKNOWN_HOST;
     try {
       if (secret !== '' && call.headers['x-api-key'] !== secret) throw new ApiError(401, 'Unauthorized');
       if (pathname === '/server/files/upload') return { status: 201, body: await this.#upload(call) };
