@@ -74,6 +74,22 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
   return { id, type, timestamp: new Date(at).toISOString(), shop, text, data };
 }
 
+/** ntfy takes 4,096 bytes. This leaves room for the last line and for JSON's escapes. */
+const MAX_DIGEST_BYTES = 3_500;
+
+/** Joins the messages about several events into one, and counts those that do not fit. */
+export function toDigest(events: readonly Event[], shop: string, language: Language): Message {
+  const messages = events.map((event) => toMessage(event, shop, language));
+  let bytes = 0;
+  const lines = messages
+    .map(({ text }) => text)
+    .filter((text) => (bytes += Buffer.byteLength(text) + 2) <= MAX_DIGEST_BYTES);
+  const { t, number } = translatorFor(language);
+  const rest = messages.length - lines.length;
+  if (rest > 0) lines.push(t('channels.messages.more', { number: number(rest) }));
+  return { ...messages[0]!, text: lines.join('\n') };
+}
+
 function describe(translator: Translator, { type, data }: Event): string {
   const { t, roundedWeight } = translator;
   const { printer, job, order, print, spool, task, item } = data;

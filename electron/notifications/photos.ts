@@ -69,7 +69,8 @@ export async function sendWithPhoto(
   if (error !== null && error.retryAfterMs > 0) throw error;
   if (picture === null || error !== null) await sender.send(message);
   const isPhotoOwed = photo === null || (error?.problem.code === 'timeout' && isUrgent(event));
-  if (!isPhotoOwed) return;
+  // A second message would count against ntfy's daily limit.
+  if (!isPhotoOwed || (kind === 'ntfy' && !isUrgent(event))) return;
   const followUp = async () => {
     const late = await arriving;
     if (late !== null)

@@ -27,9 +27,10 @@ import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
 import { type AlarmPorts, AlarmService } from './alarm-service.ts';
+import { Allowance } from './allowance.ts';
 import { discoveryConfigs } from './home-assistant.ts';
 import { createHttpSender } from './http-sender.ts';
-import { type Event, stateTopics, toMessage } from './messages.ts';
+import { type Event, stateTopics, toDigest, toMessage } from './messages.ts';
 import { type PhotoPorts, sendWithPhoto } from './photos.ts';
 import { DeliveryError, type Sender, toDeliveryError } from './sender.ts';
 import { ChannelWorker } from './worker.ts';
@@ -78,6 +79,8 @@ function dueMaintenance(shop: State, now: number): (readonly [string, NewEvent])
 export class NotificationService {
   readonly #ports: NotificationPorts;
   readonly #workers = new Map<string, ChannelWorker>();
+  /** By host, because the channels on one ntfy server share its limit. */
+  readonly #allowances = new Map<string, Allowance>();
   readonly #alarms: AlarmService;
   readonly #stopping = new AbortController();
   /** Set once this workstation leads and has applied its predecessor's entries. */
@@ -297,6 +300,11 @@ export class NotificationService {
       now,
       open: (signal) => this.#open(channel, signal, clientId),
       send: (sender, event) => this.#send(channel, sender, event),
+      sendDigest: (sender, events) => sender.send(toDigest(events, shopName, settings.language)),
+      allowance:
+        channel.kind === 'ntfy'
+          ? this.#allowances.getOrInsertComputed(channel.host, () => new Allowance(now))
+          : null,
       hasAlarms: () => this.#alarms.backlog(channel) > 0,
       hasSent: (event) => this.#alarms.hasSent(id, event.id),
       state: () =>

@@ -6,6 +6,7 @@ import {
   outboxId,
   type ShopEvent,
 } from '#shared/domain/notifications/schema.ts';
+import type { Allowance } from './allowance.ts';
 import { isUrgent } from './messages.ts';
 import { type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
 
@@ -17,6 +18,10 @@ type WorkerPorts = Readonly<{
   shop: () => Shop;
   open: (signal: AbortSignal) => Promise<Sender>;
   send: (sender: Sender, event: ShopEvent) => Promise<void>;
+  /** Sends several events as one message. */
+  sendDigest: (sender: Sender, events: readonly ShopEvent[]) => Promise<void>;
+  /** Null if the target has no daily limit. */
+  allowance: Allowance | null;
   /** Whether alarms are waiting, which are sent before the backlog. */
   hasAlarms: () => boolean;
   /** Whether an urgent event has gone out as an alarm. This worker never sends one. */
@@ -68,17 +73,19 @@ export class ChannelWorker {
 
   /** Returns whether there may be more to send. */
   async #step(): Promise<boolean> {
-    const { shop, open, send, hasAlarms, hasSent, state, report } = this.#ports;
+    const { shop, open, hasAlarms, hasSent, state, report, allowance } = this.#ports;
     const channel = this.#channel();
     if (channel === undefined) return false;
     const { head, kind, error, deliveredAt } = channel;
     const event = shop().outbox.get(outboxId(this.#id, head))?.event;
     if (event !== undefined && isUrgent(event) && hasSent(event)) return report(head, null);
+    if (this.#sent >= head) return report(this.#sent, null);
+    if (allowance !== null && allowance.left < 1) return false;
     const next = event === undefined || isUrgent(event) || hasAlarms() ? undefined : event;
     try {
       this.#sender ??= await open(this.#session.signal);
       await this.#sender.publishState?.(state());
-      if (next !== undefined && this.#sent !== head) await send(this.#sender, next);
+      if (next !== undefined) this.#sent = await this.#send(this.#sender, channel, next);
     } catch (cause) {
       await this.#fail(toDeliveryError(cause), head);
       return false;
@@ -90,8 +97,25 @@ export class ChannelWorker {
         await report(null, null);
       return false;
     }
-    this.#sent = head;
-    return report(head, null);
+    return report(this.#sent, null);
+  }
+
+  /**
+   * Sends the first event. The last message of an allowance takes along all that are waiting, so none is lost or late
+   * for long. Resolves with the last position that has been dealt with.
+   */
+  async #send(sender: Sender, { head, tail }: Channel, first: ShopEvent): Promise<number> {
+    const { shop, send, sendDigest, hasSent, allowance } = this.#ports;
+    const events = [first];
+    let last = head;
+    for (; allowance?.left === 1 && last + 1 < tail; last++) {
+      const event = shop().outbox.get(outboxId(this.#id, last + 1))?.event;
+      if (event === undefined || (isUrgent(event) && !hasSent(event))) break;
+      if (!isUrgent(event)) events.push(event);
+    }
+    await (events.length > 1 ? sendDigest(sender, events) : send(sender, first));
+    allowance?.spend();
+    return last;
   }
 
   async #fail(error: DeliveryError, position: number): Promise<void> {

@@ -369,3 +369,23 @@ describe("the plate's picture", () => {
     expect(await notify('print.finished', {}, {})).toMatchObject([{ json: { type: 'print.finished' } }]);
   });
 });
+
+it('leaves room for alarms in a day of ntfy, and still tells of every event', async () => {
+  const { shop, add, tick, view } = setUp();
+  const target = await startReceiver(200);
+  for (const topic of ['a', 'b']) await add(topic, `${target.url}/${topic}`, { kind: 'ntfy', secret: '' });
+  const names = Array.from({ length: 240 }, (_, index) => `J${1000 + index}`);
+  for (const name of names) {
+    shop.do(job(name, { name }));
+    await tick(HOUR_MS / 10);
+  }
+  expect(target.requests.length).toBeLessThanOrEqual(141);
+  await tick(HOUR_MS);
+  for (const topic of ['a', 'b']) {
+    const texts = target.requests
+      .filter(({ body }) => body.includes(`"topic":"${topic}"`))
+      .map(({ body }) => body);
+    expect(texts.join().match(/J1\d{3}/g)).toEqual(names);
+    expect(view(topic)).toMatchObject({ backlog: 0, dropped: 0 });
+  }
+});
