@@ -163,6 +163,7 @@ function layout(headers: Partial<Record<keyof OrderRow, string>>, readStatus = s
     ],
     distinctiveColumns: ['customer'],
     hasPersonalData: true,
+    flagField: 'onDelivery',
   };
 }
 
@@ -179,7 +180,6 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     priceCents: 'Lineitem price',
     status: 'Fulfillment Status',
     payment: 'Financial Status',
-    onDelivery: 'Payment Method',
     lineStatus: 'Lineitem fulfillment status',
     cancelled: 'Cancelled at',
     message: 'Notes',

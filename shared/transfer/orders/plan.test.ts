@@ -378,7 +378,7 @@ describe('personal details', () => {
     expect(JSON.stringify(plan) + [...exportShop(shop)].join('')).not.toMatch(PRIVATE);
   });
 
-  it.each(['Email', 'Shipping Street', 'Billing Zip', 'Phone', 'Payment Reference'])(
+  it.each(['Email', 'Shipping Street', 'Billing Zip', 'Phone', 'Payment Reference', 'Payment Method'])(
     'refuses to map %s',
     (header) => {
       const plan = run(newShop(), shopifyCsv({}), { columns: [{ header, field: 'note' }] });

@@ -125,8 +125,12 @@ export function findColumn(sheet: TableLayout, target: string): Column | undefin
   return column?.computed === false ? column : undefined;
 }
 
-export const isDiscarded = ({ hasPersonalData = false }: TableLayout, header: string): boolean =>
-  hasPersonalData && isPersonalColumn(header);
+/** @param field what the column is to be read as */
+export const isDiscarded = (
+  { hasPersonalData = false, flagField }: TableLayout,
+  header: string,
+  field?: string | null,
+): boolean => hasPersonalData && isPersonalColumn(header) && !(field && field === flagField);
 
 /** Matches by the user's mapping, then by the columns' own headers and aliases, then by synonyms. */
 export function matchHeaders(
@@ -135,8 +139,11 @@ export function matchHeaders(
   mapping: ImportOptions['columns'] = [],
 ): readonly MatchedHeader[] {
   const targets = new Map(mapping.map(({ header, field }) => [headerKey(header), field]));
+  const flag = sheet.columns.find(({ field }) => field === sheet.flagField);
+  if (flag && !targets.has(headerKey(flag.header))) targets.set(headerKey(flag.header), flag.field);
   const all = headers.map(cleanHeader).map((header) => {
-    const target = isDiscarded(sheet, header) ? null : targets.get(header.toLowerCase());
+    const wanted = targets.get(header.toLowerCase());
+    const target = isDiscarded(sheet, header, wanted) ? null : wanted;
     const column = typeof target === 'string' ? findColumn(sheet, target) : undefined;
     return { header, ...parseHeader(header), column, isMapped: target !== undefined, isExact: true };
   });

@@ -163,7 +163,7 @@ function* mappingErrors(
   for (const { header, field } of columns) {
     if (!headers.has(headerKey(header)))
       yield error(row.positionOf(0), null, fileMessage('noSuchColumn', { header }));
-    else if (field !== null && isDiscarded(sheet, header))
+    else if (field !== null && isDiscarded(sheet, header, field))
       yield error(row.positionOf(0), header, fileMessage('personalColumn'));
     else if (field !== null && findColumn(sheet, field) === undefined) {
       const words = mappableColumns(sheet).map((column) => column.header);

@@ -55,6 +55,8 @@ export type TableLayout = Readonly<{
   distinctiveColumns?: readonly string[];
   /** Discards the columns that `isPersonalColumn` names, even if they are mapped, and gives no examples of the others. */
   hasPersonalData?: boolean;
+  /** The one field that may read such a column, because it keeps only a yes or no. */
+  flagField?: string;
 }>;
 
 export const readableColumns = ({ columns, importColumns = [] }: TableLayout): readonly Column[] => [

@@ -26,5 +26,5 @@ it('reads the power devices under such a name', async () => {
   const closing = new AbortController();
   onTestFinished(() => closing.abort());
   const options = { ...(await underOtherName()), identity: null, loopbackOnly: true, signal: closing.signal };
-  expect(await connectMoonrakerPower(options).read()).toMatchObject({ relays: [] });
+  expect((await connectMoonrakerPower(options).read()).relays).toMatchObject([{ on: true }]);
 });
