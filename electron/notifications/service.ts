@@ -289,6 +289,12 @@ export class NotificationService {
       if (!this.#workers.has(key)) this.#workers.set(key, this.#createWorker(channel));
   }
 
+  #allowanceOf({ host }: Channel): Allowance {
+    const allowance = this.#allowances.get(host) ?? new Allowance(this.#ports.now);
+    this.#allowances.set(host, allowance);
+    return allowance;
+  }
+
   #createWorker(channel: Channel): ChannelWorker {
     const { shop, shopName, statuses, now } = this.#ports;
     const { id, settings } = channel;
@@ -301,10 +307,7 @@ export class NotificationService {
       open: (signal) => this.#open(channel, signal, clientId),
       send: (sender, event) => this.#send(channel, sender, event),
       sendDigest: (sender, events) => sender.send(toDigest(events, shopName, settings.language)),
-      allowance:
-        channel.kind === 'ntfy'
-          ? this.#allowances.getOrInsertComputed(channel.host, () => new Allowance(now))
-          : null,
+      allowance: channel.kind === 'ntfy' ? this.#allowanceOf(channel) : null,
       hasAlarms: () => this.#alarms.backlog(channel) > 0,
       hasSent: (event) => this.#alarms.hasSent(id, event.id),
       state: () =>

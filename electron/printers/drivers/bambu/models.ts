@@ -1,7 +1,7 @@
 /** Which printer this is, and whether PrintRaft knows how to start a print on it. */
 import type { Machine } from '#shared/domain/machines/schema.ts';
 import { BAMBU_MODELS } from '#shared/drivers/bambu.ts';
-import type { Message, Print } from './messages.ts';
+import type { Message, Print, Unit } from './messages.ts';
 import { layoutOf } from './units.ts';
 
 /** Older firmware has no `product_name`. These are project names and the first characters of serial numbers. */
@@ -41,7 +41,7 @@ export function modelOf(serial: string, version: Message['info']): string | null
 /** Each new model and each new AMS has so far needed its own start command. */
 export function unknownPartOf(model: string | null, { ams }: Print): Pick<Machine, 'unknownPart'> {
   if (model === null || !BAMBU_MODELS.includes(model)) return { unknownPart: 'model' };
-  return ams?.ams?.some((unit) => !unit.unplugged && layoutOf(unit) === null)
+  return ams?.ams?.some((unit: Unit) => !unit.unplugged && layoutOf(unit) === null)
     ? { unknownPart: 'changer' }
     : {};
 }

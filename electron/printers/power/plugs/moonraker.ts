@@ -17,15 +17,15 @@ const readState = (status: string | null | undefined) =>
 export function connectMoonrakerPower(options: PlugOptions): PlugClient {
   const headers: Record<string, string> = options.secret === '' ? {} : { 'X-Api-Key': options.secret };
   const clients = new Map<string, HttpClient>();
-  const clientFor = (url: string) =>
-    clients.getOrInsertComputed(url, () => new HttpClient({ ...options, url }, headers));
   /** The client that the last read used. */
-  let http = clientFor(options.url);
+  let http = new HttpClient(options, headers);
+  clients.set(options.url, http);
   const pathOf = (device: string) => `/machine/device_power/device?device=${encodeURIComponent(device)}`;
 
   /** A cloned SD card has the same instance id, so the hardware counts too. */
   async function identify(url: string): Promise<string> {
-    http = clientFor(url);
+    http = clients.get(url) ?? new HttpClient({ ...options, url }, headers);
+    clients.set(url, http);
     const { board, macs } = marksOf(null, await http.get('/machine/system_info', SystemInfo));
     const instance = await optional(
       http,

@@ -101,7 +101,9 @@ export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly N
   });
   return [
     tray.feeding && t('live.tray.feeding'),
-    names.length > 0 && names.length < all.length && t('live.tray.feeds', { nozzles: names.join(', ') }),
+    names.length > 0 &&
+      names.length < all.length &&
+      t('live.tray.feeds', { nozzles: distinct(names).join(', ') }),
     tray.tag !== null && t('live.tray.tag', { tag: tray.tag }),
   ]
     .filter(Boolean)

@@ -75,9 +75,13 @@ function ReportedDetails({
   const live = useLive(({ statuses }) => statuses.get(printer)?.nozzles);
   const reported = live?.length ? live : (connection?.machine.nozzles ?? []);
   const nozzles = formatReportedNozzles(translator, reported);
+  // Further nozzles on one side are spares in a rack.
+  const fitted = reported.filter(
+    ({ side }, index) => side === null || index === reported.findIndex((one) => one.side === side),
+  );
   const differs =
     nozzlesUm.length > 0 &&
-    reported.some(({ diameterUm }) => diameterUm !== null && !nozzlesUm.includes(diameterUm));
+    fitted.some(({ diameterUm }) => diameterUm !== null && !nozzlesUm.includes(diameterUm));
   const storage = useLive(({ statuses }) => {
     const { state, freeBytes = null } = statuses.get(printer)?.storage ?? {};
     if (state === 'ready' && freeBytes !== null)
