@@ -78,7 +78,7 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
 const MAX_DIGEST_BYTES = 3_500;
 
 /** Joins the messages about several events into one, and counts those that do not fit. */
-export function toDigest(events: readonly Event[], shop: string, language: Language): Message {
+export function toDigest(events: readonly [Event, ...Event[]], shop: string, language: Language): Message {
   const messages = events.map((event) => toMessage(event, shop, language));
   let bytes = 0;
   const lines = messages
@@ -87,7 +87,7 @@ export function toDigest(events: readonly Event[], shop: string, language: Langu
   const { t, number } = translatorFor(language);
   const rest = messages.length - lines.length;
   if (rest > 0) lines.push(t('channels.messages.more', { number: number(rest) }));
-  return { ...messages[0]!, text: lines.join('\n') };
+  return { ...toMessage(events[0], shop, language), text: lines.join('\n') };
 }
 
 function describe(translator: Translator, { type, data }: Event): string {

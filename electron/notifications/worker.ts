@@ -19,7 +19,7 @@ type WorkerPorts = Readonly<{
   open: (signal: AbortSignal) => Promise<Sender>;
   send: (sender: Sender, event: ShopEvent) => Promise<void>;
   /** Sends several events as one message. */
-  sendDigest: (sender: Sender, events: readonly ShopEvent[]) => Promise<void>;
+  sendDigest: (sender: Sender, events: readonly [ShopEvent, ...ShopEvent[]]) => Promise<void>;
   /** Null if the target has no daily limit. */
   allowance: Allowance | null;
   /** Whether alarms are waiting, which are sent before the backlog. */
@@ -106,7 +106,7 @@ export class ChannelWorker {
    */
   async #send(sender: Sender, { head, tail }: Channel, first: ShopEvent): Promise<number> {
     const { shop, send, sendDigest, hasSent, allowance } = this.#ports;
-    const events = [first];
+    const events: [ShopEvent, ...ShopEvent[]] = [first];
     let last = head;
     for (; allowance?.left === 1 && last + 1 < tail; last++) {
       const event = shop().outbox.get(outboxId(this.#id, last + 1))?.event;

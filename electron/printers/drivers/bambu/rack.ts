@@ -57,11 +57,9 @@ function rackOf(status: Print): Hotend[] {
 type Need = NonNullable<StartRequest['filaments']>[number];
 
 function suits({ diameter = 0, type = '' }: Hotend, { nozzleUm, hotend }: Need): boolean {
-  const [has, wants] = [FLOWS[type.charAt(1)], hotend?.flow];
-  return (
-    Math.round(diameter * 1000) === (nozzleUm ?? Math.round(diameter * 1000)) &&
-    (!has || !wants || has === wants)
-  );
+  const sizeUm = Math.round(diameter * 1000);
+  const flow = FLOWS[type.charAt(1)];
+  return sizeUm === (nozzleUm ?? sizeUm) && (flow === undefined || flow === (hotend?.flow ?? flow));
 }
 
 /**
