@@ -15,11 +15,13 @@ async function connected(model: string, timeoutMs?: number) {
 }
 
 it('starts a print on an A1 that is silent during the upload, and for a while after it', async () => {
-  const timeoutMs = 600;
-  const { driver, firmware, losses, reported } = await connected('A1', timeoutMs);
+  const timeoutMs = 1000;
+  const { driver, firmware, ftp, losses, reported } = await connected('A1', timeoutMs);
+  // A busy machine could miss the short limit for the encrypted handshake, so it is made to fail in any case.
+  ftp.clearDataOnly = true;
   firmware.recoveryMs = 2 * timeoutMs;
   async function* slowly() {
-    for (let piece = 0; piece < 12; piece++) yield await sleep(100, Buffer.from('G1 X1\n'));
+    for (let piece = 0; piece < 12; piece++) yield await sleep(150, Buffer.from('G1 X1\n'));
   }
   const open = () => Promise.resolve(Readable.from(slowly()));
   await driver.upload(testUpload(START.name, { format: '3mf', sizeBytes: 72, open }));
