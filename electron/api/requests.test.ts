@@ -44,7 +44,7 @@ const CASES: Case[] = [
   ['objects', { printer }, 'prints.control'],
   ['record', { printer, action: 'status' }, 'settings.manage'],
   ['readRecording', { printer }, 'settings.manage'],
-  ['savePrintFile', { print }, 'files.upload', 'takesOperator'],
+  ['savePrintFile', { print }, 'files.manage', 'takesOperator'],
   ['temperatures', { printer }, 'shop.view'],
   ['cameraView', { printer, size: 'small', waitMs: 0 }, 'shop.view'],
   ['printThumbnail', { print }, 'shop.view'],

@@ -1,7 +1,7 @@
 /** Dialogs that change several files with one command. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { checkDeletable } from '#shared/domain/parts/files.ts';
+import { checkDeletable, partsKeeping } from '#shared/domain/parts/files.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
 import { sameText, Tags } from '#shared/domain/text.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -13,6 +13,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
 import { FolderField, useAffectedParts } from './file-forms.tsx';
+import { partsOfFile } from './parts.ts';
 import { asOneCommand } from './queue-plates.ts';
 
 type BulkProps = Readonly<{ ids: readonly string[] }>;
@@ -69,19 +70,31 @@ export function TagFiles({ ids }: BulkProps) {
 }
 
 /** Leaves out the files that open work needs, since one refusal would keep them all. */
-export function DeleteFiles({ ids }: BulkProps) {
+export function DeleteFiles({ ids, parts }: BulkProps & Readonly<{ parts?: string[] }>) {
   const { t } = useTranslator();
   const [unused] = useState(() => {
     const { tables } = useReplica.getState();
     const deletable: string[] = [];
     for (const file of ids.flatMap((id) => tables.files.get(id) ?? []))
-      if (checkDeletable(tables, file, tables, deletable) === null) deletable.push(file.id);
+      if (
+        checkDeletable(
+          tables,
+          file,
+          tables,
+          deletable,
+          partsKeeping(partsOfFile(tables.parts, file.id), parts),
+        ) === null
+      )
+        deletable.push(file.id);
     return deletable;
   });
+  const chosenWith = (file: string) =>
+    parts &&
+    partsOfFile(useReplica.getState().tables.parts, file).flatMap(({ id }) => (parts.includes(id) ? id : []));
   const kept = ids.length - unused.length;
   const description = [
     unused.length > 0 && t('files.bulk.deleteText'),
-    useAffectedParts(unused),
+    useAffectedParts(unused, parts),
     kept > 0 && t('files.bulk.kept', { count: kept }),
   ];
   return (
@@ -95,7 +108,7 @@ export function DeleteFiles({ ids }: BulkProps) {
       isBlocked={() => unused.length === 0}
       schema={noFields}
       defaults={{}}
-      command={() => asOneCommand(unused.map((id) => ({ type: 'file.delete', id })))}
+      command={() => asOneCommand(unused.map((id) => ({ type: 'file.delete', id, parts: chosenWith(id) })))}
     />
   );
 }

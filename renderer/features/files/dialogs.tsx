@@ -7,6 +7,8 @@ import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
 import { MergePart, RenamePart } from './part-forms.tsx';
 import { CheckSlice } from '../models/model-panel.tsx';
 
+const FROM_PARTS = { parts: z.array(z.string()).optional() };
+
 export const FILE_DIALOGS = {
   'part.edit': recordDialog('part', RenamePart),
   'part.merge': recordDialog('part', MergePart),
@@ -15,15 +17,16 @@ export const FILE_DIALOGS = {
   'file.queue': recordDialog('file', QueueFile, {
     plateIndex: z.int().optional(),
     printer: z.string().optional(),
+    part: z.string().optional(),
   }),
-  'file.delete': dialog(DeleteForm, BY_ID),
+  'file.delete': dialog(DeleteForm, { ...BY_ID, ...FROM_PARTS }),
   'files.move': dialog(MoveFiles, { ...BY_IDS, rename: z.string().optional() }),
   'files.tag': dialog(TagFiles, BY_IDS),
-  'files.delete': dialog(DeleteFiles, BY_IDS),
+  'files.delete': dialog(DeleteFiles, { ...BY_IDS, ...FROM_PARTS }),
 };
 
-function DeleteForm({ id }: Readonly<{ id: string }>) {
+function DeleteForm({ id, parts }: Readonly<{ id: string; parts?: string[] }>) {
   // Read once, because a deleted record disappears just before its form closes.
   const [file] = useState(() => useReplica.getState().tables.files.get(id));
-  return file ? <DeleteFile file={file} /> : <NotFoundDialog kind="file" id={id} />;
+  return file ? <DeleteFile file={file} parts={parts} /> : <NotFoundDialog kind="file" id={id} />;
 }

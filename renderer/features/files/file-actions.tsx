@@ -61,12 +61,12 @@ export function QueueButton({
     }
     const { fileId, plateIndex, plate } = first;
     if (!isComplete([plate])) {
-      openDialog({ form: 'file.queue', id: fileId, plateIndex });
+      openDialog({ form: 'file.queue', id: fileId, plateIndex, part: id });
       return;
     }
     const key = newKey();
     setSentKey(key);
-    runCommand(asOneCommand(jobsFor(fileId, [plate])), `part:${id}`, key);
+    runCommand(asOneCommand(jobsFor(fileId, [plate], {}, undefined, id)), `part:${id}`, key);
   };
   const label = t('files.queue');
   return (
@@ -128,7 +128,7 @@ export function useDownload(scope: string): (file: LibraryFile, placement?: Plac
 }
 
 /** Returns a function that gives the menu entries for one file. Failures are shown at `scope`. */
-function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
+function useFileActions(scope: string, part: string): (file: LibraryFile) => MenuAction[] {
   const { t } = useTranslator();
   const download = useDownload(scope);
   const profileActions = useProfileActions(scope);
@@ -136,13 +136,17 @@ function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
     ...profileActions(file),
     opens(t('files.edit.title'), Tag, 'file.edit', { form: 'file.edit', id: file.id }),
     { label: t('files.download'), icon: <Download size={15} />, run: () => download(file) },
-    opens(t('files.delete.action'), Trash2, 'file.delete', { form: 'file.delete', id: file.id }),
+    opens(t('files.delete.action'), Trash2, 'file.delete', {
+      form: 'file.delete',
+      id: file.id,
+      parts: [part],
+    }),
   ];
 }
 
 export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: PartRow }>) {
   const { t } = useTranslator();
-  const fileActions = useFileActions(`part:${id}`);
+  const fileActions = useFileActions(`part:${id}`, id);
   const mayChange = useAllows()('part.edit');
   const ids = files.map(idOf);
   const [first] = files;
@@ -152,7 +156,7 @@ export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: P
   ];
   const forAllFiles = () => [
     opens(t('files.bulk.tag'), Tag, 'file.edit', { form: 'files.tag', ids }),
-    opens(t('files.bulk.delete'), Trash2, 'file.delete', { form: 'files.delete', ids }),
+    opens(t('files.bulk.delete'), Trash2, 'file.delete', { form: 'files.delete', ids, parts: [id] }),
   ];
   const forFiles = (file: LibraryFile) => [
     plates.length > 0
@@ -177,7 +181,7 @@ export function PlateMenu({ row, plate }: Readonly<{ row: PartRow; plate: Librar
   const runCommand = useRunCommand();
   const { file, fileId, plateIndex } = plate;
   const scope = `file:${fileId}`;
-  const fileActions = useFileActions(scope);
+  const fileActions = useFileActions(scope, row.id);
   const canSplit = useAllows()('part.edit') && row.plates.length > 1 && plate.replacedBy === null;
   const split = () => {
     const own = plateName({ ...file, name: partName(file.name, file) }, plateIndex);

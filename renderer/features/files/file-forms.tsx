@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
+import type { LibraryFile, Part } from '#shared/domain/model.ts';
+import { partsKeeping } from '#shared/domain/parts/files.ts';
 import { PositiveMg } from '#shared/domain/quantities.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -58,31 +59,37 @@ export function FolderField() {
 }
 
 /** Names the parts that lose a plate if there are several, since a project's file is shared by the parts of its plates. */
-export function useAffectedParts(fileIds: readonly string[]): string {
+export function useAffectedParts(fileIds: readonly string[], chosen?: readonly string[]): string {
   const { t, andList } = useTranslator();
   const { parts, files } = useLibrary();
   const projects = fileIds.flatMap((id) => files.get(id) ?? []).filter(({ plates }) => plates.length > 1);
-  const names = distinct(projects.flatMap(({ id }) => partsOfFile(parts, id))).map(({ name }) => name);
+  const losing = (all: readonly Part[]) => all.filter((part) => !partsKeeping(all, chosen).includes(part));
+  const names = distinct(projects.flatMap(({ id }) => losing(partsOfFile(parts, id)))).map(
+    ({ name }) => name,
+  );
   return names.length > 1 ? t('files.delete.shared', { names: andList(names) }) : '';
 }
 
-export function DeleteFile({ file: { id, name } }: FileProps) {
+export function DeleteFile({
+  file: { id, name },
+  parts,
+}: FileProps & Readonly<{ parts?: string[] | undefined }>) {
   const { t } = useTranslator();
-  const affected = useAffectedParts([id]);
+  const affected = useAffectedParts([id], parts);
   return (
     <ConfirmForm
       title={t('files.delete.title', { name })}
       description={`${t('files.delete.description')} ${affected}`}
       submit={t('files.delete.submit')}
-      command={{ type: 'file.delete', id }}
+      command={{ type: 'file.delete', id, parts }}
     />
   );
 }
 
-type QueueFileProps = FileProps & Readonly<{ plateIndex?: number; printer?: string }>;
+type QueueFileProps = FileProps & Readonly<{ plateIndex?: number; printer?: string; part?: string }>;
 
 /** Asks only for the materials and weights that the file does not state, then creates its jobs. */
-export function QueueFile({ file, plateIndex, printer }: QueueFileProps) {
+export function QueueFile({ file, plateIndex, printer, part }: QueueFileProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const plates = selectPlates(file, plateIndex);
@@ -95,7 +102,7 @@ export function QueueFile({ file, plateIndex, printer }: QueueFileProps) {
       submit={t('files.queue')}
       schema={z.object(Object.fromEntries(missing.map(({ name, detail }) => [name, parsers[detail]])))}
       defaults={Object.fromEntries(missing.map(({ name }) => [name, '']))}
-      command={(answers) => asOneCommand(jobsFor(file.id, plates, answers, printer))}
+      command={(answers) => asOneCommand(jobsFor(file.id, plates, answers, printer, part))}
     >
       {missing.map(({ name, detail, plate, tool }) => {
         const label = joinFacts(

@@ -13,9 +13,13 @@ export const useLibrary = () => useReplica(useShallow(({ tables: { parts, files 
 /** The address of a part's page. The id of a merged part, or of a file, leads to the part that has its plates. */
 export const partHref = (id: string) => routeHref('files', id);
 
+const shopFirst = (a: Part, b: Part) => Number(a.submittedBy !== null) - Number(b.submittedBy !== null);
+
 const partsByFile = weakMemo((parts: Shop['parts']) =>
   Map.groupBy(
-    [...parts.values()].flatMap((part) => fileIdsIn(part).map((fileId) => ({ fileId, part }))),
+    [...parts.values()]
+      .sort(shopFirst)
+      .flatMap((part) => fileIdsIn(part).map((fileId) => ({ fileId, part }))),
     ({ fileId }) => fileId,
   ),
 );
@@ -23,9 +27,20 @@ const partsByFile = weakMemo((parts: Shop['parts']) =>
 export const partsOfFile = (parts: Shop['parts'], fileId: string | null): Part[] =>
   fileId === null ? [] : (partsByFile(parts).get(fileId) ?? []).map(({ part }) => part);
 
-/** The part that a plate belongs to. Without a plate number, that of any of the file's plates. */
-export const partOfPlate = (parts: Shop['parts'], plate: PlateRef): Part | undefined =>
-  partsOfFile(parts, plate.fileId).find((part) => plate.plateIndex === null || entryOf(part, plate));
+/**
+ * The part that a plate belongs to. Without a plate number, that of any of the file's plates.
+ * @param preferred decides if several people have sent the file. By default, the shop's part does.
+ */
+export function partOfPlate(
+  parts: Shop['parts'],
+  plate: PlateRef,
+  preferred?: string | null,
+): Part | undefined {
+  const found = partsOfFile(parts, plate.fileId).filter(
+    (part) => plate.plateIndex === null || entryOf(part, plate),
+  );
+  return found.find(({ id }) => id === preferred) ?? found[0];
+}
 
 /** The part whose page is open, if any. */
 export function useShownPart(): Part | undefined {

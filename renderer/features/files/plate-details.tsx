@@ -66,7 +66,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
         <InlineNotice scope={`file:${file.id}`} />
       </div>
       <div className="plate-actions">
-        <PlateQuantity plate={plate} />
+        <PlateQuantity plate={plate} of={row.id} />
         <Replace row={row} plate={plate} />
         <PlateMenu row={row} plate={plate} />
       </div>

@@ -9,11 +9,11 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { partOfPlate } from './parts.ts';
 
 /** How many of its part a plate makes. It saves by itself, on Enter or when left, so it also works inside a form. */
-export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
+export function PlateQuantity({ plate, of }: Readonly<{ plate: PlateRef; of: string | null | undefined }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const [typed, setTyped] = useState<string | null>(null);
-  const part = partOfPlate(useTable('parts'), plate);
+  const part = partOfPlate(useTable('parts'), plate, of);
   const mayChange = useAllows()('part.edit');
   const entry = entryOf(part, plate);
   if (part === undefined || entry === undefined) return null;

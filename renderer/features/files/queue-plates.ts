@@ -35,15 +35,23 @@ export function missingDetails(plates: readonly Plate[]): readonly MissingDetail
  * Returns one `job.create` per plate.
  * @param answers a material name or a weight in mg for each of `missingDetails`, by its name
  * @param printer undefined for any
+ * @param part whose plate it is, if several people have sent the file
  */
 export function jobsFor(
   fileId: string,
   plates: readonly Plate[],
   answers: Readonly<Record<string, string | number>> = {},
   printer?: string,
+  part?: string,
 ): readonly SingleInput[] {
   return plates.map((plate) => {
-    const job = { type: 'job.create', fileId, plateIndex: plate.index, ...(printer && { printer }) } as const;
+    const job = {
+      type: 'job.create',
+      fileId,
+      plateIndex: plate.index,
+      ...(printer && { printer }),
+      ...(part && { part }),
+    } as const;
     if (isComplete([plate])) return job;
     const filaments = filamentsOf(plate).map((filament) => {
       const material = answers[fieldName(plate, filament.tool, 'material')];

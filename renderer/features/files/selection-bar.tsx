@@ -27,7 +27,9 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
   const canMerge = useAllows()('part.edit') && parts.length > 1;
   const queue = () => {
     const firsts = rows.flatMap(({ id, plates: [first] }) => (first ? { ...first, id } : []));
-    const jobs = firsts.flatMap(({ fileId, plate }) => (isComplete([plate]) ? jobsFor(fileId, [plate]) : []));
+    const jobs = firsts.flatMap(({ id, fileId, plate }) =>
+      isComplete([plate]) ? jobsFor(fileId, [plate], {}, undefined, id) : [],
+    );
     const rest = firsts.filter(({ plate }) => !isComplete([plate]));
     if (jobs.length > 0) runCommand(asOneCommand(jobs), 'page');
     const models = rows.filter(({ part, plates }) => part.model !== null && plates.length === 0);
@@ -37,7 +39,8 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
     const [only] = rest;
     if (models.length > 0) orderModels(models.map(idOf));
     if (isLeft) showMessage('page', t('files.bulk.incomplete', { number: number(rest.length) }));
-    else if (only) openDialog({ form: 'file.queue', id: only.fileId, plateIndex: only.plateIndex });
+    else if (only)
+      openDialog({ form: 'file.queue', id: only.fileId, plateIndex: only.plateIndex, part: only.id });
   };
   const merge = () => {
     const [id = '', ...others] = parts.toSorted((a, b) => a.createdAt - b.createdAt).map(idOf);
@@ -97,7 +100,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
                 <Tag size={15} />
                 {t('files.bulk.tag')}
               </DialogButton>
-              <DialogButton needs="file.edit" dialog={{ form: 'files.delete', ids }}>
+              <DialogButton needs="file.edit" dialog={{ form: 'files.delete', ids, parts: parts.map(idOf) }}>
                 <Trash2 size={15} />
                 {t('files.bulk.delete')}
               </DialogButton>

@@ -210,6 +210,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
         <PlateQuantity
           key={`${item.source.id}/${item.plateIndex}`}
           plate={{ fileId: item.source.id, plateIndex: item.plateIndex }}
+          of={item.subject.id}
         />
       );
     case 'missingParts':

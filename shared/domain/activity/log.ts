@@ -34,7 +34,11 @@ export function logActivity(
       at,
       changes,
       id,
-      note: event?.note ?? noteOf(command) ?? orderNameIn(draft, command, changes) ?? nameIn(draft, changes),
+      note:
+        event?.note ??
+        noteOf(command) ??
+        orderNameIn(draft, command, changes) ??
+        nameIn(draft, command, changes),
       operator: actor.operator,
       ...(actor.principal && { principal: actor.principal }),
       undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
@@ -44,7 +48,13 @@ export function logActivity(
 }
 
 /** The id of a file or task means nothing to a reader, so its activities carry its name. Empty for other records. */
-function nameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
+function nameIn(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  [change]: readonly ActivityChange[],
+): string {
+  // The file's record stays if someone else has it too.
+  if (command.type === 'file.delete') return draft.original('files', command.id)?.name ?? '';
   const task = change?.table === 'tasks' ? draft.get('tasks', change.id) : undefined;
   if (task !== undefined) return `${task.name} (${draft.get('printers', task.printer)?.name ?? ''})`;
   if (change?.table !== 'files') return '';

@@ -1,4 +1,5 @@
 /** Keeps parts in step with the library: every sliced plate and model belongs to one, from its upload until its file is deleted. */
+import { z } from 'zod';
 import { editSchema, newRecord } from '../fields.ts';
 import {
   canBeProfile,
@@ -16,7 +17,7 @@ import { hasLiveAttempt } from '../prints/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile, byPart } from '../state/keys.ts';
-import { type Id, inIdOrder } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import { putPlate, withoutSlice } from './handlers.ts';
 import { partName, platePartName } from './name.ts';
 import {
@@ -117,28 +118,49 @@ export const editFile = command(
   },
 );
 
+const MAX_DELETED_PARTS = 1_000;
+
+/** Of a file's parts, those that keep it when it is deleted from `chosen`: everyone else's. */
+export function partsKeeping(parts: readonly Part[], chosen?: readonly Id[]): Part[] {
+  const losers = parts.filter(({ id }) => chosen?.includes(id) ?? true).map(({ submittedBy }) => submittedBy);
+  return parts.filter(({ submittedBy }) => !losers.includes(submittedBy));
+}
+
 /** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
 export const deleteFile = command(
   {
     permission: 'files.manage',
     summary: 'Permanently delete a library file, unless open work needs it and no other plate can do that.',
   },
-  ById,
-  (draft, { id }) => {
+  ById.extend({
+    parts: z.array(Id).max(MAX_DELETED_PARTS, `must be at most ${MAX_DELETED_PARTS}`).optional().meta({
+      description:
+        'If several people have sent these contents, only those who have one of these parts lose them.',
+    }),
+  }),
+  (draft, { id, parts: chosen }) => {
     const file = draft.get('files', id);
     if (file === undefined) return notFound('files', id);
-    const parts = draft.find('parts', byFile(id));
+    const all = draft.find('parts', byFile(id));
+    const kept = partsKeeping(all, chosen);
+    const parts = all.filter((part) => !kept.includes(part));
     const keys = parts.map((part) => byPart(part.id));
     const jobs = keys.flatMap((key) => draft.find('jobs', key));
-    const refusal = checkDeletable(libraryOf(draft), file, {
-      jobs,
-      prints: jobs.flatMap((job) => [...draft.printsOf(job.id)]),
-      orders: keys.flatMap((key) => draft.find('orders', key)),
-      products: keys.flatMap((key) => draft.find('products', key)),
-      printers: [...draft.all('printers')],
-    });
+    const refusal = checkDeletable(
+      libraryOf(draft),
+      file,
+      {
+        jobs,
+        prints: jobs.flatMap((job) => [...draft.printsOf(job.id)]),
+        orders: keys.flatMap((key) => draft.find('orders', key)),
+        products: keys.flatMap((key) => draft.find('products', key)),
+        printers: [...draft.all('printers')],
+      },
+      [],
+      kept,
+    );
     if (refusal !== null) return refuse(refusal);
-    draft.remove('files', id);
+    if (kept.length === 0) draft.remove('files', id);
     for (const part of parts) removePlates(draft, withoutModel(draft, part, id), id);
     return accept(id);
   },
@@ -187,16 +209,19 @@ type Work = {
  * Another plate will do if it has the same material and number of colours, and fits the model and nozzle of a printer
  * of the shop, or of the job's assigned one.
  * @param others the files that are to be deleted along with it
+ * @param kept the parts that keep it
  */
 export function checkDeletable(
   library: Library,
   { id, name, profile }: LibraryFile,
   { jobs, prints, orders, products, printers }: Work,
   others: readonly Id[] = [],
+  kept: readonly Part[] = [],
 ): Refusal | null {
-  if (profile !== null) return { code: 'fileIsProfile', params: { name } };
+  if (profile !== null && kept.length === 0) return { code: 'fileIsProfile', params: { name } };
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const needsFile = (choice: Partial<PartChoice>, printer: Id | null = null) => {
+    if (kept.some((part) => part.id === choice.part)) return false;
     if (awaitsSlicing(library, choice)) return findPart(library, choice.part)?.model?.fileId === id;
     const wantedCount = colourCount(defaultPlate(library, choice)?.filaments);
     const plates = platesFor(library, choice).filter(
@@ -213,6 +238,7 @@ export function checkDeletable(
     const choice = { ...job, part: job.part ?? '', material: mainMaterial(job.materials) };
     if (
       job.completedAt === null &&
+      !kept.some((part) => part.id === job.part) &&
       (sent.some((print) => print.job === job.id) || needsFile(choice, job.printer))
     )
       return { code: 'fileInUse', params: { name, job: job.id } };

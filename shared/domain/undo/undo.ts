@@ -67,6 +67,7 @@ export const isUndoable = (activity: Activity) =>
   !involvesMachine(activity) &&
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
+  activity.action !== 'file.delete' &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
   );

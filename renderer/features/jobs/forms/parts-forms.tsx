@@ -24,7 +24,7 @@ export function QuantityFields({ job }: Readonly<{ job?: string }>) {
   const id = useId();
   const prints = usePrintsOf(job);
   const plate = useFormPlate();
-  const [parts = '', typed] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
+  const [parts = '', typed, part] = useWatch<Values>({ name: ['parts', 'partsPerPlate', 'part'] });
   const partsPerPlate = plate ? String(plate.quantity) : typed;
   const width = plate ? 3 : 2;
   const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
@@ -42,7 +42,7 @@ export function QuantityFields({ job }: Readonly<{ job?: string }>) {
         <>
           <PartsField />
           <div className="field">
-            <PlateQuantity plate={plate} />
+            <PlateQuantity plate={plate} of={part} />
           </div>
         </>
       )}

@@ -136,7 +136,7 @@ export function GuessedQuantities({ parts }: PartsProps) {
           t('orderScreens.form.howMany'),
         )}
       </p>
-      <PlateQuantity plate={plate} />
+      <PlateQuantity plate={plate} of={choice.part} />
     </div>
   ));
 }

@@ -76,7 +76,7 @@ const NO_PLATE = { fileId: null, plateIndex: null };
 /** What a line without a SKU asks for. Its part is empty until a dropped file has reached this computer's records. */
 export function choiceIn(library: Library, texts: LineTexts): PartChoice {
   const plate = parsePlateRef(texts.plate) ?? NO_PLATE;
-  const owner = partOfPlate(library.parts, plate);
+  const owner = partOfPlate(library.parts, plate, texts.part);
   return {
     part: (owner ?? findPart(library, texts.part))?.id ?? texts.part,
     // A part outlives the plate by which it was named.
