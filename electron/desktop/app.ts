@@ -335,7 +335,9 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     const update = () => {
       const { identity } = node.windowSession.state();
       const allows = allowsFor(identity);
-      indicators.setWorkstation(authorized() ?? node.workstation, allows);
+      // The tray and its warnings are the computer's, so for a submitter they work as if the window were locked.
+      const signedIn = authorized();
+      indicators.setWorkstation(signedIn?.submitter === null ? signedIn : node.workstation, allows);
       // A submitter's page has none of the menu's screens and forms.
       menuBar.setAllows(identity?.role === 'submitter' ? allowsFor(null) : allows);
       if (!allows('settings.manage') && !appWindow.window.isDestroyed())

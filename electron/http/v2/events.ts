@@ -69,11 +69,11 @@ export function registerEvents(
     // A submitter's changes are theirs alone, and are kept only while the stream is open.
     const { submitter } = request.workstation;
     const own = submitter === null ? null : new ChangeBuffer(request.workstation, limits);
-    const stop = streamEvents(raw, own ?? buffer, { after, shop, log, ...overrides });
-    const endIfOtherView = () => {
+    // This listener comes first, so that someone who has just become a submitter gets no more of the shop's changes.
+    const unwatch = buffer.listen(() => {
       if (request.workstation.submitter !== submitter) stop();
-    };
-    const unwatch = workstation.watch({ changes: endIfOtherView, reset: endIfOtherView });
+    });
+    const stop = streamEvents(raw, own ?? buffer, { after, shop, log, ...overrides });
     streams.add(stop);
     raw.once('close', () => {
       streams.delete(stop);

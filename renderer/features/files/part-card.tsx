@@ -1,6 +1,7 @@
 import { HardDrive, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { senderName } from '#shared/domain/access/names.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct, sum } from '#shared/lib/arrays.ts';
@@ -26,6 +27,7 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
         <h2>
           <a href={partHref(id)}>{name}</a>
         </h2>
+        <Submitter row={row} />
         <Models {...row} />
         <Filament row={row} />
         <p className="muted">
@@ -45,6 +47,13 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
     </article>
   );
 });
+
+/** Whose part it is, unless it is the shop's. A class's parts often have one name. */
+export function Submitter({ row: { part } }: RowProps) {
+  const { t } = useTranslator();
+  const name = useReplica(({ tables }) => senderName(tables, part.submittedBy));
+  return name && <p className="muted wrap">{t('account.approval.submittedBy', { name })}</p>;
+}
 
 /** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */
 export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {

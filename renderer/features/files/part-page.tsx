@@ -24,6 +24,7 @@ import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
+import { Submitter } from './part-card.tsx';
 import { useLibrary, useShownPart } from './parts.ts';
 import { PlateDetails } from './plate-details.tsx';
 import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors.ts';
@@ -84,6 +85,7 @@ export function PartPage() {
           <PartMenu row={row} />
         </div>
       </header>
+      <Submitter row={row} />
       <InlineNotice scope={`part:${part.id}`} />
       <Suggestions about={[part.id]} />
       {hasModel(part) && (

@@ -8,7 +8,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { setFilter } from '../filters-store.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { updateSelection, useFileSelection } from './library-store.ts';
-import { Filament, MissingCopy, Models, type RowProps, Tags } from './part-card.tsx';
+import { Filament, MissingCopy, Models, type RowProps, Submitter, Tags } from './part-card.tsx';
 import { partHref } from './parts.ts';
 import type { FileColumn, FileOrder, PartRow } from './selectors.ts';
 import { PartThumbnail } from './thumbnail.tsx';
@@ -97,6 +97,7 @@ function Name({ row, showsFolder }: RowProps & Readonly<{ showsFolder: boolean }
       <a href={partHref(id)} aria-label={name}>
         <FileName file={name} />
       </a>
+      <Submitter row={row} />
       <MissingCopy row={row} />
       {showsFolder && folder !== '' && (
         <span className="muted wrap file-folder" title={folder}>

@@ -118,7 +118,7 @@ export const editFile = command(
   },
 );
 
-const MAX_DELETED_PARTS = 1_000;
+const MAX_DELETED_PARTS = 200;
 
 /** Of a file's parts, those that keep it when it is deleted from `chosen`: everyone else's. */
 export function partsKeeping(parts: readonly Part[], chosen?: readonly Id[]): Part[] {

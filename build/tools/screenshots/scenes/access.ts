@@ -1,8 +1,11 @@
 /** Signing in, roles, approval and the access settings. */
+import { randomUUID } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
 import type { SettingsSection } from '#renderer/shell/route.ts';
 import { uploadFile } from '#electron/cli/demo/demo-api.ts';
 import { BOOKEND_OBJ } from '#electron/cli/demo/sample-model.ts';
 import { seedShop } from '#electron/cli/demo/demo-fill.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { SESSION_PATH, type SessionState } from '#shared/contract/access.ts';
@@ -44,6 +47,29 @@ export async function addPeople(origin: string): Promise<void> {
   await seedShop(origin, [{ type: 'order.create', customer: 'Chiara', lines: [{ fileId, quantity: 2 }] }], {
     headers,
   });
+  await sendAsChiara(origin);
+}
+
+/** Gives the submitter's page a print with a picture and a finish time. */
+async function sendAsChiara(origin: string): Promise<void> {
+  const post = (path: string, body: string | Uint8Array<ArrayBuffer>, cookie = '') =>
+    fetch(origin + path, {
+      method: 'POST',
+      headers: { origin, cookie, 'content-type': 'application/json', 'idempotency-key': randomUUID() },
+      body,
+    });
+  const session = await post(
+    SESSION_PATH,
+    JSON.stringify({ method: 'password', name: 'Chiara', password: PASSWORD }),
+  );
+  const cookie = session.headers.get('set-cookie')?.split(';')[0];
+  const create = async (path: string, body: Parameters<typeof post>[1]) =>
+    ((await (await post(`/api/v2/${path}`, body, cookie)).json()) as Readonly<{ id: string }>).id;
+  const fileId = await create(
+    'files?name=Shelf%20bracket.gcode',
+    await readFile(samplePath('corner-bracket.gcode')),
+  );
+  await seedAsOwner(origin, [{ type: 'job.approve', id: await create('jobs', JSON.stringify({ fileId })) }]);
 }
 
 async function signOut({ page, see }: PageDriver): Promise<void> {
@@ -163,6 +189,17 @@ export const ACCESS: readonly Scene[] = [
     act: ({ button }) => button('Decline order').focus(),
   },
   { name: 'access-activity', stage: 'people', screen: 'activity', act: ({ see }) => see('.activity') },
-  { name: 'access-submitter', stage: 'people', screen: 'jobs', act: signInAs('Chiara') },
+  {
+    name: 'access-submitter',
+    stage: 'people',
+    screen: 'jobs',
+    act: steps(signInAs('Chiara'), ({ see }) => see('.submitter li')),
+  },
+  {
+    name: 'access-submitted-part',
+    stage: 'people',
+    screen: 'files',
+    act: ({ page }) => page.getByText('Submitted by Chiara').scrollIntoViewIfNeeded(),
+  },
   { name: 'access-viewer', stage: 'people', screen: 'printers', act: signInAs('Deniz') },
 ];
