@@ -5,6 +5,7 @@ import type { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
+import { PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { exportShop } from './export.ts';
@@ -218,4 +219,20 @@ it('restores an order from a store, as the export of format 12 has it', () => {
   const into = laterShop(file('box'), LID_FILE);
   expect(restore(text, into).errors).toEqual([]);
   expect(into.order('A')).toMatchObject({ customer: 'Ada', wanted: 1 });
+});
+
+it("keeps a submitter's revision away from the shop's part with the same file, and gives no part to whoever has their id", () => {
+  const shop = new OrderShop().do(...PEOPLE, product());
+  const revise = {
+    type: 'part.setPlate',
+    id: 'PT-0003',
+    fileId: fileId('toy'),
+    replaces: { fileId: LID },
+  } as const;
+  shop.as(SUBMITTER).do(LID_FILE, file('toy'), revise, file('own'));
+  const into = laterShop(...PEOPLE, LID_FILE, file('toy'));
+  expect(restore(exported(shop), into).errors).toEqual([]);
+  const { part } = into.products.get('PD')?.parts[0] ?? {};
+  expect(into.parts.get(part)?.plates).toMatchObject([{ fileId: LID, replacedBy: null }]);
+  expect(liveParts(into).map(({ submittedBy }) => submittedBy)).not.toContain(SUBMITTER.id);
 });

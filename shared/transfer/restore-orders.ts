@@ -1,5 +1,6 @@
 /** Converts the parts, products and orders of a full export to commands. */
 import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
+import { fileIdsIn } from '../domain/parts/schema.ts';
 import type { Order, Part, Product, State } from '../domain/model.ts';
 import { leadsToCurrent } from '../domain/orders/imports.ts';
 import type { Id } from '../domain/text.ts';
@@ -38,10 +39,29 @@ function partId(exported: Id, file: State, shop: State): Id {
 
 /** Restore these before the jobs, which take their quantities from them. */
 export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
+  const uses = [...file.parts.values()].flatMap((part) =>
+    fileIdsIn(part).map((fileId) => ({ fileId, part })),
+  );
+  const byFile = Map.groupBy(uses, ({ fileId }) => fileId);
+  // An export has no people, and this shop may have given their ids to others. A submitter's part therefore becomes the
+  // shop's, unless that would merge it with someone else's that has the same contents. Then it becomes nobody's.
+  const ownerOf = (part: Part) => {
+    const { submittedBy } = part;
+    if (submittedBy === null) return {};
+    const isTwin = fileIdsIn(part).some((id) =>
+      byFile.get(id)?.some((use) => use.part.submittedBy !== submittedBy),
+    );
+    return { distinct: true, submittedBy: isTwin ? `imported/${part.id}` : null };
+  };
   for (const part of file.parts.values()) {
     if (part.mergedInto !== null) continue;
     // A plate whose revision has been deleted is not printed any more.
-    const record = { ...part, id: partId(part.id, file, shop), plates: part.plates.filter(leadsToCurrent) };
+    const record = {
+      ...part,
+      id: partId(part.id, file, shop),
+      plates: part.plates.filter(leadsToCurrent),
+      ...ownerOf(part),
+    };
     yield { table: 'parts', record, command: () => ({ ...record, type: 'part.import' }) };
   }
 }

@@ -41,9 +41,11 @@ export function printerDisplayState(printer: Records['printers']) {
   return state === 'free' ? 'idle' : state;
 }
 
-/** Adds the `part` of each plate. */
+/** Adds the `part` of each plate. If submitters have sent the same contents as the shop, that is the shop's. */
 export function presentFile({ index, parts }: State, file: Records['files']) {
-  const ids = [...index.find('parts', byFile(file.id))];
+  const all = [...index.find('parts', byFile(file.id))];
+  const shops = all.filter((id) => parts.get(id)?.submittedBy === null);
+  const ids = shops.length > 0 ? shops : all;
   const partOf = (plateIndex: number) =>
     ids.find((id) => entryOf(parts.get(id), { fileId: file.id, plateIndex })) ?? null;
   const plates = file.plates.map((plate) => ({ ...plate, part: partOf(plate.index) }));

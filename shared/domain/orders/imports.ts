@@ -15,7 +15,7 @@ import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
 import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, partsWith, partsWithModel } from '../parts/plates.ts';
-import { isSamePlate, Name, partFields, PartModel, PartPlate, Slice } from '../parts/schema.ts';
+import { isSamePlate, Name, partFields, type Part, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
@@ -78,11 +78,8 @@ const Plates = z
   .refine((plates) => distinctBy(plates, formatPlateRef).length === plates.length, 'must not repeat a plate')
   .refine((plates) => plates.every(leadsToCurrent), 'must have the latest revision of each plate');
 
-const isShops = ({ submittedBy }: Readonly<{ submittedBy: string | null }>) => submittedBy === null;
-
 /** What this shop's people have said about a plate comes first, then the export, unless that only repeats the file. */
-function reconcile(draft: Draft, imported: PartPlate): PartPlate {
-  const owner = partsWith(draft, imported).find(isShops);
+function reconcile(owner: Part | undefined, imported: PartPlate): PartPlate {
   const own = entryOf(owner, imported);
   if (owner === undefined || own === undefined) return imported;
   const { quantity, quantityFrom } = [own, imported].find((one) => one.quantityFrom === 'person') ?? own;
@@ -104,6 +101,7 @@ export const importPart = command(
   createSchema(partFields).extend({
     ...origin,
     plates: Plates,
+    submittedBy: z.string().max(200).nullable().default(null),
     model: PartModel.nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     printed: Amount,
@@ -112,12 +110,13 @@ export const importPart = command(
   (draft, part) => {
     const { id } = part;
     if (draft.isTaken('parts', id)) return duplicateId('parts', id);
+    const isOfSameSender = ({ submittedBy }: Part) => submittedBy === part.submittedBy;
     const owners = [
       ...part.plates.flatMap((plate) => partsWith(draft, plate)),
       ...partsWithModel(draft, part.model?.fileId),
-    ].filter(isShops);
+    ].filter(isOfSameSender);
     const plates = [
-      ...part.plates.map((one) => reconcile(draft, one)),
+      ...part.plates.map((one) => reconcile(partsWith(draft, one).find(isOfSameSender), one)),
       ...owners.flatMap((one) => one.plates),
     ];
     draft.put('parts', newRecord(partFields, { ...part, plates: [], stock: withEntries([], part.stock) }));
