@@ -45,7 +45,7 @@ function viewOf(state: State, submitter: Id): State {
   const show = showIn(state, submitter);
   const tableOf = <T extends TableName>(name: T) =>
     isOpenToSubmitters(name)
-      ? filterTable<Entities[T]>(state[name], (record) => show(name, record))
+      ? filterTable(state[name] as Table<Entities[T]>, (record) => show(name, record))
       : new Map();
   const shop = Object.fromEntries(TABLES.map((name) => [name, tableOf(name)])) as Shop;
   const archive: Archives = {

@@ -27,7 +27,7 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
   const run = useRunCommand();
   const now = useNow();
   const { kind, id, name, stage, endsAt, progress, model, withdrawal } = print;
-  const busy = usePendingCommands((pending) => pendingFor(pending, kind, id) !== undefined);
+  const busy = usePendingCommands((pending) => kind === 'job' && pendingFor(pending, kind, id) !== undefined);
   const hasEnded = stage === 'ready' || stage === 'declined' || stage === 'cancelled';
   const when =
     endsAt === null
