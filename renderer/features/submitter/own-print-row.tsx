@@ -1,14 +1,12 @@
 import type { OwnPrint } from '#shared/contract/own-work.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { BusyButton } from '../../components/busy-button.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { useNow } from '../../components/time.tsx';
 import { formatJobProgress } from '../../lib/format-job.ts';
-import { useRunCommand } from '../../store/commands/command-context.ts';
-import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { PlatePicture } from '../files/thumbnail.tsx';
 import { Size, SlicingStatus, Warning } from '../models/model-facts.tsx';
+import { Runs } from '../today/buttons.tsx';
 
 const BADGES = {
   toSlice: 'starting',
@@ -24,10 +22,8 @@ const BADGES = {
 export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
   const translator = useTranslator();
   const { t, upcoming, dateAndTime } = translator;
-  const run = useRunCommand();
   const now = useNow();
   const { kind, id, name, stage, endsAt, progress, model, withdrawal } = print;
-  const busy = usePendingCommands((pending) => kind === 'job' && pendingFor(pending, kind, id) !== undefined);
   const hasEnded = stage === 'ready' || stage === 'declined' || stage === 'cancelled';
   const when =
     endsAt === null
@@ -49,14 +45,14 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
         {model && <ModelNotes {...model} />}
       </div>
       {withdrawal && (
-        <BusyButton busy={busy} onClick={() => run(withdrawal, 'page')}>
+        <Runs needs={withdrawal.type} command={withdrawal}>
           {t('submitter.withdraw')}
-        </BusyButton>
+        </Runs>
       )}
       {kind === 'job' && stage === 'cancelled' && (
-        <BusyButton busy={busy} onClick={() => run({ type: 'job.repeat', job: id }, 'page')}>
+        <Runs needs="job.repeat" command={{ type: 'job.repeat', job: id }}>
           {t('submitter.sendAgain')}
-        </BusyButton>
+        </Runs>
       )}
     </li>
   );
