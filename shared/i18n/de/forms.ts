@@ -75,7 +75,7 @@ export const forms: Translation<typeof english> = {
     most: {
       number: 'Höchstens {{limit}} eingeben.',
       string: 'Auf {{limit}} Zeichen kürzen.',
-      array: 'Höchstens {{limit}} angeben.',
+      array: 'Höchstens {{limit}} Einträge angeben.',
     },
   },
   any: 'Beliebig',

@@ -76,7 +76,7 @@ export const forms = {
     most: {
       number: 'Enter {{limit}} or less.',
       string: 'Shorten this to {{limit}} characters.',
-      array: 'List no more than {{limit}}.',
+      array: 'List no more than {{limit}} entries.',
     },
   },
   /** Placeholders: examples, and what an empty field means. */
