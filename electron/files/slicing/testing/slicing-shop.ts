@@ -18,7 +18,7 @@ import { SlicingService } from '../service.ts';
 /** Writes a shell script that answers `--help` as PrusaSlicer 2.9 does, and otherwise runs `body`. */
 export async function slicerScript(body: string): Promise<string> {
   const path = join(await createTempDir(), 'prusa-slicer');
-  const script = `#!/bin/sh\n[ "$1" = --help ] && exec echo PrusaSlicer-2.9.2\n${body}\n`;
+  const script = `#!/bin/sh\n[ "$1" = --help ] && echo PrusaSlicer-2.9.2 && exit\n${body}\n`;
   await writeFile(path, script, { mode: 0o755 });
   return path;
 }
