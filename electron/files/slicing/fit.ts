@@ -14,7 +14,7 @@ export type Trial = Readonly<{ outlines: Outlines; hasConflict: boolean }>;
 export type Fitting<T extends Trial> = Readonly<{
   /** The model's, from above. */
   outline: Outline;
-  settings: Pick<PlateSettings, 'distanceMm' | 'rimMm' | 'hasSupports'>;
+  settings: Pick<PlateSettings, 'distanceMm' | 'leastDistanceMm' | 'rimMm' | 'hasSupports'>;
   room: Room;
   copies: number;
   slice: (layout: Layout) => Promise<T>;
@@ -22,6 +22,8 @@ export type Fitting<T extends Trial> = Readonly<{
 
 /** Room for supports, if the copies can spare it. That saves slicing again. */
 const SUPPORT_GUESSES_MM = [12, 8, 4, 2];
+/** Copies move closer than the profile says only if the plate then takes this many times as many. */
+const WORTH_CROWDING = 1.2;
 /** Between the centre lines of two copies' supports. */
 const CLEARANCE_MM = 1;
 /** For each further slice, what is added to the measurements, and the share of the copies that it may have. */
@@ -57,13 +59,18 @@ function measure(bare: Shape, { isTurned, places }: Layout, outlines: Outlines, 
 
 /** The first layout. Null if not even the bare model fits. */
 function firstLayout({ outline, settings, room, copies }: Fitting<Trial>, bare: Shape): Layout | null {
-  const { distanceMm, rimMm, hasSupports } = settings;
+  const { distanceMm, leastDistanceMm, rimMm, hasSupports } = settings;
   const withSupports = (mm: number) => arrange(guess(outline, distanceMm, rimMm, mm), room, copies);
   const tight = withSupports(0);
   if (tight.places.length === 0) {
     // The skirt goes around the first layer, which may be smaller than the outline.
     const single = arrange(bare, room, 1);
     return single.places.length > 0 ? single : null;
+  }
+  const wanted = tight.places.length * WORTH_CROWDING;
+  if (leastDistanceMm < distanceMm && copies >= wanted) {
+    const crowded = arrange(guess(outline, leastDistanceMm, rimMm, 0), room, copies);
+    if (crowded.places.length >= wanted) return crowded;
   }
   const roomy = (hasSupports ? SUPPORT_GUESSES_MM : []).values().map(withSupports);
   return roomy.find(({ places }) => places.length === tight.places.length) ?? tight;

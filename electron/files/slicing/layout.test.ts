@@ -100,7 +100,7 @@ describe('fitPlate', () => {
     };
     await fitPlate({
       outline,
-      settings: { distanceMm: 6, rimMm: 5, hasSupports: true },
+      settings: { distanceMm: 6, leastDistanceMm: 6, rimMm: 5, hasSupports: true },
       room: BED,
       copies,
       slice,
@@ -111,6 +111,17 @@ describe('fitPlate', () => {
   it('slices once if the supports stay close, or if there is room to spare', async () => {
     expect(await fit(outline, 100)).toEqual([81]);
     expect(await fit(rectangle(-7, -7, 27, 23), 4)).toEqual([4]);
+  });
+
+  it('moves copies closer if that fills the plate much better', async () => {
+    const slice = (layout: Layout) =>
+      Promise.resolve({ layout, outlines: { whole: [], bodies: [] }, hasConflict: false });
+    const settings = { distanceMm: 6, leastDistanceMm: 2.5, rimMm: 6.6, hasSupports: false };
+    const label = rectangle(0, 0, 45, 20);
+    const plateOf = async (copies: number) =>
+      copiesOf(label, (await fitPlate({ outline: label, settings, room: BED, copies, slice })).layout);
+    expect(await plateOf(100)).toHaveLength(40);
+    expect(areApart(await plateOf(28), 6)).toBe(true);
   });
 
   it('leaves room only where the supports need it', async () => {

@@ -6,6 +6,8 @@ export type PlateSettings = Readonly<{
   maxHeightMm: number;
   /** Between two copies. */
   distanceMm: number;
+  /** What may do instead on a full plate. */
+  leastDistanceMm: number;
   /** About how far the skirt and brim reach beyond the first layer. */
   rimMm: number;
   hasSupports: boolean;
@@ -14,7 +16,9 @@ export type PlateSettings = Readonly<{
 }>;
 
 /** Copies that are closer than this may fuse. */
-const MIN_DISTANCE_MM = 2;
+const MIN_DISTANCE_MM = 2.5;
+/** PrusaSlicer's. Somebody has chosen any larger one. */
+const DEFAULT_DISTANCE_MM = 6;
 
 /** Reads the file that `--save` writes. Null unless it has a bed. */
 export function readSettings(ini: string): PlateSettings | null {
@@ -34,12 +38,16 @@ export function readSettings(ini: string): PlateSettings | null {
   const brimMm = hasBrim ? number('brim_width') + number('brim_separation') : 0;
   const isSequential = number('complete_objects') === 1;
   const headMm = isSequential ? number('extruder_clearance_radius') : 0;
+  const distanceMm = Math.max(number('duplicate_distance'), headMm, MIN_DISTANCE_MM);
+  const hasSupports = number('support_material') + number('raft_layers') > 0;
+  const needsDistance = hasBrim || hasSupports || isSequential || distanceMm > DEFAULT_DISTANCE_MM;
   return {
     bed,
     maxHeightMm: number('max_print_height') || Infinity,
-    distanceMm: Math.max(number('duplicate_distance'), headMm, MIN_DISTANCE_MM),
+    distanceMm,
+    leastDistanceMm: needsDistance ? distanceMm : MIN_DISTANCE_MM,
     rimMm: skirtMm + brimMm,
-    hasSupports: number('support_material') + number('raft_layers') > 0,
+    hasSupports,
     maxHeightOfSeveralMm: isSequential ? number('extruder_clearance_height') : Infinity,
   };
 }

@@ -24,7 +24,8 @@ export class Outliner {
     if (section === 'custom') return;
     const hull = this.#isRim ? this.#whole : this.#bodies;
     hull.add(head.fromX, head.fromY);
-    head.trace((_fromX, _fromY, x, y) => hull.add(x, y));
+    if (head.turn === 0) hull.add(head.x, head.y);
+    else head.trace((_fromX, _fromY, x, y) => hull.add(x, y));
   }
 
   finish(): Outlines {
