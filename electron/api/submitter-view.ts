@@ -151,7 +151,10 @@ export function submitterHealth(health: Health): Health {
   const { mode, shop, staleMs, awaitingRecords, warnings, details } = health;
   return {
     ...NO_SHOP,
-    ...{ mode, shop, staleMs, awaitingRecords },
+    mode,
+    shop,
+    staleMs,
+    awaitingRecords,
     warnings: warnings.filter((warning) => isSuperseded({ ...health, warnings: [warning] })),
     details: { ...NO_SHOP.details, node: details.node, clusterId: details.clusterId },
   };

@@ -24,7 +24,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
   products: new Set(['id', 'createdAt']),
-  parts: new Set(['id', 'createdAt', 'model']),
+  parts: new Set(['id', 'createdAt', 'model', 'submittedBy']),
   jobs: new Set([
     'id',
     'createdAt',

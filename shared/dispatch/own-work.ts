@@ -76,7 +76,10 @@ function describeJob(input: Input, job: Job): OwnPrint {
       : { type: 'job.cancel', id };
   return {
     kind: 'job',
-    ...{ id, name, stage, declineReason },
+    id,
+    name,
+    stage,
+    declineReason,
     ...describePart(input, job.part, stage),
     endsAt: completedAt ?? input.outlooks.get(id)?.finishAt ?? null,
     progress: { copies, done, failed, parts, goodParts, rejectedParts },

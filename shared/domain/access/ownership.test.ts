@@ -105,6 +105,16 @@ describe('a file with the name of an earlier one', () => {
     expect(suggestions(shop)).toHaveLength(offers);
   });
 
+  it("is the shop's new version, although a submitter's model with that name has been sliced since", () => {
+    send(OPERATOR, 'one', 'nametag.gcode', 'A');
+    shop
+      .as(SAM)
+      .do(model('nametag.stl'), file('own'), { type: 'part.setPlate', id: 'PT-0002', fileId: fileId('own') });
+    expect(suggestions(send(OPERATOR, 'two', 'nametag.gcode', 'B'))).toMatchObject([
+      [{ part: { id: 'PT-0001' } }],
+    ]);
+  });
+
   it("is offered to a submitter's model only if they or the shop have sliced it", () => {
     shop.as(SAM).do(model('nametag.stl'));
     expect(suggestions(send(KIM, 'one', 'nametag.gcode', 'A'))).toEqual([]);

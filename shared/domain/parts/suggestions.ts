@@ -78,7 +78,8 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
     else
       for (const key of keys) {
         known.set(`${part.submittedBy}/${key}`, part);
-        if (part.model || part.submittedBy === null) forShop.set(key, part);
+        const mayBeSliced = part.model && (part.plates.length === 0 || !known.has(`null/${key}`));
+        if (mayBeSliced || part.submittedBy === null) forShop.set(key, part);
       }
   }
   const addedAt = (parts: readonly Part[]) => parts.at(-1)?.createdAt ?? 0;
