@@ -100,16 +100,8 @@ function after8({ stored, at }: Fixture): Differences {
       dropped('unclaimed'),
       set('ejectSeconds', { file: null, snippet: null }),
       set('stated', []),
-      set('pusherWidthMm', 40),
-      derived('clears', ({ selfClearing }) => (selfClearing ? 'assumed' : null)),
-      ...['FromX', 'ToX', 'FromY', 'ToY'].map((edge) => set(`clears${edge}Mm`, null)),
     ],
-    files: [
-      set('acceptedAsWhole', false),
-      set('inheritsEjection', false),
-      set('profile', null),
-      set('mesh', null),
-    ],
+    files: [set('acceptedAsWhole', false), set('profile', null), set('mesh', null)],
     settings: [set('markupPercent', 100)],
     // A camera's query has become a secret.
     secrets: [andMore],
@@ -142,6 +134,8 @@ const ROWS = [
   ...['from', 'includes', 'doubt'].map((field) => unchecked(`rows.${field}`)),
 ];
 
+const AREA_EDGES = ['FromX', 'ToX', 'FromY', 'ToY'].map((edge) => `clears${edge}Mm`);
+
 const AFTER_12: Differences = {
   counters: [newPositions],
   // The fixtures have sign-in on, and their tokens are the owner's.
@@ -149,13 +143,20 @@ const AFTER_12: Differences = {
   tokens: [set('person', null)],
   // `migrate-owners.test.ts` checks whose they become.
   parts: [unchecked('submittedBy')],
-  files: [unchecked('senders')],
+  files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
-  activity: [unchecked('changes.after.usageFrom')],
+  activity: ['usageFrom', 'pusherWidthMm', 'clears', ...AREA_EDGES].map((field) =>
+    unchecked(`changes.after.${field}`),
+  ),
   journals: ROWS,
   ledgers: [...ROWS, set('openingDoubts', []), unchecked('openingWeighing.includes'), andMore],
   spools: [unchecked('weightDoubts')],
-  printers: [set('usageFrom', 'auto')],
+  printers: [
+    set('usageFrom', 'auto'),
+    set('pusherWidthMm', 40),
+    derived('clears', ({ selfClearing }) => (selfClearing ? 'assumed' : null)),
+    ...AREA_EDGES.map((field) => set(field, null)),
+  ],
   prints: [dropped('reports'), set('span', null), set('reportedSpools', []), set('chargedByReports', false)],
   '/prints': [unchecked('span')],
   stores: [renamed('earlier', 'preexistingOrderRefs'), renamed('chosen', 'orderRefsToImport')],
