@@ -225,12 +225,22 @@ export const claimSlice = command(
   },
 );
 
+/** If not even one copy stays on the bed, neither does a plate from before slices were checked. It counts as outdated. */
+function withdrawUnchecked(draft: Draft, { id, plates }: Part, profile: Id | null): void {
+  const withdraw = ({ slice, ...entry }: PartPlate): PartPlate =>
+    slice?.profile === profile && slice.area === undefined
+      ? { ...entry, slice: { ...slice, source: 'unchecked' } }
+      : { ...entry, ...(slice && { slice }) };
+  edit(draft, 'parts', id, { plates: plates.map(withdraw) });
+}
+
 export const failSlice = command(
   { permission: null },
   OfTask.extend({ problem: SliceProblem }),
   (draft, body) => {
     const found = findClaim(draft, body);
     if (found === undefined) return STALE;
+    if (body.problem.code === 'offBed') withdrawUnchecked(draft, found.part, body.profile);
     return saveSlicing(draft, body.part, {
       attempts: [...found.others, { ...found.attempt, problem: body.problem }],
     });

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
+import { omitUndefined } from '../fields.ts';
+import type { Change } from '../model.ts';
 import { MESH_LOSSES } from '../files/schema.ts';
 import { file, fileId, model, NO_SLICER } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';
@@ -11,7 +13,7 @@ import { mainMaterial, materialOf, platesOf } from '../parts/plates.ts';
 import { AS_DRAWN } from '../parts/schema.ts';
 import { nameForSlicer, suggestions } from '../parts/suggestions.ts';
 import { likelyUnit, modelWarnings, printedSize } from './models.ts';
-import { demandsOf, keepsTo, profilesOf, slicingState, type Task, tasksOf } from './tasks.ts';
+import { demandsOf, profilesOf, slicingState, type Task, tasksOf } from './tasks.ts';
 
 const clips = (quantity: number, id = 'O', material: string | null = 'PLA') =>
   order(id, [{ fileId: CLIP, quantity, material }]);
@@ -255,14 +257,39 @@ describe('automatic slicing', () => {
     expect(platesOf(shop, shop.clip()).map(({ quantity }) => quantity)).toEqual([3]);
   });
 
-  it('makes a plate again that was never checked against the bed', () => {
+  /** A plate of five as an earlier release left it. */
+  function withUnchecked() {
     const shop = new ModelShop().addProfile('automatic').do(clips(5));
     shop.sliceAll();
-    const [plate] = shop.clip().plates;
-    expect([
-      plate && keepsTo(plate, null),
-      plate?.slice && keepsTo({ ...plate, slice: { ...plate.slice, area: undefined } }, null),
-    ]).toEqual([true, false]);
+    const part = shop.clip();
+    const plates = part.plates.map((one) => ({
+      ...one,
+      ...(one.slice && { slice: omitUndefined({ ...one.slice, area: undefined }) }),
+    }));
+    shop.commit([{ table: 'parts', id: part.id, entity: { ...part, plates } } as Change], []);
+    return shop;
+  }
+
+  it('makes a plate again that was never checked, but not for a quote', () => {
+    const shop = withUnchecked();
+    expect(shop.sliceAll()).toEqual(['MK4S 5']);
+    expect(shop.openJobs()).toMatchObject([{ fileId: fileId('slice-2') }]);
+    const quoted = withUnchecked().do(
+      { type: 'order.cancel', id: 'O' },
+      { type: 'part.slice', id: CLIP_PART, quantity: 5 },
+    );
+    expect(tasksOf(quoted)).toEqual([]);
+  });
+
+  it('prints no unchecked plate of a model that turns out to run off the bed', () => {
+    const shop = withUnchecked();
+    const task = ofTask(onlyTask(shop));
+    const problem = { code: 'offBed', detail: '' } as const;
+    shop.do(
+      { type: 'slice.claim', ...task, percent: 0, replaces: null },
+      { type: 'slice.fail', ...task, problem },
+    );
+    expect([shop.openJobs(), shop.stateOf()]).toEqual([[], { code: 'failed', problem }]);
   });
 
   it('prints no more of a plate once the settings change, but counts the running print', () => {

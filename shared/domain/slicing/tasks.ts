@@ -173,9 +173,14 @@ export const platesLike = (library: Library, part: Part, profile: LibraryFile): 
  * The copies for a new plate with this profile, or null if none is needed. A plate that a person sliced is left to do the
  * work. Otherwise there is one for as many as are wanted and fit, so the rest of an order gets a smaller one.
  */
-function copiesFor(shop: Records, { part, quantity }: Demand, profile: LibraryFile): number | null {
+function copiesFor(
+  shop: Records,
+  { part, quantity, isRequest }: Demand,
+  profile: LibraryFile,
+): number | null {
   const area = areaFor(shop, profile);
-  const plates = platesLike(shop, part, profile).filter((plate) => keepsTo(plate, area));
+  // A quote can go by any plate, since it prints nothing.
+  const plates = platesLike(shop, part, profile).filter((plate) => isRequest ?? keepsTo(plate, area));
   const capacities = plates.flatMap((plate) => (plate.slice?.isFull ? plate.quantity : []));
   const copies = Math.min(quantity, MAX_PLATE_COPIES, ...capacities);
   const hasRoom = part.plates.length < MAX_PART_PLATES / 2;
@@ -198,8 +203,8 @@ export function tasksOf(shop: Shop): Task[] {
     .filter((part) => shop.files.has(part.model.fileId) && meshOf(shop, part) === null)
     .map((part) => ({ part, profile: null, copies: 1, area: null }));
   const profiles = profilesOf(shop);
-  const demands = distinctBy(demandsOf(shop), ({ part, material, quantity }) =>
-    [part.id, material, quantity].join(),
+  const demands = distinctBy(demandsOf(shop), ({ part, material, quantity, isRequest }) =>
+    [part.id, material, quantity, isRequest].join(),
   );
   const plates = demands.flatMap((demand) =>
     (meshOf(shop, demand.part) ? profilesFor(shop, demand, profiles) : []).flatMap((profile) => {
