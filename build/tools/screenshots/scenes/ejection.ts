@@ -1,6 +1,6 @@
-/** A printer that clears its own plate, whose stack is low, and of which nobody has said what it clears. */
+/** A printer that clears its own plate, and whose stack is low. */
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { press, type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 const id = 'MK4S-2';
 const ejectSnippet = '; Your own macro\nEJECT_PART HEIGHT={max_layer_z}';
@@ -10,7 +10,7 @@ export const SELF_CLEARING: readonly CommandInput[] = [
     type: 'printer.edit',
     id,
     selfClearing: true,
-    clears: 'assumed',
+    clears: 'plate',
     maxEjectHeightMm: 60,
     stackSize: 8,
     ejectSnippet,
@@ -24,8 +24,11 @@ export const EJECTION_FORMS = {
   'printer.ejection': {
     name: 'ejection-settings',
     stage,
-    screen: 'today',
-    act: press('Only an area…'),
+    screen: 'printers',
+    async act({ menu, field }) {
+      await menu(id, 'Plate clearing');
+      await field('What it clears').selectOption('area');
+    },
   },
   'printer.refill': {
     name: 'ejection-refill',
