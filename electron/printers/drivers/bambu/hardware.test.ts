@@ -12,7 +12,7 @@ import { serveBambu } from './simulator/bambu.ts';
 import { amsMapping, commandedSlots, traysOf } from './trays.ts';
 
 const START = { name: 'part.gcode.3mf', plateIndex: 1 };
-const RED = { material: 'PLA', colourHex: '#ff0000' };
+const RED = { material: 'PLA', colourHex: '#ff0000', remainingMm: 300_000 };
 const statusOf = (print: object) => Message.parse({ print }).print!;
 
 async function connected(model: string, slots: number) {
