@@ -297,7 +297,7 @@ describe('orders', () => {
       spool('pink', { filament: { product: { material: 'PLA', colour: 'Pink' } } }),
       order('A', [{ fileId: LID, quantity: 4, colour: 'Black' }], { customer: 'Zed Ltd' }),
     );
-    shop.printPlates('J-0001', 1, { spool: 'pink' });
+    shop.start('J-0001', { spool: 'pink' }).do({ type: 'job.finish', id: 'J-0001' });
     const detail = () =>
       formatItem(
         ENGLISH,

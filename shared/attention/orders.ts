@@ -19,7 +19,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const ready = active.filter(({ state }) => state === 'ready').map(named);
   return [
     ...unknownSkuItems(active),
-    ...active.flatMap(missingItems),
+    ...active.flatMap((order) => missingItems(shop, order)),
     ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
       ? []
@@ -48,8 +48,8 @@ function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
   return items.values();
 }
 
-function missingItems(order: Order): AttentionItem[] {
-  const count = sumBy(order.items, (item) => missingParts(order, item));
+function missingItems(shop: Shop, order: Order): AttentionItem[] {
+  const count = sumBy(order.items, (item) => missingParts(shop, order, item));
   return count === 0
     ? []
     : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];

@@ -41,7 +41,6 @@ export const OrderFigures = z.object({
   }),
   wantedParts: z.int(),
   goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
-  partsFromStock: z.int(),
   missingParts: z.int().meta({ description: 'Neither good nor in a job. `requeue` queues them.' }),
   unknownSkus: z.array(z.string()).readonly(),
   cost: Cost.meta({ description: 'Ended prints, including failed ones, and parts from stock.' }),

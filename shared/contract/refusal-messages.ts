@@ -141,6 +141,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notProfile: ({ t }, params) => t('slicing.refusals.notProfile', params),
   fileIsProfile: ({ t }, params) => t('slicing.refusals.fileIsProfile', params),
   partFileDeleted: ({ t }, params) => t('refusals.partFileDeleted', params),
+  notHeld: ({ t }, { held }) => t('refusals.notHeld', { count: held }),
+  covered: ({ t }, params) => t('refusals.covered', params),
   ownedJob: ({ t }, params) => t('refusals.ownedJob', params),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),
   forbidden: ({ t }, { permission }) =>

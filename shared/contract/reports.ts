@@ -62,11 +62,14 @@ const Figures = Outcomes.extend({
 });
 export type Figures = z.output<typeof Figures>;
 
+/** The id of the row, in a report by customer, for what was printed beyond or short of what the orders cost. */
+export const STOCK_ROW = 'stock';
+
 const ReportRow = Figures.extend({
-  id: z
-    .string()
-    .nullable()
-    .meta({ description: 'Of the job or printer. Prints without a job are grouped by name.' }),
+  id: z.string().nullable().meta({
+    description:
+      'Of the job or printer. Prints without a job are grouped by name. Among customers, `stock` is the stock.',
+  }),
   name: z.string().meta({ description: 'Empty for prints without a person or customer.' }),
 });
 export type ReportRow = z.output<typeof ReportRow>;

@@ -7,7 +7,7 @@ import { reachKey } from '../domain/ejection/reach.ts';
 import { snippetFault } from '../domain/ejection/snippet.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
-import { holdsStock, waitingParts } from '../domain/jobs/schema.ts';
+import { holdsStock, isOwned, waitingParts } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
 import { mayAlreadyHold } from '../domain/preflight/options.ts';
@@ -36,6 +36,7 @@ import {
   type SpoolState,
 } from './model.ts';
 import { hasPrint } from './waits.ts';
+import { getOrAdd } from '../lib/maps.ts';
 
 /** The days of staffed hours to compute: enough for the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
@@ -77,7 +78,9 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
   const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
   const orderOf = orderResolver(shop.jobs.values(), queue);
   const jobs = new Map<Id, JobState>();
+  const peersByPart = new Map<Id | null, JobState[]>();
   for (const job of queue) {
+    const peers = isOwned(job) ? getOrAdd(peersByPart, job.part, () => []) : [];
     const waitingSince = shop.prints.get(job.print)?.startedAt ?? job.createdAt;
     const work: JobState = {
       job,
@@ -85,6 +88,7 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
       order: orderOf(job),
       isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
+      peers,
       waiting: waitingParts(job),
       waitingSince,
     };
@@ -107,8 +111,11 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
     }
     enqueue(work);
     jobs.set(job.id, work);
+    if (job.order !== null) peers.push(work);
     yield;
   }
+  for (const work of jobs.values())
+    if (work.job.stockKey !== null) peersByPart.get(work.job.part)?.push(work);
   return { shop, statuses, now, halt, isOnline, settings, staffed, printers, jobs, facts, needsOf };
 }
 
@@ -120,7 +127,8 @@ function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) =>
     orders.set(job.order ?? job, order);
     return order;
   };
-  for (const job of all) if (job.order !== null && job.running + job.done > 0) orderOf(job).isStarted = true;
+  for (const job of all)
+    if (job.order !== null && job.running + job.done + job.coveredParts > 0) orderOf(job).isStarted = true;
   // Only a move puts a job ahead of an older one with the same priority and date, or gives it another job's date.
   let oldest: Job | undefined;
   for (const job of queue.toReversed()) {
@@ -211,6 +219,7 @@ function groupPrinters(
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
         servedOldest: last?.decision === 'waited',
         again: askedAgain(last),
+        sharedWith: [],
         lastJob: last && around.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
       };
       for (const spool of state.slots) if (spool) spool.holder = state;

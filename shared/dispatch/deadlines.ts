@@ -113,6 +113,10 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
   return { meanFreeAt, until };
 }
 
+/** An order has its parts only once they are off the printer, so its last print must end while someone is there. */
+const latestEnd = (staffed: readonly Period[], { work, ejects }: Fit, dueAt: number) =>
+  ejects || work.job.order === null ? dueAt : lastWithin(staffed, dueAt, 0);
+
 /** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
 function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   const { work, group, ms, needs, ejects } = fit;
@@ -123,7 +127,7 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   );
   const rounds = Math.ceil(copiesOn(fit) / printers);
   const counted = Math.min(rounds, MAX_ROUNDS);
-  let startAt = dueAt;
+  let startAt = latestEnd(staffed, fit, dueAt);
   for (let round = counted; round > 0; round--) {
     startAt -= ms * OVERRUN + PAUSE_MS;
     // The first round may need a spool change.
@@ -143,9 +147,13 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
 /** Whether the waiting parts could be on time if every suitable printer took a plate as soon as it is free. */
 function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState, at: number): boolean {
   let parts = 0;
-  for (const { group, ms, ejects, variant } of fits) {
+  for (const fit of fits) {
+    const { group, ms, ejects, variant } = fit;
     let printers = group.printers;
-    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && parts < waiting;) {
+    for (
+      let endAt = latestEnd(staffed, fit, job.orderDueAt ?? Infinity);
+      printers.length > 0 && parts < waiting;
+    ) {
       const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
       printers = printers.filter(({ freeAt }) => Math.max(at, freeAt) <= startAt);
       parts += printers.length * variant.partsPerPlate;

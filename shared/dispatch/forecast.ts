@@ -2,9 +2,9 @@
  * What the planner expects, and what it asks of people. Both cover printers that are started by hand too, and yield
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
+import { isOwned } from '../domain/jobs/schema.ts';
 import type { Variant } from '../domain/jobs/variants.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
-import type { Printer } from '../domain/model.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
@@ -27,6 +27,7 @@ import { previewStarts } from './preview.ts';
 import { Round } from './round.ts';
 import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
 import { awakeWait, hasPrint, nearestOf } from './waits.ts';
+import { getOrAdd } from '../lib/maps.ts';
 
 const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;
@@ -205,6 +206,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
   const timelines = new Map<Id, TimelineEntry[]>();
   const plates = new Map<Id, Variant[]>();
+  const extras = new Map<TimelineEntry, Extra>();
   const freeAt = new Map<PrinterState, number>();
   const schedule = (state: PrinterState, at: number) =>
     freeAt.set(state, isAutomatic(state.printer) ? nextOutside(quiet, at) : at);
@@ -213,8 +215,10 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   );
   const idle = new Set<PrinterState>();
   for (const state of model.printers) {
-    const running = runningEntry(model, state.printer);
+    const running = runningEntry(model, state);
     timelines.set(state.printer.id, running ? [running] : []);
+    if (running)
+      extras.set(running, { collectAt: collectionAt(model, state, running.endAt), sharedWith: [] });
     state.busyUntil = running?.endAt ?? -Infinity;
     if (inService.has(state)) schedule(state, resumesAt(model, state));
   }
@@ -237,8 +241,9 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       // An idle printer that could go on by itself has had its turn in a `start` round.
       const isUnaided = mode === 'start' || (match.printer.isUnattended && timeline.length > 0);
       const loads = round.book(match, startAt);
-      const late = endAt > (job.dueAt ?? Infinity);
-      timeline.push({
+      const collectAt = collectionAt(model, match.printer, endAt);
+      const late = (isOwned(job) ? collectAt : endAt) > (job.dueAt ?? Infinity);
+      const entry = {
         job: job.id,
         print: null,
         startAt,
@@ -248,7 +253,9 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
         automatic: automatic && isUnaided && loads.length === 0,
         byHand: !automatic,
         loads,
-      });
+      };
+      timeline.push(entry);
+      extras.set(entry, { collectAt, sharedWith: match.printer.sharedWith });
       const ofJob = plates.get(job.id) ?? [];
       ofJob.push(variant);
       plates.set(job.id, ofJob);
@@ -269,7 +276,11 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   for (;;) {
     const at = Math.min(now + HORIZON_MS, ...freeAt.values());
     if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
-      return { timelines, plates, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
+      return {
+        timelines,
+        plates,
+        ...(yield* summarise(model, timelines, extras, { horizon: at, inService, idle })),
+      };
     const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
     const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY_MS / 4 : at);
@@ -281,11 +292,20 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   }
 }
 
-function runningEntry(model: Model, printer: Printer): TimelineEntry | null {
+/** When the parts of a print leave the printer, and the other jobs that get some if it is only planned. */
+type Extra = Readonly<{ collectAt: number; sharedWith: readonly Id[] }>;
+
+/** @param endAt of the printer's latest print */
+const collectionAt = ({ staffed }: Model, { isUnattended }: PrinterState, endAt: number) =>
+  isUnattended ? endAt : nextWithin(staffed, endAt);
+
+function runningEntry(model: Model, state: PrinterState): TimelineEntry | null {
+  const { printer } = state;
   const times = runningTimes(model, printer);
   if (times === null) return null;
   const job = model.shop.jobs.get(model.shop.prints.get(printer.print)?.job);
-  const late = times.endAt > (job?.dueAt ?? Infinity);
+  const doneAt = job && isOwned(job) ? collectionAt(model, state, times.endAt) : times.endAt;
+  const late = doneAt > (job?.dueAt ?? Infinity);
   return {
     job: job?.id ?? null,
     print: printer.print,
@@ -297,7 +317,13 @@ function runningEntry(model: Model, printer: Printer): TimelineEntry | null {
   };
 }
 
-function* summarise(model: Model, timelines: Forecast['timelines'], ending: Ending) {
+function* summarise(
+  model: Model,
+  timelines: Forecast['timelines'],
+  extras: ReadonlyMap<TimelineEntry, Extra>,
+  ending: Ending,
+) {
+  const started = new Map<Id | null, Booking>();
   const bookings = new Map<Id, Booking[]>();
   for (const [printer, entries] of timelines) {
     const status = model.statuses.get(printer);
@@ -310,19 +336,49 @@ function* summarise(model: Model, timelines: Forecast['timelines'], ending: Endi
       approximate ||= !entry.estimated;
       if (job === null) continue;
       const changesSpool = entry.loads.some(({ link }) => !link);
-      const ofJob = bookings.get(job) ?? [];
-      ofJob.push({ ...entry, printer, running: entry.print !== null, approximate, changesSpool });
-      bookings.set(job, ofJob);
+      const { collectAt = entry.endAt, sharedWith = [] } = extras.get(entry) ?? {};
+      const booking = {
+        ...entry,
+        printer,
+        running: entry.print !== null,
+        approximate,
+        changesSpool,
+        collectAt,
+      };
+      started.set(entry.print, booking);
+      for (const id of [job, ...sharedWith]) getOrAdd(bookings, id, () => []).push(booking);
     }
   }
   const jobs = new Map<Id, Outlook>();
   const late: Forecast['late'][number][] = [];
   for (const job of model.shop.jobs.values()) {
     if (job.completedAt !== null) continue;
-    const outlook = outlookOf(model, job, bookings.get(job.id) ?? [], ending);
+    const covering = job.coveredBy.flatMap((print) => started.get(print) ?? offTimeline(model, print));
+    const outlook = outlookOf(model, job, [...(bookings.get(job.id) ?? []), ...covering], ending);
     jobs.set(job.id, outlook);
     if (outlook.late && job.dueAt !== null) late.push({ ...outlook, job: job.id, dueAt: job.dueAt });
     yield;
   }
   return { jobs, late: late.sort((a, b) => a.dueAt - b.dueAt) };
+}
+
+/** The booking of a plate that waits to be cleared, or of an outside print. */
+function offTimeline(model: Model, id: Id): Booking | [] {
+  const print = model.shop.prints.get(id);
+  const printer = model.shop.printers.get(print?.printer);
+  if (print === undefined || printer === undefined) return [];
+  const times = print.outcome === 'running' ? runningTimes(model, printer) : null;
+  const { endAt = model.now, estimated = true } = times ?? {};
+  return {
+    printer: printer.id,
+    startAt: print.startedAt,
+    endAt,
+    collectAt: nextWithin(model.staffed, endAt),
+    estimated,
+    running: true,
+    approximate: false,
+    automatic: false,
+    byHand: false,
+    changesSpool: false,
+  };
 }

@@ -19,6 +19,7 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
     let endAt = startAt + one.ms;
     for (let round = 1; round < copiesOn(one) / Math.max(1, printers.length); round++)
       endAt = (one.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + one.ms;
+    if (job.order !== null && !one.ejects) endAt = nextWithin(staffed, endAt);
     const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
     return { fit: one, printers, lateMs, cost: costOfPlates(one.variant, one.choices, waiting) };
   }

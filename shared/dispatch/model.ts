@@ -79,6 +79,8 @@ export type JobState = {
   /** Whether the job makes parts that nobody has ordered, and nobody has raised its priority. */
   readonly isStock: boolean;
   readonly fits: Fit[];
+  /** The jobs for orders and stock that make the same part, in the order in which they get spares. Empty for any other job. */
+  readonly peers: readonly JobState[];
   /** The parts that no print has been booked for. */
   waiting: number;
   /** When the job was created, or its last copy started, in epoch ms. */
@@ -161,6 +163,8 @@ export type PrinterState = Availability & {
   again: Id | null;
   /** The job that the printer is printing, or has just printed. */
   lastJob: Id | null;
+  /** The other jobs that get parts from the print that was booked last. */
+  sharedWith: readonly Id[];
 };
 
 export type Model = PlanInput &
@@ -190,16 +194,16 @@ export function nextPlate(
 }
 
 /**
- * Takes a print's parts off its job's waiting ones, as starting it will in the records.
+ * Takes parts off a job's waiting ones, as starting their print will in the records.
  * @param job with the colours that the print decides
  */
-export function takeParts(model: Model, { work, variant: { partsPerPlate } }: Fit, job: Job): void {
+export function takeParts(model: Model, work: JobState, parts: number, job: Job): void {
   for (const fit of work.fits) addDemand(fit, -copiesOn(fit));
-  work.waiting = Math.max(0, work.waiting - partsPerPlate);
-  const countsCopies = job.parts === null && partsPerPlate === job.partsPerPlate;
+  work.waiting = Math.max(0, work.waiting - parts);
+  const countsCopies = job.parts === null && parts === job.partsPerPlate;
   const counted = countsCopies
     ? { running: job.running + 1 }
-    : { parts: job.goodParts + job.runningParts + work.waiting };
+    : { parts: job.goodParts + job.runningParts + job.coveredParts + work.waiting };
   // Preflight checks a changed record afresh, which is slow, and the counts matter only to a choice of plates.
   const next = work.fits.some(({ choices }) => choices.length > 1) ? { ...job, ...counted } : job;
   if (next !== work.job && work.waiting > 0) {

@@ -44,9 +44,9 @@ function estimateAndSave(command: CommandInput) {
   expect(tryEstimate(command, drain(forecast(input())).jobs)).toEqual(estimate);
   shop.do(command);
   const { id } = estimate.order;
-  const { expectedCost, margin, fromStock } = summariseOrder(shop, saved(id));
+  const { expectedCost, margin, good } = summariseOrder(shop, saved(id));
   expect(estimate.outlook).toEqual(outlook(id));
-  expect(estimate.summary).toMatchObject({ expectedCost, margin, fromStock });
+  expect(estimate.summary).toMatchObject({ expectedCost, margin, good });
   return estimate;
 }
 
@@ -98,7 +98,7 @@ describe('orderOutlook', () => {
   it('keeps the time at which the order became ready, and has none once it is cancelled', () => {
     shop.do(order('A', [hooks(1)], { dueAt: now + DAY_MS }), order('B', [hooks(1)], { dueAt: now - DAY_MS }));
     shop.do({ type: 'job.start', id: jobOf('A'), printer: 'P1', spool: 'S1' });
-    const finishAt = shop.do({ type: 'job.finish', id: jobOf('A') }).now;
+    const finishAt = shop.do({ type: 'job.finish', id: jobOf('A') }, { type: 'printer.clear', id: 'P1' }).now;
     shop.advance(2 * DAY_MS).do({ type: 'order.deliver', id: 'A' }, { type: 'order.cancel', id: 'B' });
     expect(orderOutlook(shop, saved('A'), null)).toMatchObject({ finishAt, late: false });
     expect(orderOutlook(shop, saved('B'), null)).toMatchObject({ finishAt: null, late: false });
@@ -123,7 +123,8 @@ describe('estimateOrder', () => {
     ]);
     expect(estimateAndSave(command)).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
-      summary: { fromStock: 2, expectedCost: { cents: 600 }, margin: { cents: 1_900 } },
+      fromStock: 2,
+      summary: { expectedCost: { cents: 1_000 }, margin: { cents: 1_500 } },
       toBuy: [],
       onceSupplied: null,
       makesLate: [],

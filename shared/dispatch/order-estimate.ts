@@ -6,11 +6,12 @@ import { type Command, CommandSchema } from '../domain/commands.ts';
 import type { Shortage } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
 import type { Shop, State } from '../domain/model.ts';
-import type { Order } from '../domain/orders/schema.ts';
+import { goodPartsOf, type Order } from '../domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
+import { sumBy } from '../lib/arrays.ts';
 import { type Forecast, forecast } from './forecast.ts';
 import { missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
@@ -40,6 +41,8 @@ export type OrderEstimate = Readonly<{
   order: Order;
   summary: OrderSummary;
   outlook: OrderOutlook;
+  /** The parts that saving it would take from stock. */
+  fromStock: number;
   /** What the shop would lack only because of this order, for its own jobs or for others. */
   toBuy: readonly Shortfall[];
   /** The outlook if the filament that the order waits for arrived now. Null if it waits for none. */
@@ -78,6 +81,10 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
     order,
     summary: summariseOrder(shop, order),
     outlook,
+    fromStock: sumBy([...order.items.entries()], ([position, item]) => {
+      const old = input.shop.orders.get(order.id)?.items[position];
+      return Math.max(0, goodPartsOf(item) - (old ? goodPartsOf(old) : 0));
+    }),
     toBuy,
     onceSupplied: supplied && outlookIn(supplied, order),
     missingPlates: yield* missingPlates({ ...input, shop: best.shop }, order, best),

@@ -17,7 +17,7 @@ export type OrderObstacle = Readonly<
 >;
 
 /**
- * Like a job's `Outlook`. `finishAt` is when the last part ends or, once the order is ready, when it did. It is null if
+ * Like a job's `Outlook`. `finishAt` is when the last part is collected or, once the order is ready, when it did. It is null if
  * there is an obstacle, or the order is cancelled.
  */
 export type OrderOutlook = Pick<Outlook, 'finishAt' | 'approximate' | 'late' | 'lateMs'> &
@@ -74,10 +74,14 @@ const earliestFinish = ({ job: { dueAt }, outlook: { finishAt, lateMs } }: Plann
   finishAt ?? (dueAt === null || lateMs === null ? 0 : dueAt + lateMs);
 
 /** Returns the order's main obstacle, or null. Obstacles that a person can resolve come first. */
-function obstacleOf(library: Library, order: Order, planned: readonly Planned[]): OrderObstacle | null {
+function obstacleOf(
+  library: Library & Pick<Shop, 'jobs'>,
+  order: Order,
+  planned: readonly Planned[],
+): OrderObstacle | null {
   const skus = distinct(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
   if (skus.length > 0) return { code: 'unknownSku', skus };
-  const count = sumBy(order.items, (item) => missingParts(order, item));
+  const count = sumBy(order.items, (item) => missingParts(library, order, item));
   if (count > 0) return { code: 'missing', count };
   const step = slicingStep(library, order, order.items);
   if (step !== null) return { code: step.code, names: distinct(step.items.map(({ name }) => name)) };

@@ -1,6 +1,6 @@
 /** Sums up the forecast for each open job: when it will be done, whether that is too late, and what is in the way. */
 import { failureHold } from '../domain/preflight/automatic.ts';
-import { awaitsApproval, waitingCopies } from '../domain/jobs/schema.ts';
+import { awaitsApproval, isOwned, waitingCopies } from '../domain/jobs/schema.ts';
 import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import { uncountedIn } from '../domain/machines/slot-states.ts';
 import type { Job } from '../domain/model.ts';
@@ -29,7 +29,7 @@ export type Obstacle = Readonly<
 
 /** Times are epoch milliseconds. */
 export type Outlook = Readonly<{
-  /** When the job's last copy ends. Null if there is an obstacle, or a copy has no print time. */
+  /** When the job's last copy ends or, for an order or for stock, is cleared. Null if there is an obstacle, or a copy has no print time. */
   finishAt: number | null;
   /** Whether `finishAt` depends on a print whose end is a guess, such as a paused one. */
   approximate: boolean;
@@ -48,11 +48,13 @@ export type Outlook = Readonly<{
   obstacle: Obstacle | null;
 }>;
 
-/** A running or planned print of a job. */
+/** A started or planned print that makes parts for a job. */
 export type Booking = Readonly<{
   printer: Id;
   startAt: number;
   endAt: number;
+  /** When its parts leave the printer, from when on they count for an order or for stock. */
+  collectAt: number;
   running: boolean;
   estimated: boolean;
   approximate: boolean;
@@ -74,7 +76,8 @@ export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], 
   const unplanned = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
   const obstacle = unplanned > 0 ? obstacleOf(model, job, ending) : null;
   const earliest = bookings.reduce(
-    (at, { estimated, startAt, endAt }) => Math.max(at, estimated ? endAt : startAt),
+    (at, { estimated, startAt, endAt, collectAt }) =>
+      Math.max(at, estimated ? (isOwned(job) ? collectAt : endAt) : startAt),
     obstacle?.code === 'beyond' ? ending.horizon : model.now,
   );
   const isKnown = obstacle === null && bookings.length > 0 && bookings.every(({ estimated }) => estimated);

@@ -1,6 +1,6 @@
 /** A submitter's own prints, where each stands, and which printers are busy. */
 import type { OwnPrint, OwnWork, PrinterUse, Stage } from '../contract/own-work.ts';
-import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
+import { awaitsApproval, isOnHold, suppliedParts } from '../domain/jobs/schema.ts';
 import type { Job, Order, Part, Printer, Shop } from '../domain/model.ts';
 import { isStarted } from '../domain/orders/handlers.ts';
 import { partsToSlice } from '../domain/orders/schema.ts';
@@ -66,12 +66,12 @@ function describePart({ shop, own }: Input, id: string | null | undefined, stage
 }
 
 function describeJob(input: Input, job: Job): OwnPrint {
-  const { id, name, completedAt, declineReason, copies, done, failed, parts, goodParts, rejectedParts } = job;
+  const { id, name, completedAt, declineReason, copies, done, failed, parts, rejectedParts } = job;
   const stage = stageOf(job);
   const order = input.own.orders.get(job.order);
   // An order would go on lacking the parts of a cancelled job.
   const withdrawal: OwnPrint['withdrawal'] =
-    order?.items.length === 1 && !isStarted(order, [job])
+    order?.items.length === 1 && !isStarted([job])
       ? { type: 'order.cancel', id: order.id }
       : { type: 'job.cancel', id };
   return {
@@ -82,7 +82,7 @@ function describeJob(input: Input, job: Job): OwnPrint {
     declineReason,
     ...describePart(input, job.part, stage),
     endsAt: completedAt ?? input.outlooks.get(id)?.finishAt ?? null,
-    progress: { copies, done, failed, parts, goodParts, rejectedParts },
+    progress: { copies, done, failed, parts, goodParts: suppliedParts(job), rejectedParts },
     withdrawal: completedAt === null && stage !== 'printing' ? withdrawal : null,
   };
 }
@@ -102,7 +102,7 @@ function describeOrder(input: Input, order: Order): OwnPrint {
     ...describePart(input, items[0]?.part, stage),
     endsAt: order.cancelledAt ?? order.readyAt,
     progress: null,
-    withdrawal: state === 'open' && !isStarted(order, []) ? { type: 'order.cancel', id } : null,
+    withdrawal: state === 'open' ? { type: 'order.cancel', id } : null,
   };
 }
 

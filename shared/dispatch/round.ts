@@ -9,9 +9,10 @@ import { contentOf } from '../domain/machines/slot-states.ts';
 import { afterPrint } from './availability.ts';
 import { sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
-import { type Fit, type Model, type Need, type PrinterState, type SpoolState, takeParts } from './model.ts';
+import { type Fit, type Model, type Need, type PrinterState, type SpoolState } from './model.ts';
 import { betterForRest, leavesRest } from './last-plates.ts';
 import { followingWork } from './night.ts';
+import { sharePlate } from './sharing.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
 import {
   demandMs,
@@ -98,7 +99,7 @@ export class Round {
     fit.work.waitingSince = startAt;
     fit.work.order.isStarted = fit.work.job.order !== null;
     const isLast = fit.variant.partsPerPlate >= fit.work.waiting;
-    takeParts(this.#model, fit, isLast ? fit.work.job : this.#withColours(match));
+    printer.sharedWith = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
     for (const { need, spool } of supplies) {
       let { mg } = need;

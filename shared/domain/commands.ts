@@ -94,6 +94,7 @@ import {
 import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
+import { rejectOrderParts } from './orders/rejects.ts';
 
 /** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
@@ -152,6 +153,7 @@ export const COMMANDS = {
   'order.create': createOrder,
   'order.edit': editOrder,
   'order.requeue': requeueOrder,
+  'order.reject': rejectOrderParts,
   'order.deliver': deliverOrder,
   'order.cancel': cancelOrder,
   'order.import': importOrder,

@@ -145,6 +145,8 @@ export type Refusal =
   | RefusalOf<'fileIsProfile', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
   /** An order or a minimum stock decides how many parts the job prints. */
+  | RefusalOf<'notHeld', { order: Id; held: number }>
+  | RefusalOf<'covered', { job: Id; printer: Id }>
   | RefusalOf<'ownedJob', { job: Id }>
   | RefusalOf<'ownedFilament', { job: Id }>
   | RefusalOf<'notForOrder', { print: Id }>

@@ -2,8 +2,15 @@
  * Builds reports from live and archived prints. The generators yield after each print or row, and the state must
  * not change until they return. docs/guide/reports.md defines the figures.
  */
+import {
+  type Report,
+  type ReportQuery,
+  type ReportRow,
+  type ReportScope,
+  STOCK_ROW,
+} from '../contract/reports.ts';
 import { senderName } from '../domain/access/names.ts';
-import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/reports.ts';
+import { isOwned } from '../domain/jobs/schema.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
@@ -11,6 +18,7 @@ import { nameOfPrint } from '../domain/prints/names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
+import { orderCosts } from './customers.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
 import { Tally } from './tally.ts';
@@ -33,6 +41,9 @@ class Groups<T> extends Map<string, Label & T> {
 }
 
 const named = (name: string): Label => ({ id: null, name });
+const customerNamed = (name: string): Label => ({ ...named(name), key: customerKey(name) });
+/** No customer has its key. */
+const STOCK: Label = { id: STOCK_ROW, name: 'Stock', key: '\n' };
 const newTally = () => ({ tally: new Tally() });
 const newSum = () => ({ sum: 0 });
 const largestFirst = (groups: Groups<{ sum: number }>) =>
@@ -48,7 +59,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
     case 'job':
       return { id: print.job, name: job?.name ?? nameOfPrint(shop, print) };
     case 'customer':
-      return { ...named(job?.customer ?? ''), key: customerKey(job?.customer ?? '') };
+      return job?.stockKey ? STOCK : customerNamed(job?.customer ?? '');
     case 'person': {
       const id = job?.submittedBy ?? null;
       return named(id === null ? print.operator : (senderName(shop, id) ?? id));
@@ -101,11 +112,14 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   const materials = new Groups<{ sum: number }>();
   const reasons = new Groups<{ sum: number }>();
 
+  const chargesOrders = by === 'customer' && scope.job === undefined;
+
   const count = (print: Print, job: Job | undefined, span: Span, endedAt: number) => {
     const measured = measure(shop, print, span);
     total.add(measured);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
-    groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured);
+    const payer = chargesOrders && job && isOwned(job) ? groups.of(STOCK, newTally).tally : undefined;
+    groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured, payer);
     for (const { material, usedMg } of print.usage) materials.of(named(material), newSum).sum += usedMg;
     for (const reason of reasonsOf(print)) reasons.of(named(reason), newSum).sum += 1;
   };
@@ -125,6 +139,14 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     const span = printingSpan(print, job, now);
     printer.busyMs += overlapMs(span, period);
     if (isCounted) count(print, job, span, countsAt);
+  }
+
+  const mix = total.figures();
+  for (const charge of chargesOrders ? orderCosts(shop, period, now) : []) {
+    yield;
+    if (charge === null) continue;
+    const [{ customer }, cost] = charge;
+    groups.of(customerNamed(customer), newTally).tally.takeCost(groups.of(STOCK, newTally).tally, cost, mix);
   }
 
   const inService = [...printers.values()].filter((printer) => overlapMs(printer, period) > 0);

@@ -5,7 +5,7 @@ import { worstSource } from '../domain/prints/usage.ts';
 import { sumBy } from '../lib/arrays.ts';
 
 const toCost = (cents: number, complete: boolean): Cost => ({
-  cents: complete || cents > 0 ? cents : null,
+  cents: complete || cents !== 0 ? cents : null,
   complete,
 });
 
@@ -34,7 +34,8 @@ export class Tally {
   #estimatedMg = 0;
   #unknownAmounts = 0;
 
-  add({ print, ms, materials, machine, energy }: ReturnType<typeof measure>): void {
+  /** @param payer takes the print's cost */
+  add({ print, ms, materials, machine, energy }: ReturnType<typeof measure>, payer: Tally = this): void {
     const isSpoilt = print.outcome === 'failed' || print.outcome === 'cancelled';
     const wasted = isSpoilt ? 1 : sumBy(print.rejects, 'parts') / Math.max(1, print.parts);
     this.#outcomes[print.outcome] += 1;
@@ -44,9 +45,29 @@ export class Tally {
     for (const { source, usedMg } of print.usage)
       if (source === 'estimated' || source === 'unknown') this.#estimatedMg += usedMg;
     if (worstSource(print.usage) === 'unknown') this.#unknownAmounts += 1;
-    for (const cost of materials) this.#material.add(cost);
-    this.#machine.add(machine);
-    this.#energy.add(energy);
+    for (const cost of materials) payer.#material.add(cost);
+    payer.#machine.add(machine);
+    payer.#energy.add(energy);
+  }
+
+  /**
+   * Takes over an amount from another tally. Nobody keeps what an order's cost consists of, so it is split as the costs of
+   * `like` are.
+   */
+  takeCost(from: Tally, { cents, complete }: Cost, like: Figures): void {
+    const share = (cost: Cost) =>
+      Math.floor(((cents ?? 0) * (cost.cents ?? 0)) / (like.totalCost.cents || 1));
+    const machine = share(like.machineCost);
+    const energy = share(like.energyCost);
+    const moves = [
+      [this.#material, from.#material, (cents ?? 0) - machine - energy, like.materialCost],
+      [this.#machine, from.#machine, machine, like.machineCost],
+      [this.#energy, from.#energy, energy, like.energyCost],
+    ] as const;
+    for (const [to, source, moved, kind] of moves) {
+      to.add({ cents: moved, complete: complete || (kind.complete && !like.totalCost.complete) });
+      source.add({ cents: -moved, complete: true });
+    }
   }
 
   figures(utilisation: number | null = null): Figures {

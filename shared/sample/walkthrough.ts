@@ -282,6 +282,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('order.requeue', ORDER, {}, 'Queue its missing parts, if it has any.'),
   step('order.edit', ORDER, { lines: [{ id: 1, quantity: 3 }] }, 'Make it three pairs, so that it is ready.'),
   step('order.deliver', ORDER, {}, 'Deliver it.'),
+  step('order.reject', ORDER, { parts: 1, reason: 'Cracked' }, 'Take back a part that was returned.'),
   create(
     'order.create',
     { customer: 'Ada Lovelace', dueAt: 1_800_000_000_000, lines: [{ ...clip, colour: 'Red', quantity: 8 }] },

@@ -10,12 +10,14 @@ import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
+import { OrderItem } from '../domain/orders/schema.ts';
+import { withoutCounters } from './released-items.ts';
 
 /** An import leaves out what ties a record to a printer or a store, so these fields may have the form of any release. */
 const ignored = z.null().catch(null);
-const IGNORED: Partial<Record<EntityTable, z.ZodRawShape>> = {
+const ADAPTED: Partial<Record<EntityTable, z.ZodRawShape>> = {
   printers: { connection: ignored },
-  orders: { source: ignored },
+  orders: { source: ignored, items: z.array(z.preprocess(withoutCounters, OrderItem)).default([]) },
 };
 
 /** An export may predate an optional field, which then gets its default. */
@@ -24,8 +26,12 @@ function exportedRecord<T extends EntityTable>(table: T) {
     const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
-  return z.object({ ...shape, ...IGNORED[table] }) as z.ZodType as z.ZodType<Entities[T]>;
+  return z.object({ ...shape, ...ADAPTED[table] }) as z.ZodType as z.ZodType<Entities[T]>;
 }
+
+/** An export has no prints, so a job whose last plate had yet to be cleared prints again. Its order says how much. */
+const withPartsToPrint = (job: Entities['jobs']) =>
+  job.order !== null && (job.parts ?? Infinity) <= job.goodParts ? { ...job, parts: job.goodParts + 1 } : job;
 
 const RECORDS = {
   settings: createSchema(settingsFields).extend({ id: z.literal(DEFAULT_SETTINGS.id) }),
@@ -36,7 +42,7 @@ const RECORDS = {
   parts: exportedRecord('parts'),
   products: exportedRecord('products'),
   orders: exportedRecord('orders'),
-  jobs: exportedRecord('jobs'),
+  jobs: exportedRecord('jobs').transform(withPartsToPrint),
 } as const;
 
 const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });

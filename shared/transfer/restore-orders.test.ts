@@ -180,7 +180,8 @@ it('refuses commands with a repeated plate, a cycle of revisions, or good parts 
   expect(isValid(plates.map((one) => ({ ...one, replacedBy: one })))).toBe(false);
 
   const last = commands.findLast((one) => one.type === 'order.import');
-  expect(last && laterShop(...commands.slice(0, -1)).refusal({ ...last, held: [] })).toMatchObject({
+  const items = last?.items.map((item) => ({ ...item, fixedCost: { ...item.fixedCost, parts: 1 } })) ?? [];
+  expect(last && laterShop(...commands.slice(0, -1)).refusal({ ...last, items, held: [] })).toMatchObject({
     code: 'miscounted',
   });
 });

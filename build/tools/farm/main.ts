@@ -6,10 +6,12 @@ import type { Policy } from './farm.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
 import type { Result } from './ledger.ts';
 import { planner } from './planner.ts';
+import { playSeller } from './seller.ts';
 import { playWeek } from './week.ts';
 import { createWorkload, PRINT_LENGTHS } from './workload.ts';
 
 const POLICIES = { planner, fifo, fifoLoaded };
+const SELLER_DAYS = 14;
 
 type Options = {
   seed: number;
@@ -19,10 +21,11 @@ type Options = {
   selfClearing: boolean;
   orders: boolean;
   models?: 'one' | 'all';
+  seller?: number;
   json?: true;
 };
 
-const { seed, seeds, workload, policy, selfClearing, orders, models, json } = new Command('sim:farm')
+const { seed, seeds, workload, policy, selfClearing, orders, models, seller, json } = new Command('sim:farm')
   .description('Play a busy week of 20 printers under each dispatch policy.')
   .addOption(countOption('--seed <number>', 'the first seed', 0).default(1))
   .addOption(countOption('--seeds <count>', 'how many weeks to add up').default(1))
@@ -39,17 +42,22 @@ const { seed, seeds, workload, policy, selfClearing, orders, models, json } = ne
       .choices(['one', 'all'])
       .implies({ orders: true }),
   )
+  .addOption(
+    countOption('--seller <orders>', "play a seller's two weeks instead, with this many orders a day"),
+  )
   .option('--json', 'print JSON')
   .parse()
   .opts<Options>();
 
+/** Adds up each figure over the seeds. */
+function sumOver<R extends Record<string, number>>(play: (seed: number) => R): R {
+  const runs: Record<string, number>[] = Array.from({ length: seeds }, (_, n) => play(seed + n));
+  return Object.fromEntries(Object.keys(runs[0] ?? {}).map((figure) => [figure, sumBy(runs, figure)])) as R;
+}
+
 function total(chosen: Policy): Result {
   const variation = { lengths: workload, selfClearing, multiPart: orders, models };
-  const weeks = Array.from({ length: seeds }, (_, n) =>
-    playWeek(createWorkload(seed + n, variation), chosen),
-  );
-  const figures = Object.keys(weeks[0] ?? {}) as (keyof Result)[];
-  return Object.fromEntries(figures.map((figure) => [figure, sumBy(weeks, figure)])) as Result;
+  return sumOver((one) => playWeek(createWorkload(one, variation), chosen));
 }
 
 const rowOf = ({
@@ -67,7 +75,13 @@ const rowOf = ({
   ...(forecastOrders > 0 && { accuratePercent: Math.round((100 * accurateOrders) / forecastOrders) }),
 });
 
-const names = policy ?? (Object.keys(POLICIES) as (keyof typeof POLICIES)[]);
-const results = names.map((name) => [name, total(POLICIES[name])] as const);
-if (json) console.log(JSON.stringify(Object.fromEntries(results)));
-else console.table(Object.fromEntries(results.map(([name, result]) => [name, rowOf(result)])));
+if (seller === undefined) {
+  const names = policy ?? (Object.keys(POLICIES) as (keyof typeof POLICIES)[]);
+  const results = names.map((name) => [name, total(POLICIES[name])] as const);
+  if (json) console.log(JSON.stringify(Object.fromEntries(results)));
+  else console.table(Object.fromEntries(results.map(([name, result]) => [name, rowOf(result)])));
+} else {
+  const result = sumOver((one) => playSeller(one, SELLER_DAYS, seller));
+  if (json) console.log(JSON.stringify(result));
+  else console.table({ planner: result });
+}

@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { Job, Print, Printer } from '#shared/contract/v2.ts';
+import { suppliedParts } from '#shared/domain/jobs/schema.ts';
 import type * as model from '#shared/domain/model.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
@@ -289,8 +290,8 @@ function perMaterial<T>(
 }
 
 /** `1 of 3` plates, or `9 of 50 parts`. */
-const formatProgress = ({ parts, goodParts, copies, done }: model.Job) =>
-  parts === null ? `${done} of ${copies}` : `${goodParts} of ${parts} parts`;
+const formatProgress = (job: model.Job) =>
+  job.parts === null ? `${job.done} of ${job.copies}` : `${suppliedParts(job)} of ${job.parts} parts`;
 
 function formatStatus({ status, held, approval, completedAt }: model.Job): string {
   if (completedAt !== null) return statusLabel(status);

@@ -59,6 +59,15 @@ export function addOrderCommands(program: Command, context: CliContext): void {
 
   const action = actionsOn(orders, context, byId(StoredOrder));
   action('order.deliver', { message: ({ id }) => `Order ${id} is delivered.` });
+  action('order.reject', {
+    description: "Write off an order's bad parts, and replace them.",
+    params: {
+      item: 'which of its items, counted from 0',
+      parts: 'how many are bad',
+      reason: 'what is wrong with them',
+    },
+    message: ({ id }) => `The parts of order ${id} will be replaced.`,
+  });
   action('order.requeue', {
     description: "Queue an order's missing parts.",
     message: ({ id }) => `Order ${id} has no missing parts.`,

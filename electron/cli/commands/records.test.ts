@@ -299,6 +299,7 @@ describe('parts', () => {
     expect(await ok('orders list')).toContain('0/4');
     await ok('jobs start J-0001 --printer Lefty --spool S-0002 --cleared --anyway --accept-parts');
     await ok('jobs finish J-0001');
+    await ok('printers clear Lefty');
     expect(await ok('orders list')).toContain('4/4');
   });
 });
@@ -322,6 +323,7 @@ describe('orders and products', () => {
     await ok('spools move S-0002 --printer Lefty');
     await ok('jobs start J-0001 --printer Lefty');
     await ok('jobs finish J-0001');
+    await ok('printers clear Lefty');
     expect(await ok('orders show O-0001')).toMatch(/State: ready\n.*Price: 2.50\n.* CLIP +– +1.25 +2\/2/s);
     await ok('orders deliver O-0001');
     expect(await ok('orders list')).toBe('No orders found.\n');

@@ -60,7 +60,6 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
     ...toOutlook(translator, outlook),
     wantedParts: summary.wanted,
     goodParts: summary.good,
-    partsFromStock: summary.fromStock,
     missingParts: summary.missing,
     unknownSkus,
     cost,

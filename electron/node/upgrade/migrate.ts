@@ -9,6 +9,7 @@ import { migrateBooks } from './migrate-books.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
 import { migrateOwners } from './migrate-owners.ts';
 import { markProjectsUnread } from './migrate-models.ts';
+import { migrateOrders } from './migrate-orders.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
@@ -21,6 +22,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   markProjectsUnread,
   assumeClearedPlates,
   migrateAccess,
+  migrateOrders,
 ];
 
 function dropRulesVersion({ header }: OldShop): void {

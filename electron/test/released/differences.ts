@@ -145,7 +145,7 @@ const AFTER_12: Differences = {
   parts: [unchecked('submittedBy')],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
-  activity: ['usageFrom', 'pusherWidthMm', 'clears', ...AREA_EDGES].map((field) =>
+  activity: ['usageFrom', 'pusherWidthMm', 'clears', ...AREA_EDGES, 'rejects', 'submittedBy'].map((field) =>
     unchecked(`changes.after.${field}`),
   ),
   journals: ROWS,
@@ -157,10 +157,32 @@ const AFTER_12: Differences = {
     derived('clears', ({ selfClearing }) => (selfClearing ? 'assumed' : null)),
     ...AREA_EDGES.map((field) => set(field, null)),
   ],
-  prints: [dropped('reports'), set('span', null), set('reportedSpools', []), set('chargedByReports', false)],
+  prints: [
+    dropped('reports'),
+    set('span', null),
+    set('reportedSpools', []),
+    set('chargedByReports', false),
+    ...['collectedAt', 'booked'].map(unchecked),
+  ],
   '/prints': [unchecked('span')],
+  // An open order is expected to cost its parts at their average.
+  '/orders': [
+    dropped('partsFromStock'),
+    ...['expectedCost', 'margin'].map((field) =>
+      derived(field, (order) => (order['state'] === 'open' ? ANY : order[field])),
+    ),
+  ],
   stores: [renamed('earlier', 'preexistingOrderRefs'), renamed('chosen', 'orderRefsToImport')],
-  orders: [renamed('source.told', 'readyWrittenBack')],
+  // `/orders` shows that they keep their cost, and `migrate-orders.test.ts` checks the prints.
+  orders: [
+    renamed('source.told', 'readyWrittenBack'),
+    ...['fromStock', 'printed', 'spare', 'coming', 'printCost', 'stockCost'].map((field) =>
+      dropped(`items.${field}`),
+    ),
+    ...['fixedCost', 'toSlice'].map((field) => unchecked(`items.${field}`)),
+    set('rejects', []),
+  ],
+  jobs: [set('coveredParts', 0), set('coveredBy', [])],
 };
 
 /** By released format, what the next one has changed. Add to the last one whenever you extend the migration. */

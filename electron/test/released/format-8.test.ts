@@ -88,6 +88,7 @@ it('still runs the print on the self-clearing printer, and books it to its order
 
   expect(await shop.workstation.execute({ type: 'job.finish', id: 'J-0210' })).toMatchObject({ ok: true });
 
+  await run({ type: 'printer.clear', id: 'Voron-24', after: 'P-0205' });
   expect(await get('/orders/O-0006')).toMatchObject({ wantedParts: 4, goodParts: 2 });
   expect(await get('/spools/S-0013')).toMatchObject({ remainingMg: remainingMg - 700, reservedMg: 0 });
 });
@@ -108,6 +109,7 @@ it('finishes an open order, and then the minimum stock, in the colour that they 
   const print = async (id: string) => {
     await run({ type: 'job.start', id, printer: 'X1C', spool: 'red', cleared: true });
     await run({ type: 'job.finish', id });
+    await run({ type: 'printer.clear', id: 'X1C' });
   };
   await print('J-0209');
   expect(await get('/orders/O-0005')).toMatchObject({ state: 'ready', goodParts: 6 });
@@ -123,7 +125,7 @@ it('finishes an open order, and then the minimum stock, in the colour that they 
 
 it('fills a new order from the restored stock, and takes back a part of an old print', async () => {
   await run({ type: 'order.create', id: 'new', customer: 'Ada', lines: [{ sku: 'CLIPS', quantity: 2 }] });
-  expect(await get('/orders/new')).toMatchObject({ state: 'ready', partsFromStock: 4 });
+  expect(await get('/orders/new')).toMatchObject({ state: 'ready', goodParts: 4 });
   await run({ type: 'job.reject', id: 'J-0205', parts: 1, reason: 'Warped' });
   expect(await get('/parts/PT-0001')).toMatchObject({ stock: [], printed: 6 });
 });

@@ -44,8 +44,11 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
   const lastProgressOf = ({ id, printer }: Machine) =>
     Math.max(printer.history.at(-1)?.startedAt ?? began, operator.requeuedAt.get(id) ?? began);
 
+  // Another order's spares can fill an order while its own plate is still printing.
+  const isStill = () => farm.runs.every(({ state }) => !['preparing', 'printing', 'paused'].includes(state));
+
   async function work(): Promise<void> {
-    while (!failure && !(isOver() && sales.isAllDelivered && operator.isIdle)) {
+    while (!failure && !(isOver() && sales.isAllDelivered && operator.isIdle && isStill())) {
       const isSelling = sales.orderedPlates < prints;
       if (isSelling) await sales.topUp();
       await operator.round();

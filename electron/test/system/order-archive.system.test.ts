@@ -50,6 +50,7 @@ beforeAll(async () => {
       await run({ type: 'job.start', id, printer: 'P1', spool: 'S1', cleared: true });
       await run({ type: 'job.finish', id });
     }
+    await run({ type: 'printer.clear', id: 'P1' });
     await run(deliver(n));
   }
 }, 120_000);

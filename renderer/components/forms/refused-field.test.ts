@@ -178,6 +178,8 @@ const CASES: {
   notProfile: [[job, { code: 'notProfile', params: { name: 'Lid' } }, null]],
   fileIsProfile: [[job, { code: 'fileIsProfile', params: { name: 'Lid' } }, null]],
   partFileDeleted: [[job, { code: 'partFileDeleted', params: { name: 'Lid' } }, null]],
+  notHeld: [[new Set(['badParts']), { code: 'notHeld', params: { order: 'O-1', held: 2 } }, 'badParts']],
+  covered: [[job, { code: 'covered', params: { job: 'J-1', printer: 'P1' } }, null]],
   ownedJob: [[new Set(['parts']), { code: 'ownedJob', params: { job: 'J-1' } }, 'parts']],
   lastCopies: [[job, { code: 'lastCopies', params: { name: 'lid.gcode' } }, null]],
   forbidden: [[job, { code: 'forbidden', params: { permission: 'jobs.manage' } }, null]],

@@ -36,6 +36,7 @@ function candidateOf(refusal: Refusal): string | null {
     case 'tooManyPlates':
       return 'parts';
     case 'tooManyRejects':
+    case 'notHeld':
       return 'badParts';
     case 'tooFewCopies':
       return 'copies';

@@ -1,7 +1,7 @@
 /** The cells of a job's row. */
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Column } from '../../components/data-table.tsx';
@@ -120,10 +120,10 @@ export function jobColumns(
 
 function Parts({ job }: JobProps) {
   const { t, number } = useTranslator();
-  const { goodParts, rejectedParts, failed } = job;
+  const { rejectedParts, failed } = job;
   return (
     <>
-      <p>{t('jobs.copies', { done: number(goodParts), copies: number(partsOf(job)) })}</p>
+      <p>{t('jobs.copies', { done: number(suppliedParts(job)), copies: number(partsOf(job)) })}</p>
       <p className="job-detail">
         {/* A rejected plate also counts as a failed print. */}
         {rejectedParts > 0
@@ -137,13 +137,13 @@ function Parts({ job }: JobProps) {
 export function JobWeight({ job }: JobProps) {
   const { roundedWeight } = useTranslator();
   const totals = useTotals(job);
-  return totals && roundedWeight(totals.weightMg);
+  return totals && totals.plates > 0 && roundedWeight(totals.weightMg);
 }
 
 function PrintTime({ job }: JobProps) {
   const { printTime } = useTranslator();
   const ms = useTotals(job)?.ms ?? null;
-  return ms !== null && printTime(ms);
+  return ms !== null && ms > 0 && printTime(ms);
 }
 
 function Byline({ job }: JobProps) {

@@ -2,7 +2,7 @@
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatObstacle } from '#shared/dispatch/messages.ts';
 import type { Outlook } from '#shared/dispatch/outlook.ts';
-import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
+import { awaitsApproval, isCovered } from '#shared/domain/jobs/schema.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -17,13 +17,19 @@ export type Waiting = Readonly<{
   tone: 'trouble' | 'task' | 'ready' | 'quiet';
 }>;
 
+/** The last of the plates that a job waits for. */
+export function coveringPrint({ prints }: Pick<Shop, 'prints'>, { coveredBy }: Job) {
+  const all = coveredBy.flatMap((id) => prints.get(id) ?? []);
+  return all.findLast(({ outcome }) => outcome === 'running') ?? all.at(-1);
+}
+
 /**
  * @param outlook null until the forecast knows the job
  * @param start how it would start on a free printer, if the planner gives it one next
  */
 export function waitingFor(
   translator: Translator,
-  shop: Pick<Shop, 'printers' | 'spools' | 'filaments'>,
+  shop: Pick<Shop, 'printers' | 'prints' | 'spools' | 'filaments'>,
   job: Job,
   outlook: Pick<Outlook, 'obstacle' | 'next'> | null,
   start: StartOption | null,
@@ -33,6 +39,14 @@ export function waitingFor(
   const say = (tone: Waiting['tone'], text: string, detail = ''): Waiting => ({ text, detail, tone });
   // The records come first, since the forecast lags behind them.
   if (awaitsApproval(job)) return say('task', t('account.approval.pending'));
+  if (isCovered(job)) {
+    const print = coveringPrint(shop, job);
+    if (print === undefined) return say('quiet', t('jobs.status.covered'));
+    const { printer, outcome } = print;
+    return outcome === 'running'
+      ? say('quiet', t('jobs.status.shares', { printer }))
+      : say('task', t('jobs.status.plate', { printer }));
+  }
   if (job.held && obstacle?.code !== 'failedStarts') return say('task', t('jobs.onHold'));
   if (obstacle?.code === (job.held ? 'failedStarts' : 'blocked'))
     return say('trouble', formatObstacle(translator, obstacle));

@@ -57,8 +57,8 @@ function Figures({ estimate, now }: EstimateProps) {
   const translator = useTranslator();
   const { t, number, roundedWeight } = translator;
   const { cost, money } = useReportFormats(useShopSetting('currency'));
-  const { summary, toBuy, makesLate } = estimate;
-  const { margin, fromStock, suggestedPrice } = summary;
+  const { summary, fromStock, toBuy, makesLate } = estimate;
+  const { margin, suggestedPrice } = summary;
   const hasSpools = useReplica(({ tables }) => keepsSpools(tables));
   const none = t(estimate.order.items.some((item) => item.toSlice) ? 'reports.unknown' : 'estimate.nothing');
   return (

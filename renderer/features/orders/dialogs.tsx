@@ -7,6 +7,7 @@ import { CancelOrder } from './cancel-order.tsx';
 import { DeclineOrder } from './decline-order.tsx';
 import { OrderForm } from './form/order-form.tsx';
 import { PrintPackingSlip } from './packing-slip.tsx';
+import { RejectOrderParts } from './reject-order-parts.tsx';
 
 /** Like `recordDialog`, for what can still be done with an archived order. */
 function orderDialog(Form: FunctionComponent<{ order: Order }>) {
@@ -24,5 +25,6 @@ export const ORDER_DIALOGS = {
   'order.edit': orderDialog(OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.decline': recordDialog('order', DeclineOrder),
+  'order.reject': orderDialog(RejectOrderParts),
   'order.slip': orderDialog(PrintPackingSlip),
 };

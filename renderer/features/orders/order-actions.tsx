@@ -1,4 +1,4 @@
-import { CircleSlash, Download, ListPlus, Pencil, Printer, Truck } from 'lucide-react';
+import { CircleSlash, Download, ListPlus, PackageX, Pencil, Printer, Truck } from 'lucide-react';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
 import type { OrderSummary } from '#shared/domain/orders/summary.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
@@ -47,6 +47,12 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
     needs: 'data.export',
     run: () => save({ order: id }),
   };
+  const reject: MenuAction = {
+    label: t('parts.reject.action'),
+    icon: <PackageX size={15} />,
+    needs: 'order.reject',
+    run: () => openDialog({ form: 'order.reject', id }),
+  };
   const cancel: MenuAction = {
     label: t('orderScreens.cancel.action'),
     icon: <CircleSlash size={15} />,
@@ -59,7 +65,7 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
   return {
     next: [...(state === 'ready' ? [deliver] : []), ...(isStalled ? [requeue] : [])],
     usual: state === 'cancelled' ? [edit] : [edit, slip],
-    rare: isActive(order) ? [csv, cancel] : [csv],
+    rare: [csv, ...(summary.good > 0 ? [reject] : []), ...(isActive(order) ? [cancel] : [])],
   };
 }
 

@@ -18,11 +18,12 @@ export function ProductsScreen() {
   const products = useTable('products');
   const shop = useCatalogue();
   const jobs = useTable('jobs');
+  const prints = useTable('prints');
   const typed = useFilters((filters) => filters.products);
   const filter = useDeferredValue(typed);
   const rows = useMemo(
-    () => findProducts({ ...shop, products, jobs }, filter),
-    [shop, products, jobs, filter],
+    () => findProducts({ ...shop, products, jobs, prints }, filter),
+    [shop, products, jobs, prints, filter],
   );
   if (products.size === 0)
     return (

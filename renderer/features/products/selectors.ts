@@ -1,5 +1,6 @@
 /** The stock of products, and the rows of their list. */
-import type { Shop } from '#shared/domain/model.ts';
+import { jobPartsOn } from '#shared/domain/jobs/parts.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
 import { inColour, inEachColour } from '#shared/domain/orders/choices.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
@@ -48,11 +49,18 @@ const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
   ),
 );
 
-function rowOf(shop: Catalogue & Pick<Shop, 'jobs'>, product: Product): ProductRow {
+/** The job's good parts that are still on a printer. */
+const uncollectedParts = ({ prints }: Pick<Shop, 'prints'>, { id, coveredBy }: Job) =>
+  sumBy(
+    coveredBy.flatMap((print) => prints.get(print) ?? []),
+    (print) => (print.job === id ? jobPartsOn(print) : 0),
+  );
+
+function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product): ProductRow {
   const comingOf = (part: string): Stock =>
-    (stockJobsByPart(shop.jobs).get(part) ?? []).map(({ materials, parts, goodParts }) => ({
-      ...madeOf(materials),
-      quantity: Math.max(0, (parts ?? 0) - goodParts),
+    (stockJobsByPart(shop.jobs).get(part) ?? []).map((job) => ({
+      ...madeOf(job.materials),
+      quantity: Math.max(0, (job.parts ?? 0) - job.goodParts + uncollectedParts(shop, job)),
     }));
   const unitsOf = (variants: readonly Variant[]): Units => {
     const stock = unitsInStock(shop, variants);
@@ -105,7 +113,7 @@ const COMPARE: Readonly<Record<ProductColumn, (a: ProductRow, b: ProductRow) => 
 
 /** Each word of the search must be in a SKU, the name, a colour or a part's name. */
 export function findProducts(
-  shop: Catalogue & Pick<Shop, 'products' | 'jobs'>,
+  shop: Catalogue & Pick<Shop, 'products' | 'jobs' | 'prints'>,
   { search, retired, order }: ProductFilter,
 ): ProductRow[] {
   const words = search.toLowerCase().split(/\s+/);

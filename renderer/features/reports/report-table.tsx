@@ -1,4 +1,4 @@
-import { FIGURES, type Figures, GROUPINGS, type Report } from '#shared/contract/reports.ts';
+import { FIGURES, type Figures, GROUPINGS, type Report, STOCK_ROW } from '#shared/contract/reports.ts';
 import { SortHeader } from '../../components/table-controls.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -46,7 +46,9 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
                   {by === 'job' && row.id !== null ? (
                     <a href={routeHref('jobs', row.id)}>{row.name}</a>
                   ) : (
-                    row.name || <span className="muted">{t('reports.unnamed')}</span>
+                    (by === 'customer' && row.id === STOCK_ROW ? t('reports.stock') : row.name) || (
+                      <span className="muted">{t('reports.unnamed')}</span>
+                    )
                   )}{' '}
                   {by === 'job' && <span className="muted">{row.id ?? t('reports.noJob')}</span>}
                 </th>

@@ -82,6 +82,16 @@ const fixture = setupE2e(
   { workstations: 3 },
 );
 
+/** Opens a dialog for order O-1. */
+async function openAfterReload(page: Page, form: string, name: string): Promise<Locator> {
+  const ui = JSON.stringify({ state: { dialog: { form, id: 'O-1' } }, version: 1 });
+  await page.evaluate((text) => sessionStorage.setItem('printraft.ui', text), ui);
+  await page.reload();
+  const dialog = page.getByRole('dialog', { name });
+  await dialog.waitFor();
+  return dialog;
+}
+
 type Fields = Readonly<Record<string, string>>;
 
 /** Distinctive values, by field name. */
@@ -309,16 +319,16 @@ const FORMS: {
   'order.decline': {
     title: 'Decline the order of Grace?',
     // Only a submitter's model offers it, so it is opened as after a reload.
-    async open(page) {
-      const ui = JSON.stringify({ state: { dialog: { form: 'order.decline', id: 'O-1' } }, version: 1 });
-      await page.evaluate((text) => sessionStorage.setItem('printraft.ui', text), ui);
-      await page.reload();
-      const dialog = page.getByRole('dialog', { name: 'Decline the order of Grace?' });
-      await dialog.waitFor();
-      return dialog;
-    },
+    open: (page) => openAfterReload(page, 'order.decline', 'Decline the order of Grace?'),
     refused: {},
     expectedError: null,
+  },
+  'order.reject': {
+    title: 'Reject parts for Grace',
+    // Only an order with parts offers it.
+    open: (page) => openAfterReload(page, 'order.reject', 'Reject parts for Grace'),
+    refused: { badParts: '2' },
+    expectedError: /has only 0 of these parts/,
   },
   'product.create': {
     title: 'New product',

@@ -97,6 +97,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
       ([id, material]): CommandInput[] => [
         { type: 'job.start', id, printer: material, spool: material, anyway: true, cleared: true },
         { type: 'job.finish', id },
+        { type: 'printer.clear', id: material },
       ],
     ),
   );

@@ -17,7 +17,7 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { holdFields, isOwned, jobFields, waitingCopies } from './schema.ts';
+import { holdFields, isOwned, jobFields, staysOpen, waitingCopies } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import { copyMgOn, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
@@ -175,7 +175,7 @@ export const repeatJob = command(
     const job = withCurrentPlate(draft, original);
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
-    const copies = resolveCopies({ ...amount, parts }, job);
+    const copies = resolveCopies({ ...amount, parts }, { ...job, coveredParts: 0 });
     if (typeof copies !== 'number') return refuse(copies);
     const inputs = { ...job, copies, parts, priority, dueAt: null };
     const queued = { ...job, priority, id: '', orderDueAt: null, rank: newRank(meta) };
@@ -232,8 +232,10 @@ export function unassignSpools(
 const changedFields = (fields: Partial<Job>, job: Job) =>
   fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
 
-const wantsMore = (job: Job, { parts = job.parts }: Partial<Pick<Job, 'parts'>>) =>
-  (parts ?? Infinity) > (job.parts ?? Infinity);
+const isResized = (
+  job: Job,
+  { parts = job.parts, copies = job.copies }: Partial<Pick<Job, 'parts' | 'copies'>>,
+) => parts !== job.parts || copies !== job.copies;
 
 export const editJob = command(
   {
@@ -248,7 +250,7 @@ export const editJob = command(
     if (denied !== null) return denied;
     const ordersQueue = actorCan(draft, meta, 'jobs.manage');
     if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
-    if (isOwned(job) && wantsMore(job, body)) return refuse({ code: 'ownedJob', params: { job: id } });
+    if (isOwned(job) && isResized(job, body)) return refuse({ code: 'ownedJob', params: { job: id } });
     const fields = resolveFiles(draft, body, job);
     if ('code' in fields) return refuse(fields);
     const materials = resolveMaterials(fields, job);
@@ -324,7 +326,8 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
   adjustOpenJobs(draft, edited.printer, 1);
   // An undo may bring back colours from before the shop's setting changed.
   draft.put('jobs', followShop(draft, edited));
-  if (waitingCopies(edited) === 0 && edited.running === 0) closeJob(draft, edited, 'Done', at);
+  if (waitingCopies(edited) === 0 && edited.running === 0 && !staysOpen(edited))
+    closeJob(draft, edited, 'Done', at);
   return accept(job.id);
 }
 
@@ -371,6 +374,13 @@ export function jobForTransition(
 
 /** Completes a job that has no running or waiting copies. */
 export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
-  draft.put('jobs', { ...releaseColours(draft, job), status, runningParts: 0, held: false, completedAt: at });
+  draft.put('jobs', {
+    ...releaseColours(draft, job),
+    status,
+    runningParts: 0,
+    coveredBy: [],
+    held: false,
+    completedAt: at,
+  });
   adjustOpenJobs(draft, job.printer, -1);
 }

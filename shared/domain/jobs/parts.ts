@@ -6,8 +6,9 @@ import { sumBy } from '../../lib/arrays.ts';
 import type { Job, Print } from '../model.ts';
 import { Copies, MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
+import { staysOpen, waitingCopies } from './schema.ts';
 
-type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'>;
+type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick<Job, 'coveredParts'>>;
 
 export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
@@ -29,10 +30,12 @@ export const expectedParts = (job: Job, prints: readonly Print[]) =>
   startedParts(prints) + (job.copies - startedPlates(prints)) * job.partsPerPlate;
 
 /** The number of plates that the job needs in all, given its prints so far. */
-export function requiredCopies({ copies, parts, partsPerPlate }: Amount, prints: readonly Print[]): number {
-  return parts === null
-    ? copies
-    : startedPlates(prints) + platesNeeded(parts - startedParts(prints), partsPerPlate);
+export function requiredCopies(amount: Amount, prints: readonly Print[]): number {
+  const { copies, parts, partsPerPlate, coveredParts = 0 } = amount;
+  if (parts === null) return copies;
+  const plates =
+    startedPlates(prints) + platesNeeded(parts - coveredParts - startedParts(prints), partsPerPlate);
+  return Math.max(plates, Math.min(1, coveredParts));
 }
 
 /**
@@ -45,7 +48,10 @@ export function resolveCopies(
   prints: readonly Print[] = [],
 ): number | Refusal {
   const { parts = base.parts, partsPerPlate = base.partsPerPlate } = given;
-  const copies = requiredCopies({ copies: given.copies ?? base.copies, parts, partsPerPlate }, prints);
+  const copies = requiredCopies(
+    { ...base, copies: given.copies ?? base.copies, parts, partsPerPlate },
+    prints,
+  );
   if (!Copies.safeParse(copies).success) return { code: 'tooManyPlates', params: { copies } };
   return (given.copies ?? copies) === copies ? copies : { code: 'partsConflict', params: { copies } };
 }
@@ -57,7 +63,7 @@ export function resolveCopies(
 export function countParts(job: Job, prints: readonly Print[], at: number): Job {
   const counted = {
     ...job,
-    // A job that has only substitutes, and is to make nothing more, counts their plates.
+    // A job that has given up all its parts counts its plates.
     parts: job.parts === 0 ? null : job.parts,
     goodParts: sumBy(prints, jobPartsOn),
     runningParts: sumBy(prints, runningPartsOn),
@@ -65,7 +71,7 @@ export function countParts(job: Job, prints: readonly Print[], at: number): Job 
   };
   if (job.status === 'Cancelled') return counted;
   const copies = Math.min(MAX_COPIES, requiredCopies(job, prints));
-  return job.done < copies
+  return staysOpen(job) || job.running + waitingCopies({ ...counted, copies }) > 0
     ? { ...counted, copies, status: job.running > 0 ? 'Running' : 'Queued', completedAt: null }
     : { ...counted, copies, status: 'Done', held: false, completedAt: job.completedAt ?? at };
 }

@@ -209,6 +209,16 @@ export const jobFields = {
   runningParts: managed(Count.default(0), { derived: true }),
   /** Parts that were printed and not rejected. */
   goodParts: managed(Count.default(0), { derived: true, csv: ['Good parts'] }),
+  coveredParts: managed(Count.default(0), {
+    description:
+      "For an order or for stock: how many of its `parts` come from other jobs' plates, so that it does not print them.",
+    derived: true,
+  }),
+  coveredBy: managed(z.array(z.string()).default([]), {
+    description:
+      "The prints that it waits for, besides its own running ones: other jobs', and those that have yet to be cleared.",
+    derived: true,
+  }),
   rejectedParts: managed(Count.default(0), { csv: ['Rejected parts'], exportOnly: true }),
   /** The most recently started print. */
   print: managed(z.string().nullable().default(null), { derived: true }),
@@ -231,16 +241,30 @@ export const jobFields = {
 /** A request to print one or more copies of a file. */
 export type Job = RecordOf<typeof jobFields>;
 
-export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
+/** The parts that a job which counts them has neither started nor been promised. */
+const toPrint = ({ parts, goodParts, runningParts, coveredParts }: Job) =>
+  Math.max(0, (parts ?? 0) - goodParts - runningParts - coveredParts);
+
+/** `copies` is at least 1, even if other plates make all the parts. */
+export const waitingCopies = (job: Job) =>
+  job.coveredParts > 0 && toPrint(job) === 0 ? 0 : job.copies - job.done - job.running;
+
+/** Whether an open job has nothing to print, and only waits for plates to finish or to be cleared. */
+export const isCovered = (job: Job) => job.coveredBy.length > 0 && waitingCopies(job) === 0;
 
 /** The parts that the job has yet to start. */
 export const waitingParts = (job: Job) =>
-  job.parts === null
-    ? waitingCopies(job) * job.partsPerPlate
-    : Math.max(0, job.parts - job.goodParts - job.runningParts);
+  job.parts === null ? waitingCopies(job) * job.partsPerPlate : toPrint(job);
+
+/** A job's good parts. Once it is done, they include those from other jobs' plates. */
+export const suppliedParts = (job: Pick<Job, 'goodParts' | 'coveredParts' | 'status'>) =>
+  job.goodParts + (job.status === 'Done' ? job.coveredParts : 0);
 
 /** Whether an order or a minimum stock decides how many parts the job prints. */
 export const isOwned = ({ order, stockKey }: Job) => order !== null || stockKey !== null;
+
+/** Such a job is not done with its last plate, but once its order or its stock has the parts. */
+export const staysOpen = (job: Job) => isOwned(job) && job.completedAt === null;
 
 export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.completedAt === null;
 

@@ -60,6 +60,15 @@ it('follows a job, and ignores refusals and undo', () => {
   expect(new Set(eventsOf(shop).map(({ id }) => id)).size).toBe(5);
 });
 
+it("says where an order's job was done, once its plate is cleared", () => {
+  const shop = new OrderShop().do(
+    save({ events: ['job.finished'] }),
+    order('O', [{ fileId: BOX, quantity: 1 }]),
+  );
+  expect(eventsOf(shop.start('J-0001').do({ type: 'job.finish', id: 'J-0001' }))).toEqual([]);
+  expect(eventsOf(shop.clear())).toMatchObject([{ data: { job: { id: 'J-0001' }, printer: { id: 'P1' } } }]);
+});
+
 it('says once that an order is ready', () => {
   const shop = new OrderShop().do(
     save({ events: ['order.ready'] }),

@@ -91,13 +91,19 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
     if (table === 'orders') consequences.push(...orderEvents(draft, entity));
     if (table === 'spools') consequences.push(...spoolEvents(draft, entity));
   }
-  // A job is done on the printer that made its last copy.
   const located = consequences.map((event) => {
-    const last =
-      event.type === 'job.finished' && prints.find(({ data }) => data.job?.id === event.data.job?.id);
-    return last ? { ...event, data: { ...event.data, printer: last.data.printer } } : event;
+    const printer = event.type === 'job.finished' && finishedOn(draft, event.data.job?.id, prints);
+    return printer ? { ...event, data: { ...event.data, printer } } : event;
   });
   return [...prints, ...located];
+}
+
+/** A job is done on the printer that made its last copy, or whose plate it has waited for. */
+function finishedOn(draft: Draft, job: string | undefined, prints: readonly NewEvent[]) {
+  const awaited = draft.get('prints', draft.original('jobs', job)?.coveredBy.at(-1));
+  const printer = draft.get('printers', awaited?.printer);
+  const own = prints.find(({ data }) => data.job?.id === job);
+  return own?.data.printer ?? (printer && { id: printer.id, name: printer.name });
 }
 
 export const summariseJob = ({ id, name, file, customer, copies, done }: Job) => ({

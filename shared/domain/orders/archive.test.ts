@@ -51,11 +51,11 @@ describe('an archived order', () => {
 
   it('books a print that was still running when it was cancelled', () => {
     const shop = archived(new OrderShop().do(lids()).start(J1).do({ type: 'order.cancel', id: 'O' }));
-    expect(shop.do({ type: 'job.finish', id: J1 }).stock()).toBe(4);
-    expect(shop.order('O').items).toMatchObject([{ spare: 4, coming: 0 }]);
+    expect(shop.finish(J1).stock()).toBe(4);
+    expect(shop.order('O').items).toMatchObject([{ held: [] }]);
   });
 
-  it("follows a corrected print's cost", () => {
+  it("follows a corrected print's cost while that lacks a rate", () => {
     const shop = archived().do({ type: 'print.correct', id: 'P-0001', usage: [{ tool: 0, usedMg: 50_000 }] });
     expect(shop.order('O').cost.cents).toBe(100);
   });
@@ -73,7 +73,8 @@ describe('an archived order', () => {
     archived(shop)
       .do({ type: 'part.merge', id: 'PT-0002', parts: ['PT-0001'] })
       .undo(cancellation);
-    expect(shop.orders.get('O')).toMatchObject({ state: 'open', items: [{ part: 'PT-0002', coming: 4 }] });
+    expect(shop.orders.get('O')).toMatchObject({ state: 'open', items: [{ part: 'PT-0002' }] });
+    expect(shop.openJobs()).toMatchObject([{ part: 'PT-0002', parts: 4 }]);
   });
 
   it('is refused for its state, not as unknown', () => {

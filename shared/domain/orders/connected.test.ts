@@ -22,7 +22,9 @@ function printing(quantity: number): OrderShop {
 }
 
 const end = (shop: OrderShop, outcome: 'done' | 'failed' | 'cancelled', skippedParts = 0) =>
-  shop.do(reportsOf(shop, 'P1').end(outcome, { reading: { usage: [], duration: null, skippedParts } }));
+  shop
+    .do(reportsOf(shop, 'P1').end(outcome, { reading: { usage: [], duration: null, skippedParts } }))
+    .clear();
 
 it('prints a skipped object again, unless a spare covers it', () => {
   expect(end(printing(4), 'done', 1).order('O')).toMatchObject({
@@ -50,10 +52,10 @@ it('follows a corrected outcome in both directions, with its spares in stock', (
   expect(shop.stock()).toBe(0);
 });
 
-it('does not count on a job that is being cancelled, and keeps its parts if it finishes anyway', () => {
+it('replaces a job that is being cancelled, and keeps its parts if it finishes anyway', () => {
   const shop = printing(8).do({ type: 'job.cancel', id: J1 });
-  expect(shop.order('O').missing).toBe(8);
-  end(shop.do({ type: 'order.requeue', id: 'O' }), 'done');
+  expect(shop.do({ type: 'order.requeue', id: 'O' }).job('J-0002')).toMatchObject({ parts: 8, copies: 2 });
+  end(shop, 'done');
   expect(shop.order('O')).toMatchObject({ good: 4, openJobs: [{ id: 'J-0002', parts: 4 }] });
 });
 
@@ -85,7 +87,7 @@ it('goes on sending a plate that is still needed', () => {
 it('counts an outside print while it is assigned to a job of the order', () => {
   const shop = end(printing(8), 'done').advance(60_000);
   shop.do(reportsOf(shop, 'P1').run(true)).advance(60_000);
-  shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', filamentUsedMm: 33_500 }));
+  shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', filamentUsedMm: 33_500 })).clear();
   const { cost } = shop.order('O');
   shop.do({ type: 'print.assign', id: 'P-0002', job: J1 });
   expect(shop.order('O')).toMatchObject({ state: 'ready', cost: { cents: (cost.cents ?? 0) + 200 } });

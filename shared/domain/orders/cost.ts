@@ -1,15 +1,20 @@
-/** Adds the cost of each print to its order and its part, which keep their totals when the print is archived. */
+/** A part keeps the totals of its prints, and an order costs its parts at their average. */
 import { sumBy } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
 import { isOwned } from '../jobs/schema.ts';
 import type { Job, Part, Print } from '../model.ts';
+import { getPart } from '../parts/plates.ts';
+import { countOf, type Stock } from '../parts/stock.ts';
+import { storePrint } from '../prints/assignment.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
-import { addCost, type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
-import { isSameValue } from '../canonical.ts';
+import { partMadeBy } from '../prints/substitutes.ts';
+import { addCost, type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { getPart } from '../parts/plates.ts';
+import { goodPartsOf, type OrderItem } from './schema.ts';
 
 export const MILLICENTS_PER_CENT = 1_000;
 
@@ -20,9 +25,28 @@ export function shareOf({ millicents, gaps }: BookedCost, count: number, of: num
   return of === 0 ? { millicents: 0, gaps: 1 } : { millicents: Math.round((millicents * count) / of), gaps };
 }
 
-/** What `count` parts from stock cost, at the average of all that were printed. */
-export const stockCostOf = (part: Part | undefined, count: number) =>
-  shareOf(part?.printCost ?? NO_COST, count, part?.printed ?? 0);
+/** What the parts that an item holds have cost. */
+export const costOfItem = (item: OrderItem, part: Part | undefined): BookedCost =>
+  addCost(
+    item.fixedCost,
+    shareOf(part?.printCost ?? NO_COST, goodPartsOf(item) - item.fixedCost.parts, part?.printed ?? 0),
+  );
+
+/** Stops the item's cost from following its part's. One that lacks a price goes on following, so that it can get one. */
+export function withFixedCost(draft: Draft, item: OrderItem): OrderItem {
+  const cost = costOfItem(item, getPart(draft, item.part));
+  return cost.gaps > item.fixedCost.gaps
+    ? item
+    : { ...item, fixedCost: { ...cost, parts: goodPartsOf(item) } };
+}
+
+/** The item with fewer parts. Those that it loses take their cost with them. */
+export function withHeld(item: OrderItem, held: Stock): OrderItem {
+  const { fixedCost } = item;
+  const parts = countOf(held);
+  if (parts >= fixedCost.parts) return { ...item, held };
+  return { ...item, held, fixedCost: { ...shareOf(fixedCost, parts, fixedCost.parts), parts } };
+}
 
 /** The job, even if it is archived, provided that it prints for an order or for stock. */
 export function findOwnedJob(draft: Draft, id: Id | null): Job | undefined {
@@ -44,31 +68,37 @@ function costOf(draft: Draft, print: Print, job: Job): BookedCost | null {
   };
 }
 
-function charge(draft: Draft, job: Job | undefined, cost: BookedCost | null, sign: 1 | -1): void {
-  if (job === undefined || cost === null) return;
-  const part = getPart(draft, job.part);
-  if (part !== undefined) edit(draft, 'parts', part.id, { printCost: addCost(part.printCost, cost, sign) });
-  const order = draft.get('orders', job.order);
-  if (order === undefined) return;
-  const items = order.items.map((item) =>
-    item.jobs.includes(job.id) ? { ...item, printCost: addCost(item.printCost, cost, sign) } : item,
-  );
-  edit(draft, 'orders', order.id, { items });
+/** Changes the number of good parts among which a part's cost is shared. */
+export function countPrinted(draft: Draft, id: Id | null, count: number): void {
+  const part = getPart(draft, id);
+  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + count) });
+}
+
+function charge(draft: Draft, print: Print, sign: 1 | -1): void {
+  const job = findOwnedJob(draft, print.job);
+  const part = getPart(draft, job?.part ?? null);
+  if (job === undefined || part === undefined || print.bookedCost === null) return;
+  // After a split, the totals stay with the old part.
+  const { millicents, gaps } = addCost(part.printCost, print.bookedCost, sign);
+  edit(draft, 'parts', part.id, {
+    printCost: { millicents: Math.max(0, millicents), gaps: Math.max(0, gaps) },
+  });
+  countPrinted(draft, partMadeBy(draft, print, job), sign * goodPartsOn(print));
 }
 
 /**
- * Replaces what was booked for a print with what it costs now.
+ * Replaces what a print has added to its part's totals with what it costs and has made now.
  * @param before the print before the command, unless it is new
  */
-export function bookCost(draft: Draft, id: Id, before: Print | undefined): void {
-  const print = draft.getLiveOrArchived('prints', id);
-  if (print === undefined) return;
+export function bookCost(draft: Draft, print: Print, before: Print | undefined): Print {
   const job = findOwnedJob(draft, print.job);
-  const bookedCost = job === undefined ? null : costOf(draft, print, job);
-  if (before !== undefined && before.bookedCost !== null)
-    charge(draft, findOwnedJob(draft, before.job), before.bookedCost, -1);
-  charge(draft, job, bookedCost, 1);
-  if (isSameValue(bookedCost, print.bookedCost)) return;
-  if (draft.get('prints', id) === undefined) draft.updateArchived('prints', print, { ...print, bookedCost });
-  else draft.put('prints', { ...print, bookedCost });
+  const next = { ...print, bookedCost: job === undefined ? null : costOf(draft, print, job) };
+  const totalsOf = (one?: Print) =>
+    one?.bookedCost && [one.job, one.bookedCost, one.substitute, goodPartsOn(one)];
+  if (!isSameValue(totalsOf(before) ?? null, totalsOf(next) ?? null)) {
+    charge(draft, next, 1);
+    if (before !== undefined) charge(draft, before, -1);
+  }
+  if (!isSameValue(next.bookedCost, print.bookedCost)) storePrint(draft, next);
+  return next;
 }

@@ -102,3 +102,120 @@ describe('an order', () => {
     expect(shop.openJobs()).toMatchObject([{ order: null, parts: 3 }]);
   });
 });
+
+describe('bad and missing parts', () => {
+  it('prints failed and rejected parts again', () => {
+    const shop = new OrderShop().do(lids(4)).start(J1).do({ type: 'job.fail', id: J1 });
+    shop.start(J1).finish(J1, { badParts: 1 });
+    expect(shop.order('O')).toMatchObject({ state: 'open', good: 3, missing: 0 });
+    shop.printPlates(J1).do({ type: 'job.reject', id: J1, parts: 3, reason: 'Warped' });
+    expect(shop.order('O')).toMatchObject({ state: 'ready', good: 4 });
+    shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Warped' });
+    expect(shop.order('O')).toMatchObject({ state: 'open', good: 3, missing: 0, readyAt: null });
+  });
+
+  it('reopens a delivered order, unless the rejection is undone', () => {
+    const shop = new OrderShop().do(lids(4)).printPlates(J1).do({ type: 'order.deliver', id: 'O' });
+    shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Returned' });
+    expect(shop.order('O').state).toBe('open');
+    expect(shop.undo().order('O').state).toBe('delivered');
+    expect(shop.undo().printPlates(J1).order('O').state).toBe('ready');
+  });
+
+  it('shows parts as missing when their job is cancelled, until they are queued again', () => {
+    const shop = new OrderShop().do(lids(8)).start(J1).do({ type: 'job.cancel', id: J1 });
+    expect(shop.do({ type: 'order.edit', id: 'O', note: 'Call' }).order('O').missing).toBe(8);
+    expect(shop.do({ type: 'order.requeue', id: 'O' }).order('O').missing).toBe(0);
+    expect(shop.openJobs()).toMatchObject([{ parts: 8 }]);
+  });
+
+  it('holds a job whose failed plate is not to be repeated, and lets nobody shrink it', () => {
+    const shop = new OrderShop().do(lids(8)).start(J1).do({ type: 'job.fail', id: J1, retry: false });
+    expect(shop.openJobs()).toMatchObject([{ parts: 8, copies: 2, held: true }]);
+    expect(shop.refusal({ type: 'job.edit', id: J1, parts: 3 })).toMatchObject({ code: 'ownedJob' });
+  });
+
+  it('prints nothing twice if the cancellation is undone after that', () => {
+    const shop = new OrderShop().do(lids(8), { type: 'job.cancel', id: J1 });
+    const cancellation = String(shop.archive.activity.length);
+    shop.do({ type: 'order.requeue', id: 'O' }).undo(cancellation);
+    expect(shop.openJobs()).toMatchObject([{ id: J1, parts: 8 }]);
+    expect(shop.refusal({ type: 'job.edit', id: J1, parts: 20 })).toMatchObject({ code: 'ownedJob' });
+  });
+});
+
+describe('editing and cancelling in mid-print', () => {
+  it('drops waiting plates, lets the running one finish, and uses its spares if more are wanted', () => {
+    const shop = new OrderShop().do(lids(12)).start(J1).do(setQuantity(2));
+    expect(shop.job(J1)).toMatchObject({ copies: 1, running: 1 });
+    expect(shop.finish(J1).order('O')).toMatchObject({ state: 'ready', good: 2 });
+    expect(shop.do(setQuantity(4)).order('O')).toMatchObject({ state: 'ready', good: 4 });
+    expect(shop.do(setQuantity(5)).openJobs()).toMatchObject([{ order: 'O', parts: 1 }]);
+  });
+
+  it('grows the job that is printing', () => {
+    const shop = new OrderShop().do(lids(2)).start(J1).do(setQuantity(9));
+    expect(shop.openJobs()).toMatchObject([{ id: J1, parts: 9, copies: 3 }]);
+  });
+
+  it('replaces a line whose colour changes, and does not reprint the old plate if it fails', () => {
+    const shop = new OrderShop().do(lids(8)).start(J1);
+    shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 8, colour: 'Red' }] });
+    shop.do({ type: 'job.fail', id: J1 });
+    expect(shop.openJobs()).toMatchObject([{ id: 'J-0002', colour: 'Red', parts: 8 }]);
+    expect(shop.order('O')).toMatchObject({ wanted: 8, lines: [{ line: { id: 2, fileId: LID } }] });
+    expect(shop.refusal(setQuantity(1))).toMatchObject({ code: 'noSuchLine' });
+  });
+
+  it('passes on the customer, due date and priority', () => {
+    const shop = new OrderShop().do(lids(4)).printPlates(J1).do(setQuantity(8));
+    shop.do({ type: 'order.edit', id: 'O', customer: 'Grace', dueAt: 6e12, priority: 3 });
+    expect(shop.job('J-0002')).toMatchObject({
+      customer: 'Grace',
+      dueAt: 6e12,
+      orderDueAt: 6e12,
+      priority: 3,
+    });
+    expect(shop.job(J1).customer).toBe('Grace');
+    expect(shop.undo().job('J-0002')).toMatchObject({ customer: 'Ada', dueAt: null, priority: 0 });
+  });
+
+  it.each([
+    [false, 7],
+    [true, 3],
+  ])('returns parts to stock when it is cancelled (stopPrints: %s)', (stopPrints, stock) => {
+    const shop = new OrderShop().do(product(), { type: 'part.count', id: 'PT-0001', stock: 3 });
+    shop.do(order('O', [{ sku: 'LID', quantity: 15 }])).start(J1);
+    shop.do({ type: 'order.cancel', id: 'O', stopPrints });
+    expect(shop.try({ type: 'job.finish', id: J1 }).ok).toBe(!stopPrints);
+    expect([shop.clear().stock(), shop.openJobs(), shop.order('O').state]).toEqual([stock, [], 'cancelled']);
+  });
+});
+
+describe('undo', () => {
+  it('cancels a new order, and brings it back', () => {
+    const shop = new OrderShop().do(product(), { type: 'part.count', id: 'PT-0001', stock: 3 });
+    shop.do(order('O', [{ sku: 'LID', quantity: 5 }])).undo();
+    expect([shop.order('O').state, shop.stock(), shop.openJobs()]).toEqual(['cancelled', 3, []]);
+    expect(shop.undo().order('O')).toMatchObject({ state: 'open', good: 3, missing: 0, cancelledAt: null });
+  });
+
+  it('takes back a delivery', () => {
+    const shop = new OrderShop().do(lids(4)).printPlates(J1).do({ type: 'order.deliver', id: 'O' });
+    expect(shop.undo().order('O')).toMatchObject({ state: 'ready', deliveredAt: null });
+    expect(shop.undo().order('O').state).toBe('delivered');
+  });
+
+  it('brings back a removed line with what was printed for it', () => {
+    const shop = new OrderShop().do(lids(8)).printPlates(J1);
+    shop.do({ type: 'order.edit', id: 'O', lines: [{ fileId: BOX, quantity: 1 }] }).undo();
+    expect(shop.order('O')).toMatchObject({ good: 4, wanted: 8, missing: 0 });
+    expect(shop.openJobs()).toMatchObject([{ fileId: LID, parts: 4 }]);
+  });
+
+  it('reopens an order whose last print was not finished after all', () => {
+    const shop = new OrderShop().do(lids(3)).start(J1).do({ type: 'job.finish', id: J1 }).undo();
+    expect(shop.order('O')).toMatchObject({ state: 'open', good: 0, missing: 0, cost: { cents: 0 } });
+    expect(shop.jobs.size).toBe(1);
+  });
+});

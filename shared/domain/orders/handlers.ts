@@ -13,18 +13,18 @@ import {
   notFound,
   refuse,
 } from '../handler.ts';
-import { cancelJob } from '../prints/handlers.ts';
+import { cancelWithPrints } from '../prints/handlers.ts';
 import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, Note } from '../text.ts';
-import { supplyItem, trySupplyItem } from './items.ts';
-import { asShop, liveJobs } from './jobs.ts';
-import { bySku } from '../state/keys.ts';
+import { supplyItem, trySupplyItem } from './supply.ts';
+import { liveJobs } from './jobs.ts';
+import { byPart, bySku } from '../state/keys.ts';
 import { findByExternalId } from './lookup.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
-import { isActive, missingParts, type Order, orderFields, type OrderItem } from './schema.ts';
+import { isActive, neededParts, type Order, orderFields, type OrderItem } from './schema.ts';
 
 const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
 
@@ -133,8 +133,14 @@ function activeOrder(draft: Draft, id: Id): Order | CommandResult {
 }
 
 /** Whether any of an order is printed or printing, so that its submitter can no longer cancel it. */
-export const isStarted = (order: Order, jobs: readonly Job[]): boolean =>
-  order.items.some(({ printed }) => printed > 0) || jobs.some(({ running }) => running > 0);
+export const isStarted = (jobs: readonly Job[]): boolean =>
+  jobs.some(({ running, done }) => running + done > 0);
+
+/** The prints that other orders for the job's part count on. */
+const sharedPrints = (draft: Draft, { part, order }: Job): Id[] =>
+  draft
+    .find('jobs', byPart(part ?? ''))
+    .flatMap((other) => (other.order === null || other.order === order ? [] : other.coveredBy));
 
 export const cancelOrder = command(
   {
@@ -144,18 +150,23 @@ export const cancelOrder = command(
     sets: ['orders.state'],
   },
   ById.extend({
-    stopPrints: z.boolean().default(false).meta({ description: 'Otherwise, running prints finish.' }),
+    stopPrints: z
+      .boolean()
+      .default(false)
+      .meta({ description: 'Otherwise, running prints finish. One that another order needs always does.' }),
     declineReason: Note.optional().meta({ description: "Declines a submitter's order. It may be empty." }),
   }),
   (draft, { id, stopPrints, declineReason = null }, meta) => {
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
-    if (isStarted(order, jobsOf(draft, order)) && !actorCan(draft, meta, 'jobs.manage'))
-      return forbidden('jobs.manage');
+    const jobs = order.items.flatMap((item) =>
+      item.jobs.flatMap((job) => draft.getLiveOrArchived('jobs', job) ?? []),
+    );
+    if (isStarted(jobs) && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
     edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
-      const result = cancelJob.handle(draft, { id: job.id, used: [] }, meta);
+      const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job));
       if (!result.ok) return result;
     }
     return accept(id);
@@ -183,8 +194,8 @@ export const requeueOrder = command(
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
     for (const job of jobsOf(draft, order)) if (job.held) edit(draft, 'jobs', job.id, holdFields(false));
-    // An item with missing parts is treated as if they had just been ordered.
-    const before = order.items.map((item) => ({ ...item, wanted: item.wanted - missingParts(order, item) }));
+    // An item that lacks parts is treated as if they had just been ordered.
+    const before = order.items.map((item) => ({ ...item, wanted: item.wanted - neededParts(order, item) }));
     return supplyOrder(draft, order, meta, before);
   },
 );
@@ -196,9 +207,8 @@ export function resolveSkusOf(draft: Draft, order: Order, meta: Meta): void {
     [...order.items, ...expanded.flatMap((one) => one.items)],
     expanded.map(({ line }) => line),
   );
-  const options = { isPending: order.needsApproval };
   const supplied = items.map((item, position) =>
-    position < order.items.length ? item : trySupplyItem(draft, order, item, asShop(meta), options),
+    position < order.items.length ? item : trySupplyItem(draft, order, item, meta, order.needsApproval),
   );
   edit(draft, 'orders', order.id, { lines, items: supplied });
 }

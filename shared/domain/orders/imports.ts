@@ -28,6 +28,7 @@ import {
   isActive,
   MAX_ORDER_LINES,
   MAX_PRODUCT_PARTS,
+  NO_FIXED_COST,
   ORDER_STATES,
   orderFields,
   type OrderItem,
@@ -162,12 +163,8 @@ const Item = Choice.extend({
   line: Amount,
   name: Name,
   perUnit: Parts,
-  fromStock: Amount,
-  printed: Amount,
-  spare: Amount,
-  toSlice: z.literal(true).optional(),
-  printCost: Cost,
-  stockCost: Cost,
+  toSlice: Amount.optional(),
+  fixedCost: Cost.extend({ parts: Amount }).default(NO_FIXED_COST),
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });
 
@@ -218,7 +215,6 @@ export const importOrder = command(
       .map((item, position) => ({
         ...item,
         wanted: 0,
-        coming: 0,
         held: heldBy(position, held),
         jobs: adoptJobs(draft, id, item),
       }));
@@ -230,7 +226,7 @@ export const importOrder = command(
       order.items.filter(({ wanted }) => isActive(order) && wanted > 0),
     );
     if (part !== null) return notFound('parts', part);
-    const miscounted = items.find((item) => countOf(item.held) !== item.fromStock + item.printed);
+    const miscounted = items.find((item) => countOf(item.held) < item.fixedCost.parts);
     if (miscounted !== undefined) return refuse({ code: 'miscounted', params: { name: miscounted.name } });
     draft.put('orders', order);
     if (isActive(order)) resolveSkusOf(draft, order, meta);

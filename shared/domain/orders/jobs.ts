@@ -1,8 +1,8 @@
-/** Adds, grows and shrinks the jobs that print for an order or for stock. They all count `parts`. */
-import { sumBy } from '../../lib/arrays.ts';
-import { accept, edit, refuse } from '../handler.ts';
+/** Adds, sizes and closes the jobs that print for an order or for stock. They all count `parts`. */
+import { isSameValue } from '../canonical.ts';
+import { edit, refuse } from '../handler.ts';
 import { closeJob, createJob } from '../jobs/handlers.ts';
-import { expectedParts, resolveCopies } from '../jobs/parts.ts';
+import { countParts } from '../jobs/parts.ts';
 import { releaseWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
 import type { PartChoice } from '../parts/schema.ts';
@@ -19,70 +19,55 @@ export const asShop = (meta: Meta): Meta => ({
   actor: { operator: meta.actor.operator, workstation: meta.actor.workstation },
 });
 
-/** The jobs that are open, and not waiting for their printers to stop so that they can be cancelled. */
+/** Whether the job is open, and not waiting for its printers to stop so that it can be cancelled. */
+export const isLive = (draft: Draft, job: Job) =>
+  job.completedAt === null &&
+  (job.running === 0 || !runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob));
+
 export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
-  ids
-    .flatMap((id) => draft.get('jobs', id) ?? [])
-    .filter((job) => job.completedAt === null)
-    .filter((job) => !runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob));
+  ids.flatMap((id) => draft.get('jobs', id) ?? []).filter((job) => isLive(draft, job));
 
-/** The parts on the plates that are waiting or printing, including spares. */
-export const comingParts = (draft: Draft, jobs: readonly Job[]) =>
-  sumBy(jobs, (job) => expectedParts(job, [...draft.printsOf(job.id)]) - job.goodParts);
-
-/** The good parts that a job still has to print. */
-const owedParts = (draft: Draft, job: Job) =>
-  job.parts === null ? comingParts(draft, [job]) : Math.max(0, job.parts - job.goodParts);
-
-export type JobRequest = Readonly<{
-  choice: PartChoice;
-  inputs: Partial<Pick<Job, 'customer' | 'dueAt' | 'orderDueAt' | 'approval'>> & Pick<Job, 'priority'>;
-  owner: Partial<Pick<Job, 'order' | 'stockKey' | 'submittedBy'>>;
-}>;
-
-/**
- * Makes sure that at least `needed` more parts get printed, by growing the last of `jobs` or adding one.
- * @returns the id of that job, a refusal, or null if there was nothing to do
- */
-export function growJobs(
+export function addJob(
   draft: Draft,
-  jobs: readonly Job[],
-  needed: number,
-  { choice, inputs, owner }: JobRequest,
+  choice: PartChoice,
+  inputs: Partial<Pick<Job, 'customer' | 'dueAt' | 'orderDueAt' | 'approval' | 'priority'>> & {
+    parts: number;
+  },
+  owner: Partial<Pick<Job, 'order' | 'stockKey' | 'submittedBy'>>,
   meta: Meta,
-): CommandResult | null {
-  const lacking = needed - sumBy(jobs, (job) => owedParts(draft, job));
-  if (lacking <= 0) return null;
-  const last = jobs.at(-1);
-  if (last !== undefined) {
-    const parts = last.goodParts + owedParts(draft, last) + lacking;
-    const copies = resolveCopies({ parts }, last, [...draft.printsOf(last.id)]);
-    return typeof copies === 'number' ? replan(draft, last, { ...last, parts }, meta.at) : refuse(copies);
-  }
-  const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs, parts: lacking }).data;
-  if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: lacking } });
+): CommandResult {
+  const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs }).data;
+  if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: inputs.parts } });
   const created = createJob.handle(draft, body, meta);
   return created.ok ? edit(draft, 'jobs', created.id, owner) : created;
 }
 
-/** Drops the waiting plates that `needed` more parts do not call for. Running prints go on. */
-export function shrinkJobs(draft: Draft, jobs: readonly Job[], needed: number): void {
-  const printing = sumBy(jobs, 'runningParts');
-  let unstarted = Math.max(0, needed - printing);
-  for (const job of jobs) {
-    const own = job.runningParts;
-    const share = Math.min(Math.max(0, needed), own + unstarted);
-    if (share < owedParts(draft, job)) setOwedParts(draft, job, share);
-    unstarted = Math.max(0, unstarted + own - comingParts(draft, liveJobs(draft, [job.id])));
-  }
+/** What a job has left to do. Its own finished parts that are still on a printer are `uncollected`. */
+type Task = Readonly<{ lacks: number; uncollected: number; toPrint: number; coveredBy: Id[] }>;
+
+/** Makes the job wait with `toPrint` parts. */
+export function sizeJob(draft: Draft, job: Job, { lacks, uncollected, toPrint, coveredBy }: Task): void {
+  const planned = job.goodParts + job.runningParts + toPrint;
+  const parts = Math.max(job.goodParts - uncollected + lacks, toPrint > 0 ? planned : 1);
+  resize(draft, job, { parts, coveredParts: Math.max(0, parts - planned), coveredBy });
 }
 
-function setOwedParts(draft: Draft, job: Job, owed: number): CommandResult {
-  const parts = job.goodParts + owed;
-  // A running print keeps its job open. If it fails, the job is shrunk again.
-  if (parts > 0 || job.running > 0)
-    return replan(draft, job, { ...job, parts: Math.max(parts, Math.min(1, job.runningParts)) }, draft.at);
+function resize(draft: Draft, job: Job, size: Pick<Job, 'parts' | 'coveredParts' | 'coveredBy'>): void {
+  const isSame = size.parts === job.parts && size.coveredParts === job.coveredParts;
+  if (!isSame) replan(draft, job, { ...job, ...size }, draft.at);
+  else if (!isSameValue(size.coveredBy, job.coveredBy)) draft.put('jobs', { ...job, ...size });
+}
+
+/**
+ * Ends a job that has nothing left to do. A running print keeps it open.
+ * @param filled how many parts it was for, at most, if they have all arrived. 0 if they are no longer wanted.
+ */
+export function endJob(draft: Draft, job: Job, filled: number): void {
+  const started = job.goodParts + job.runningParts;
+  const parts = Math.max(1, Math.min(job.parts ?? started, filled || started));
+  const size = { parts, coveredParts: Math.max(0, parts - started), coveredBy: [] };
+  if (job.running > 0) return resize(draft, job, size);
   releaseWaiting(draft, job);
-  closeJob(draft, job, 'Cancelled', draft.at);
-  return accept(job.id);
+  if (filled === 0 && job.goodParts === 0) return closeJob(draft, job, 'Cancelled', draft.at);
+  closeJob(draft, countParts({ ...job, ...size }, [...draft.printsOf(job.id)], draft.at), 'Done', draft.at);
 }

@@ -1,7 +1,6 @@
 /** Turns the lines of a command into an order's lines and items. */
 import { z } from 'zod';
 import { omitUndefined } from '../fields.ts';
-import { NO_COST } from '../prints/usage-schema.ts';
 import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -11,7 +10,15 @@ import { choiceOf, type FilePlate, Name, type PartChoice, refOf } from '../parts
 import { madeOf, stockKey } from '../parts/stock.ts';
 import { ChoiceInput, fillInWeight, inColour, resolveChoice, wantedBy } from './choices.ts';
 import { bySku } from '../state/keys.ts';
-import { hasUnknownSku, MAX_ORDER_LINES, type Order, type OrderItem, type OrderLine, Sku } from './schema.ts';
+import {
+  hasUnknownSku,
+  MAX_ORDER_LINES,
+  NO_FIXED_COST,
+  type Order,
+  type OrderItem,
+  type OrderLine,
+  Sku,
+} from './schema.ts';
 
 const Line = ChoiceInput.extend({
   sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),
@@ -47,17 +54,7 @@ type Contents = Pick<Order, 'lines' | 'items'>;
 type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 
 const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
-const NO_PROGRESS = {
-  wanted: 0,
-  fromStock: 0,
-  printed: 0,
-  spare: 0,
-  coming: 0,
-  held: [],
-  jobs: [],
-  printCost: NO_COST,
-  stockCost: NO_COST,
-};
+const NO_PROGRESS = { wanted: 0, held: [], jobs: [], fixedCost: NO_FIXED_COST };
 
 /** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */
 export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine[]): Contents => ({

@@ -2,58 +2,96 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { distinct, sumBy } from '../../lib/arrays.ts';
+import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { SHAPES } from '../entities.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import type { Job, Print } from '../model.ts';
+import { waitingParts } from '../jobs/schema.ts';
+import type { Job, Order, Print } from '../model.ts';
 import { findPart } from '../parts/plates.ts';
 import type { MadeOf, StockEntry } from '../parts/schema.ts';
 import { countOf } from '../parts/stock.ts';
 import { orderLogs, orderLogShop } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
-import { goodPartsOf, hasUnknownSku, isActive, neededParts } from './schema.ts';
+import { Draft } from '../state/draft.ts';
+import { metaOf } from '../testing/meta.ts';
+import { hasUnknownSku, neededParts, type OrderItem } from './schema.ts';
+import { settle } from './settle.ts';
 import { minimumsOf, usableBy } from './stock.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
+const StoredPrint = z.object(SHAPES.prints);
 const StoredJob = z.object(SHAPES.jobs);
 
-const waitingPlates = ({ completedAt, copies, done, running }: Job) =>
-  completedAt === null ? copies - done - running : 0;
-const comingOf = (jobs: readonly Job[]) =>
-  sumBy(jobs, (job) => waitingPlates(job) * job.partsPerPlate + job.runningParts);
+const isOnPrinter = ({ outcome, collectedAt }: Print) => outcome === 'running' || collectedAt === null;
+const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
+const printsOf = (shop: OrderShop, jobs: readonly string[]) =>
+  [...shop.prints.values()].filter(({ job }) => jobs.includes(job ?? ''));
 
-/** No waiting plate could be dropped without falling short. */
-function expectNoSurplusPlate(jobs: readonly Job[], needed: number): void {
-  const last = jobs.findLast((job) => waitingPlates(job) > 0);
-  if (last !== undefined) expect(comingOf(jobs) - last.partsPerPlate).toBeLessThan(needed);
+function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
+  const lacks = neededParts(order, item);
+  expect(lacks).toBeGreaterThanOrEqual(0);
+  const jobs = item.jobs.map((id) => shop.job(id));
+  const open = jobs.filter(({ completedAt }) => completedAt === null);
+  if (lacks === 0)
+    return void expect(open.filter((job) => job.running === 0 || waitingParts(job) > 0)).toEqual([]);
+  // A second job stays open only for its running plate.
+  const [job, ...others] = open;
+  expect(others.filter((one) => one.running === 0 || waitingParts(one) > 0)).toEqual([]);
+  if (job === undefined) return void expect(jobs.some(({ status }) => status === 'Cancelled')).toBe(true);
+  const own = printsOf(shop, [job.id]).filter((print) => isOnPrinter(print) && !print.substitute);
+  const coming = sumBy(own, (print) => partsOn(print) - (print.booked?.gone ?? 0));
+  if (own.every(({ booked }) => booked === null))
+    expect(waitingParts(job) + job.coveredParts).toBe(Math.max(0, lacks - coming));
+  const shared = job.coveredBy.map((id) => shop.print(id));
+  expect(shared.every(isOnPrinter)).toBe(true);
+  expect(sumBy(shared, partsOn)).toBeGreaterThanOrEqual(job.coveredParts);
+  if (job.askedColours.length === 0)
+    expect(
+      countOf(findPart(shop, item.part)?.stock ?? [], usableBy(shop, item, false, shop.products.values())),
+    ).toBe(0);
 }
 
 function checkOrders(shop: OrderShop): void {
   for (const order of shop.orders.values()) {
     StoredOrder.parse(order);
-    for (const item of order.items) {
-      const jobs = item.jobs.map((id) => shop.job(id));
-      const costs = [...shop.prints.values()].flatMap(({ job, bookedCost }) =>
-        item.jobs.some((id) => id === job) ? (bookedCost ?? []) : [],
-      );
-      expect([item.printed + item.spare, countOf(item.held), item.coming, item.printCost.millicents]).toEqual(
-        [sumBy(jobs, 'goodParts'), goodPartsOf(item), comingOf(jobs), sumBy(costs, 'millicents')],
-      );
-      expect(neededParts(order, item)).toBeGreaterThanOrEqual(0);
-      expectNoSurplusPlate(jobs, neededParts(order, item));
-    }
+    for (const item of order.items) checkItem(shop, order, item);
     const lacksParts =
       order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
     if (order.state !== 'cancelled') expect(order.state === 'open').toBe(lacksParts);
   }
 }
 
+/** The plates on the printers are promised once, and nothing waits to be printed while one has a part for it. */
+function checkPlates(shop: OrderShop): void {
+  const started = [...shop.prints.values()].filter(isOnPrinter);
+  const items = [...shop.orders.values()].flatMap((order) => order.items.map((item) => ({ order, item })));
+  const openJobOf = ({ jobs }: OrderItem) =>
+    jobs.map((id) => shop.job(id)).find((job) => job.completedAt === null);
+  const promised = sumBy(items, ({ order, item }) => {
+    const job = openJobOf(item);
+    return job ? Math.max(0, neededParts(order, item) - waitingParts(job)) : 0;
+  });
+  expect(promised).toBeLessThanOrEqual(sumBy(started, partsOn));
+  for (const print of started.filter((one) => !one.substitute && one.booked === null)) {
+    const { part } = shop.job(print.job ?? '');
+    const suits = (item: OrderItem) =>
+      item.part === part &&
+      print.madeOf !== null &&
+      usableBy(shop, item, false, shop.products.values())(print.madeOf);
+    const takers = items.filter(({ item }) => suits(item) || item.jobs.includes(print.job ?? ''));
+    const hasSpares = sumBy(takers, ({ order, item }) => neededParts(order, item)) <= partsOn(print);
+    for (const job of hasSpares ? takers.flatMap(({ item }) => openJobOf(item) ?? []) : [])
+      if (job.askedColours.length === 0) expect(waitingParts(job)).toBe(0);
+  }
+}
+
 function checkStock(shop: OrderShop): void {
   for (const job of shop.jobs.values()) StoredJob.parse(job);
+  for (const print of shop.prints.values()) StoredPrint.parse(print);
   for (const part of shop.parts.values()) {
     StoredPart.parse(part);
     if (part.mergedInto !== null) expect(part.stock).toEqual([]);
@@ -62,12 +100,18 @@ function checkStock(shop: OrderShop): void {
     for (const key of distinct(jobs.map(({ stockKey }) => stockKey ?? ''))) {
       const { choice, quantity = 0 } = minimums.get(key) ?? {};
       const usable = choice ? countOf(part.stock, usableBy(shop, choice, false, shop.products.values())) : 0;
-      expectNoSurplusPlate(
-        jobs.filter(({ stockKey }) => stockKey === key),
-        quantity - usable,
-      );
+      const waiting = sumBy(jobs, (job) => (job.stockKey === key ? waitingParts(job) : 0));
+      expect(waiting).toBeLessThanOrEqual(Math.max(0, quantity - usable));
     }
   }
+}
+
+function expectSettled(shop: OrderShop): void {
+  const draft = new Draft(shop, shop.now);
+  for (const table of ['orders', 'parts', 'prints', 'printers'] as const)
+    for (const record of shop[table].values()) draft.put(table, record);
+  settle(draft, new Set(), metaOf(1e6), false);
+  for (const { table, id, entity } of draft.changes()) expect(entity).toEqual(shop[table].get(id));
 }
 
 /** A print's colour according to the spools that it was charged to, and not to what it says of itself. */
@@ -87,52 +131,51 @@ const thingOf = (isBox: boolean, colour: string) => `${colour} ${isBox ? 'box' :
 const entriesOf = (part: string, entries: readonly StockEntry[]) =>
   entries.map((entry) => [thingOf(part === 'PT-0002', colourOf(entry)), entry.quantity] as const);
 
-/** For each thing, such as `Pink lid`: how many more orders and stock have than were printed. */
+/** For each thing, such as `Pink lid`: how many more are held, in stock or written off than were collected. */
 function excessOf(shop: OrderShop): Map<string, number> {
   const excess = new Map<string, number>();
-  const items = [...shop.orders.values()].flatMap((order) => order.items);
-  const held = items.flatMap((item) => entriesOf(item.part, item.held));
+  const held = [...shop.orders.values()].flatMap(({ items, rejects }) => [
+    ...items.flatMap((item) => entriesOf(item.part, item.held)),
+    ...rejects.flatMap(({ item, parts }) => entriesOf(items[item]?.part ?? '', parts)),
+  ]);
   const stock = [...shop.parts.values()].flatMap((part) => entriesOf(part.id, part.stock));
   for (const [thing, quantity] of [...held, ...stock]) addTo(excess, thing, quantity);
   for (const print of shop.prints.values())
-    addTo(excess, thingOf(print.fileId === BOX, realColourOf(print)), -goodPartsOn(print));
+    if (!isOnPrinter(print))
+      addTo(excess, thingOf(print.fileId === BOX, realColourOf(print)), -goodPartsOn(print));
   return new Map([...excess].filter(([, count]) => count !== 0));
 }
 
-/**
- * Whether the command has changed a finished print whose parts could not all be taken back, because they had been
- * delivered, written off by a count or left with another part by a split.
- */
-function isOutOfReach(shop: OrderShop, before: readonly Print[]): boolean {
-  return before.some((print) => {
-    const now = shop.print(print.id);
-    const isLost = goodPartsOn(now) < goodPartsOn(print) || realColourOf(now) !== realColourOf(print);
-    if (goodPartsOn(print) === 0 || !(isLost || now.substitute !== print.substitute)) return false;
-    const isSame = (entry: StockEntry) => colourOf(entry) === realColourOf(print);
-    const owners = [...shop.parts.values()].filter(
-      ({ id, plates }) =>
-        id === findPart(shop, shop.job(print.job ?? '').part)?.id ||
-        (print.substitute && plates.some(({ fileId }) => fileId === print.fileId)),
-    );
-    const takers = [...shop.orders.values()].filter(isActive).flatMap(({ items }) => items);
-    return owners.some(
-      ({ id, stock }) =>
-        !stock.some(isSame) &&
-        !takers.some((item) => item.part === id && item.printed === 0 && item.held.some(isSame)),
-    );
-  });
+/** The parts that a correction has not taken back, because they had left the shop. */
+const goneOf = (prints: Iterable<Print>) => sumBy([...prints], ({ booked }) => booked?.gone ?? 0);
+
+/** Whether the command has changed what a print's parts are. Those that have left the shop stay what they were. */
+const isRecoloured = (shop: OrderShop, before: readonly Print[]) =>
+  before.some((print) => print.booked !== null && realColourOf(shop.print(print.id)) !== realColourOf(print));
+
+/** The command of the latest activity, or the one that it undoes. */
+function actionOf(shop: OrderShop, activity = shop.lastActivity()): string {
+  const { action = '', undoes = null } = shop.archive.activity.get(activity) ?? {};
+  return undoes === null ? action : actionOf(shop, undoes);
 }
 
-function isCount(shop: OrderShop, activity: string): boolean {
-  const { action, undoes = null } = shop.archive.activity.get(activity) ?? {};
-  return undoes === null ? action === 'part.count' : isCount(shop, undoes);
+const heldBy = ({ items }: Order) => items.map(({ held }) => held);
+
+/** An item gets only what suits it, unless a person has accepted it. Only a rejection reaches a delivered order. */
+function checkHeld(shop: OrderShop, before: readonly Order[], action: string, hasAccepted: boolean): void {
+  for (const order of before.filter(({ state }) => state === 'delivered'))
+    if (!action.endsWith('.reject'))
+      expect(heldBy(shop.orders.get(order.id) as Order)).toEqual(heldBy(order));
+  for (const item of hasAccepted ? [] : [...shop.orders.values()].flatMap(({ items }) => items))
+    expect(item.held.map(colourOf).filter((colour) => colour !== (item.colour ?? 'Black'))).toEqual([]);
 }
 
 /** Prints whatever can start without a question, as automatic dispatch would. That must come to an end. */
 function printEverything(shop: OrderShop): void {
-  const finish = ({ id, job }: Print) => shop.do({ type: 'job.finish', id: job ?? '', print: id });
+  const finish = ({ id, job }: Print) => shop.finish(job ?? '', { print: id });
   const running = () => [...shop.prints.values()].filter(({ outcome }) => outcome === 'running');
   running().forEach(finish);
+  shop.clear();
   const needed = [...shop.orders.values()].flatMap((order) =>
     order.items.map((item) => neededParts(order, item)),
   );
@@ -161,7 +204,7 @@ const missingOf = (shop: OrderShop) =>
 
 /** Only these can take plates away from an order. */
 const mayLeaveMissing = (command: CommandInput) =>
-  ['job.cancel', 'job.edit', 'activity.undo'].includes(command.type) ||
+  ['job.cancel', 'activity.undo'].includes(command.type) ||
   (command.type === 'job.fail' && command.retry === false);
 
 it('every part is in exactly one order or in the stock of its colour, and orders print what they lack and no more', async () => {
@@ -171,17 +214,28 @@ it('every part is in exactly one order or in the stock of its colour, and orders
       const shop = orderLogShop();
       let excess = new Map<string, number>();
       let hasCancelled = false;
+      let hasAccepted = false;
       for (const step of log) {
         const command = step(shop);
         const prints = [...shop.prints.values()];
+        const orders = [...shop.orders.values()];
         if (!shop.advance(600_000).try(command).ok) continue;
         context.log(JSON.stringify(command));
         accepted.add(command.type);
         checkOrders(shop);
         checkStock(shop);
+        checkPlates(shop);
+        expectSettled(shop);
         const now = excessOf(shop);
-        const hasCounted = /part.count|undo/.test(command.type) && isCount(shop, shop.lastActivity());
-        if (!hasCounted && !isOutOfReach(shop, prints)) expect(now).toEqual(excess);
+        const action = command.type === 'activity.undo' ? actionOf(shop) : command.type;
+        const gone = goneOf(shop.prints.values()) - goneOf(prints);
+        if (action !== 'part.count') {
+          expect(sum([...now.values()])).toBe(sum([...excess.values()]) + gone);
+          if (gone === 0 && !isRecoloured(shop, prints)) expect(now).toEqual(excess);
+        }
+        hasAccepted ||=
+          command.type === 'print.accept' || ('acceptParts' in command && command.acceptParts === true);
+        checkHeld(shop, orders, action, hasAccepted);
         excess = now;
         for (const { id, parts } of prints.filter(({ outcome }) => outcome === 'done'))
           if (shop.print(id).outcome === 'done') expect(shop.print(id).parts).toBe(parts);
@@ -189,15 +243,17 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         if (!hasCancelled) expect(missingOf(shop)).toBe(0);
         if (command.type === 'order.requeue') expect(shop.order(command.id).missing).toBe(0);
       }
+      const gone = goneOf(shop.prints.values());
       printEverything(shop);
       checkOrders(shop);
-      expect(excessOf(shop)).toEqual(excess);
+      if (gone === 0) expect(excessOf(shop)).toEqual(excess);
     }),
     { numRuns: fuzzRuns(100, 25) },
   );
   const rare = [
     'order.deliver',
     'job.reject',
+    'order.reject',
     'job.changeSpool',
     'print.accept',
     'part.create',

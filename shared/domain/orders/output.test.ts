@@ -9,6 +9,7 @@ import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
 import { sentBy, token } from '../testing/people.ts';
 import { spool } from '../testing/shop-fixture.ts';
+import { waitingCopies } from '../jobs/schema.ts';
 
 const J1 = 'J-0001';
 const P1 = 'P-0001';
@@ -39,7 +40,7 @@ function books(shop: OrderShop, part = PART) {
   return {
     order: Object.fromEntries(held.map((entry) => [stockKey(entry), entry.quantity])),
     stock: shop.stockByColour(part),
-    waiting: shop.openJobs().reduce((sum, job) => sum + job.copies - job.done - job.running, 0),
+    waiting: shop.openJobs().reduce((sum, job) => sum + waitingCopies(job), 0),
   };
 }
 const BLACK_ORDER = { order: { 'PLA/black': 4 }, stock: {}, waiting: 0 };
@@ -77,15 +78,16 @@ describe('a start in another filament', () => {
       filament: { material: 'PLA', colour },
     });
     shop.do({ type: 'job.start', id: J1, printer: 'P1', spools: [{ tool: 0, slot: 1 }], anyway: true });
-    expect(books(shop.do({ type: 'job.finish', id: J1 }))).toEqual(expected);
+    expect(books(shop.finish(J1))).toEqual(expected);
   });
 
   it('is undone step by step', () => {
     const shop = ordered(4).start(J1, PINK);
     const start = shop.lastActivity();
     expect(books(shop)).toEqual(REPRINTING);
-    expect(books(shop.do({ type: 'job.finish', id: J1 }))).toEqual(PINK_STOCK);
-    expect(books(shop.undo())).toEqual(REPRINTING);
+    const end = shop.do({ type: 'job.finish', id: J1 }).lastActivity();
+    expect(books(shop.clear())).toEqual(PINK_STOCK);
+    expect(books(shop.undo().undo(end))).toEqual(REPRINTING);
     expect(shop.undo(start).openJobs()).toMatchObject([{ copies: 1, running: 0, colour: '#000000' }]);
   });
 
@@ -99,8 +101,11 @@ describe('a start in another filament', () => {
     'needs no reprint once the order is cancelled (%s)',
     (type) => {
       const shop = ordered(4).start(J1, PINK).do({ type: 'order.cancel', id: 'O' });
-      expect(shop.job(J1)).toMatchObject({ parts: null, copies: 1, running: 1 });
-      expect([shop.do({ type, id: J1 }).openJobs(), shop.stock()]).toEqual([[], type === 'job.fail' ? 0 : 4]);
+      expect(shop.job(J1)).toMatchObject({ copies: 1, running: 1 });
+      expect([shop.do({ type, id: J1 }).clear().openJobs(), shop.stock()]).toEqual([
+        [],
+        type === 'job.fail' ? 0 : 4,
+      ]);
     },
   );
 
@@ -136,7 +141,7 @@ describe('accepting a substitute', () => {
     const shop = ordered(4).start(J1, PINK);
     expect(books(shop.do(accept))).toEqual(RUNNING);
     expect(books(shop.undo())).toEqual(REPRINTING);
-    expect(books(shop.do({ type: 'job.finish', id: J1 }, accept))).toEqual(PINK_ORDER);
+    expect(books(shop.finish(J1).do(accept))).toEqual(PINK_ORDER);
     expect(books(shop.undo())).toEqual(PINK_STOCK);
     expect(books(shop.undo())).toEqual(PINK_ORDER);
   });
@@ -192,7 +197,7 @@ describe('a spool that is corrected', () => {
 
   it('does not bring delivered parts back into stock', () => {
     const shop = ordered(3).printPlates(J1).do(deliver(), correct('pink'));
-    expect(books(shop)).toEqual({ order: { 'PLA/pink': 3 }, stock: { 'PLA/pink': 1 }, waiting: 0 });
+    expect(books(shop)).toEqual({ order: { 'PLA/black': 3 }, stock: { 'PLA/pink': 1 }, waiting: 0 });
     expect(shop.order('O').state).toBe('delivered');
     const stocked = newShop().do({ type: 'product.edit', id: 'PD', minimumStock: 4 }).printPlates(J1);
     expect(stocked.do(lids(3), deliver(), correct('pink')).stockByColour()).toEqual({ 'PLA/pink': 1 });
@@ -207,7 +212,7 @@ describe('a spool that is corrected', () => {
 describe('a spool that is changed in mid-print', () => {
   const changed = (to: string, usedMg = 50_000, from = 'S1') =>
     ordered(4).start(J1, { spool: from }).do({ type: 'job.changeSpool', id: J1, spool: to, usedMg });
-  const finished = (shop: OrderShop) => books(shop.do({ type: 'job.finish', id: J1 }));
+  const finished = (shop: OrderShop) => books(shop.finish(J1));
 
   it.each([
     ['pink', 'PLA/black/pink'],
@@ -238,7 +243,7 @@ describe('a connected printer', () => {
     for (const state of ['starting', 'printing'] as const) shop.do(owner(shop).advance(state));
     return shop;
   }
-  const finish = (shop: OrderShop, more = {}) => shop.do(owner(shop).end('done', more));
+  const finish = (shop: OrderShop, more = {}) => shop.do(owner(shop).end('done', more)).clear();
 
   it('is believed about a slot that has no spool record', () => {
     const shop = finish(start(connected(null, '#ff69b4')));
@@ -287,7 +292,7 @@ describe('a connected printer', () => {
     });
     const begin = (shop: OrderShop) => shop.advance(60_000).do(owner(shop).run(true)).advance(60_000);
     const end = (shop: OrderShop, id: string | null = null) =>
-      shop.do(owner(shop).run(false, { outcome: 'done', filamentUsedMm: 33_500, ...details(id) }));
+      shop.do(owner(shop).run(false, { outcome: 'done', filamentUsedMm: 33_500, ...details(id) })).clear();
 
     it('counts its colour while it is assigned', () => {
       const shop = end(begin(connected('pink')));
@@ -406,7 +411,7 @@ describe("an edit of an order's job", () => {
   });
 
   it('lets its submitter change what does not decide the parts', () => {
-    expect(withPlates().refusal(edit({ note: 'Call', parts: 2, fileId: LID, partsPerPlate: 4 }))).toBe(
+    expect(withPlates().refusal(edit({ note: 'Call', parts: 4, fileId: LID, partsPerPlate: 4 }))).toBe(
       'accepted',
     );
   });
@@ -460,7 +465,7 @@ describe('a change to a part', () => {
     shop.do(order('O', [{ part: PART, quantity: 1 }])).start(J1);
     expect(shop.print(P1).fileId).toBe(BOX);
     shop.do({ type: 'part.create', id: 'box', name: 'Box', plates: [{ fileId: BOX }] });
-    shop.do({ type: 'job.finish', id: J1 });
+    shop.finish(J1);
     expect([books(shop), shop.stock('box')]).toEqual([REPRINTING, 1]);
   });
 

@@ -1,9 +1,11 @@
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
 import { Count, Parts, Price, Priority, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
+import type { Job, Table } from '../model.ts';
 
 export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
 export type OrderState = (typeof ORDER_STATES)[number];
@@ -37,27 +39,22 @@ const OrderLine = PartChoice.extend({
 });
 export type OrderLine = Readonly<z.output<typeof OrderLine>>;
 
-/** One kind of part of one line. `printed + spare` is the number of good parts that its jobs have made. */
-const OrderItem = PartChoice.extend({
+/** The cost of some of an item's parts, which no longer follows the average of their kind. */
+const FixedCost = z.strictObject({ ...BookedCost.shape, parts: Count }).readonly();
+export const NO_FIXED_COST = { millicents: 0, gaps: 0, parts: 0 };
+
+/** One kind of part of one line. */
+export const OrderItem = PartChoice.extend({
   line: Count,
   name: z.string(),
   perUnit: Count.meta({ description: "Parts for each unit of the line's quantity." }),
   wanted: Count.meta({ description: '0 if its line has been removed or changed to other parts.' }),
-  fromStock: Count.meta({ description: 'Good parts that the order has from stock.' }),
-  printed: Count.meta({ description: 'Good parts that the order has from its own jobs.' }),
-  spare: Count.meta({ description: 'Good parts beyond those, which went to stock.' }),
-  held: z
-    .array(StockEntry)
-    .readonly()
-    .meta({ description: 'What the `fromStock` and `printed` parts are made of.' }),
-  coming: Count.meta({ description: 'Parts on the plates that are waiting or printing, including spares.' }),
-  toSlice: z
-    .literal(true)
-    .optional()
-    .meta({ description: 'Its part has a model, but no plate to print yet.' }),
+  held: z.array(StockEntry).readonly().meta({ description: 'Its good parts, by material and colour.' }),
+  toSlice: Count.optional().meta({
+    description: 'Present while its part has a model but no plate: the parts that wait for one.',
+  }),
   jobs: z.array(z.string()).readonly().meta({ description: 'Oldest first, including archived ones.' }),
-  printCost: BookedCost.meta({ description: 'Of all its prints, including failed ones.' }),
-  stockCost: BookedCost.meta({ description: 'Of the parts from stock, at their average when taken.' }),
+  fixedCost: FixedCost.meta({ description: "Of its delivered parts. The others cost their part's average." }),
 });
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
@@ -107,6 +104,12 @@ export const orderFields = {
     description: 'The parts that the lines need, with their progress.',
     derived: true,
   }),
+  rejects: managed(
+    z
+      .array(z.strictObject({ item: Count, parts: z.array(StockEntry).readonly(), reason: z.string() }))
+      .default([]),
+    { description: 'The parts that `order.reject` has written off. `item` is a position in `items`.' },
+  ),
   source: managed(OrderSource.nullable().default(null), {
     description: 'What its connected store last said about it.',
     derived: true,
@@ -178,19 +181,19 @@ export const isActive = ({ state }: Pick<Order, 'state'>) => state === 'open' ||
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>
   line.sku !== null && line.product === null;
 
-export const goodPartsOf = ({ fromStock, printed }: OrderItem) => fromStock + printed;
+export const goodPartsOf = ({ held }: OrderItem) => sumBy(held, 'quantity');
 
 /** The parts that the order still lacks. Negative if it has too many. */
 export const neededParts = ({ state }: Pick<Order, 'state'>, item: OrderItem) =>
   (state === 'cancelled' ? 0 : item.wanted) - goodPartsOf(item);
 
-/** The parts that the order lacks, and that no job is going to print as things stand. */
-export const unqueuedParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
-  Math.max(0, neededParts(order, item) - item.coming);
+type Jobs = Readonly<{ jobs: Table<Job> }>;
 
-/** The unqueued parts that need a person to queue them. Those to slice are queued once they have a plate. */
-export const missingParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
-  item.toSlice ? 0 : unqueuedParts(order, item);
+/** The parts that need a person to queue them, because their job was cancelled. */
+export const missingParts = ({ jobs }: Jobs, order: Pick<Order, 'state'>, item: OrderItem) =>
+  item.toSlice !== undefined || item.jobs.some((id) => jobs.get(id)?.completedAt === null)
+    ? 0
+    : Math.max(0, neededParts(order, item));
 
-export const partsToSlice = (order: Pick<Order, 'state'>, item: OrderItem) =>
-  item.toSlice ? unqueuedParts(order, item) : 0;
+export const partsToSlice = (order: Pick<Order, 'state'>, { toSlice = 0 }: OrderItem) =>
+  isActive(order) ? toSlice : 0;

@@ -2,319 +2,186 @@
  * Brings orders and stock up to date after a command. It runs after the command has been logged and looks only at the
  * records that changed, so no handler for jobs or prints, and no undo, needs to know about orders.
  */
-import { addTo } from '../../lib/maps.ts';
-import { clamp } from '../../lib/numbers.ts';
+import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import type { Job, Print } from '../model.ts';
+import { isOwned } from '../jobs/schema.ts';
+import type { Part, Print } from '../model.ts';
 import { getPart, hasOtherPlates } from '../parts/plates.ts';
-import type { StockEntry } from '../parts/schema.ts';
-import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
-import { otherPartOf } from '../prints/substitutes.ts';
+import { countOf, sameAs, take } from '../parts/stock.ts';
+import { collectPrints } from '../prints/collection.ts';
+import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
-import type { Draft, Touched } from '../state/draft.ts';
+import { hasSettingChanged } from '../settings/handlers.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
+import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { libraryBefore, withCurrentPart } from './choices.ts';
-import { bookCost, findOwnedJob } from './cost.ts';
-import { balanceItem, followSlicing, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
-import { asShop } from './jobs.ts';
-import { byAwaitedPart, byPart } from '../state/keys.ts';
+import { bookCost, findOwnedJob, withFixedCost, withHeld } from './cost.ts';
+import { coverPart, type ItemEdits, startedPlates } from './cover.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
-  missingParts,
   neededParts,
+  NO_FIXED_COST,
   type Order,
   type OrderItem,
 } from './schema.ts';
-import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
+import { addStock, restock } from './stock.ts';
+import { followSlicing, replaceLoss } from './supply.ts';
+import { getOrAdd } from '../../lib/maps.ts';
 
 /**
- * Books what the command did to prints and jobs, and then rebalances the orders and the stock that this affects. If
- * an order for 10 clips finishes a plate of 12, it keeps 10 and is ready. The 2 spares go to stock, and from there
- * to the next order that waits for clips.
+ * Books what the command did to prints, and then shares out each part that this affects. If the plate of 12 clips for an
+ * order of 10 is cleared, the order is ready, and the 2 spares go to the next order that waits for clips, or to stock.
  * @param changed the parts whose plates the command has changed
  * @param isUndo whether the command was an undo
  */
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
+  const library = changed.size > 0 ? libraryBefore(draft) : undefined;
   for (const part of changed)
-    if (hasOtherPlates(libraryBefore(draft).parts.get(part), draft.get('parts', part)))
-      restock(draft, part, meta);
+    if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part))) restock(draft, part, meta);
+  collectPrints(draft, isUndo);
+  bookPrints(draft, isUndo);
+
+  const orders = touchedOrders(draft);
+  for (const order of ordersOfModels(draft, changed)) getOrAdd(orders, order.id, () => order);
+  for (const [id, before] of orders) balanceOrder(draft, id, before, meta, isUndo);
+
+  const parts = affectedParts(draft);
+  const started = parts.size > 0 ? startedPlates(draft) : undefined;
+  const edits: ItemEdits = new Map();
+  for (const [id, before] of parts)
+    coverPart(draft, id, started?.get(id) ?? [], hasFallen(before, draft.get('parts', id)), edits, meta);
+  for (const [id, edited] of edits) {
+    const order = draft.get('orders', id) as Order;
+    getOrAdd(orders, id, () => order);
+    draft.put('orders', { ...order, items: order.items.map((item) => edited.get(item) ?? item) });
+  }
+  for (const [id, before] of orders) updateState(draft, id, before, meta.at, isUndo);
+}
+
+/** The orders that the command has changed, each as it was before. */
+const touchedOrders = (draft: Draft) =>
+  new Map(draft.touched().flatMap((one) => (one.table === 'orders' ? [[one.id, one.before] as const] : [])));
+
+/** A first price also applies to earlier prints: once PLA costs 20.00 a kg, last week's print of 100 g has cost 2.00. */
+function bookPrints(draft: Draft, isUndo: boolean): void {
   const touched = [...draft.touched()];
-  if (!touched.some((one) => concernsOrders(draft, one))) return;
-  bookCosts(draft, touched);
-  const counted = countPrints(draft, touched, meta);
-  const orders = new Set<Id>();
-  const parts = new Set<Id>();
+  const jobs = new Set<Id | null | undefined>();
   for (const { table, id, before } of touched) {
-    if (table === 'products')
-      for (const { part } of [...(before?.parts ?? []), ...(draft.get(table, id)?.parts ?? [])])
-        parts.add(part);
-    const job = table === 'jobs' ? findOwnedJob(draft, id) : undefined;
-    if (job === undefined) continue;
-    if (job.order !== null) orders.add(job.order);
-    else if (job.part !== null) parts.add(job.part);
-    // A job that is new has printed nothing, or has been restored with its order.
-    if (before !== undefined) countJob(draft, before as Job, job, counted.get(id) ?? 0, meta);
+    const print = table === 'prints' ? draft.getLiveOrArchived(table, id) : undefined;
+    if (table !== 'prints' || print === undefined) continue;
+    jobs.add(print.job).add(before?.job);
+    bookPrint(draft, bookCost(draft, print, before), before, isUndo);
   }
-  for (const id of ordersOfModels(draft, changed)) orders.add(id);
-  for (const id of touchedIds(draft, 'orders', orders)) balanceOrder(draft, id, meta, isUndo);
-  for (const id of touchedIds(draft, 'parts', parts)) {
-    offerStock(draft, id, meta);
-    shrinkStockJobs(draft, id);
+  for (const { table, id, before } of touched) {
+    if (table !== 'jobs' || before === undefined || jobs.has(id) || draft.get(table, id)) continue;
+    const job = findOwnedJob(draft, id);
+    if (job && job.goodParts !== before.goodParts)
+      bookArchivedRejects(draft, job, before.goodParts - job.goodParts, isUndo);
   }
+  if (!touched.some(({ table }) => table === 'firstPrices')) return;
+  const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
+  for (const print of booked.sort(inIdOrder)) bookCost(draft, print, print);
 }
 
-function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
-  if (table === 'jobs') return findOwnedJob(draft, id) !== undefined;
-  if (table === 'prints')
-    return (
-      Boolean(before?.bookedCost) ||
-      findOwnedJob(draft, draft.getLiveOrArchived('prints', id)?.job ?? null) !== undefined
-    );
-  return table === 'orders' || table === 'products' || table === 'parts' || table === 'firstPrices';
-}
-
-/**
- * The orders for those of the parts that have or had a model, the most urgent first. They may be waiting for it to
- * be sliced.
- */
-const ordersOfModels = (draft: Draft, parts: ReadonlySet<Id>): Id[] =>
+/** The orders for those of the parts that have or had a model, the most urgent first. They may be waiting for a plate. */
+const ordersOfModels = (draft: Draft, parts: ReadonlySet<Id>): Order[] =>
   [...parts]
     .filter((id) => draft.get('parts', id)?.model ?? draft.original('parts', id)?.model)
     .flatMap((id) => draft.find('orders', byPart(id)))
-    .sort(byUrgency)
-    .map(({ id }) => id);
+    .sort(byUrgency);
 
-function touchedIds(draft: Draft, table: 'orders' | 'parts', ids: Set<Id>): Set<Id> {
-  for (const one of draft.touched()) if (one.table === table) ids.add(one.id);
-  return ids;
-}
-
-/**
- * Books the cost of each changed print. A first price also applies to earlier prints: once PLA is priced at 20.00 a
- * kg, last week's print of 100 g costs its order 2.00.
- */
-function bookCosts(draft: Draft, touched: readonly Touched[]): void {
-  for (const { table, id, before } of touched) if (table === 'prints') bookCost(draft, id, before);
-  if (!touched.some(({ table }) => table === 'firstPrices')) return;
-  const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
-  for (const print of booked.sort(inIdOrder)) bookCost(draft, print.id, print);
-}
-
-function replaceItem(draft: Draft, order: Order, old: OrderItem, item: OrderItem): void {
-  draft.put('orders', { ...order, items: order.items.map((one) => (one === old ? item : one)) });
-}
-
-/**
- * The good parts of a print for an order or for stock. A substitute is not what the job asked for, so it goes to
- * stock.
- */
-type Output = Readonly<{ job: Job; part: Id | null; entry: StockEntry; substitute: boolean }>;
-
-function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
-  const job = findOwnedJob(draft, print?.job ?? null);
-  if (print === undefined || job === undefined || goodPartsOn(print) === 0) return undefined;
-  const { substitute } = print;
-  const part = (substitute ? otherPartOf(draft, print, job)?.id : null) ?? job.part;
-  const entry = { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) };
-  return { job, part, entry, substitute };
-}
-
-/** Outputs of one kind differ only in their quantity. */
-const kindOf = ({ job, part, substitute, entry }: Output) =>
-  [job.id, part, substitute, stockKey(entry)].join();
-
-/**
- * Books the difference between what each changed print had made and what it has made now. If a plate of 12 black
- * clips is corrected to 9, 3 are taken back. If it is corrected to 12 red ones, 12 red clips are added and 12 black
- * ones taken back.
- * @returns the good parts that each job has gained, or lost if negative
- */
-function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map<Id, number> {
-  const counted = new Map<Id, number>();
-  const book = (output: Output, quantity: number) => {
-    if (!output.substitute) addTo(counted, output.job.id, quantity);
-    return quantity === 0 ? 0 : bookParts(draft, output, quantity, sameAs(output.entry), meta);
-  };
-  for (const { table, id, before } of touched) {
-    if (table !== 'prints') continue;
-    const old = outputOf(draft, before);
-    const now = outputOf(draft, draft.getLiveOrArchived('prints', id));
-    const kept =
-      old && now && kindOf(old) === kindOf(now) ? Math.min(old.entry.quantity, now.entry.quantity) : 0;
-    // The new parts come first. Otherwise a delivered order would be short for a moment, and be reopened.
-    if (now) book(now, now.entry.quantity - kept);
-    const gone = old ? book(old, kept - old.entry.quantity) : 0;
-    if (now) dropExcess(draft, now, Math.min(gone, now.entry.quantity - kept), meta);
-  }
-  return counted;
-}
-
-/**
- * Removes the newly booked parts that are too many, so that the order keeps those that may be packed already. If a
- * plate of 12 black clips for stock is corrected to red after 5 have been delivered, the 12 red ones that were just
- * booked become 7.
- * @param gone how many of the print's parts had left the shop before it was corrected or accepted
- */
-function dropExcess(draft: Draft, output: Output, gone: number, meta: Meta): void {
-  const filter = sameAs(output.entry);
-  const { order, item } = itemOf(draft, output) ?? {};
-  if (order === undefined || item === undefined)
-    return void takeStock(draft, output.part, gone, filter, meta);
-  const { item: rest } = withoutParts(item, gone, 'printed', filter);
-  const next = releaseSurplus(draft, order, { ...rest, spare: rest.spare + gone }, filter);
-  replaceItem(draft, order, item, gone > 0 ? replaceLoss(draft, order, item, next, meta) : next);
-}
-
-/**
- * Books the change in a job's good parts that its prints do not explain. If 3 parts of an archived job are
- * rejected, its good parts fall from 12 to 9 while no print changes, so 3 are taken back here. A plate whose 12
- * parts are all bad adds no good parts, but its replacement is queued here too.
- * @param counted the change that `countPrints` has booked for the job
- */
-function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Meta): void {
-  const quantity = job.goodParts - before.goodParts - counted;
-  if (quantity === 0 && job.rejectedParts <= before.rejectedParts) return;
-  const last = draft.getLiveOrArchived('prints', job.print);
-  const made = (last?.substitute ? null : last?.madeOf) ?? madeOf(job.materials);
-  const output = { job, part: job.part, entry: { ...made, quantity }, substitute: false };
-  bookParts(draft, output, quantity, (one) => sameAs(made)(one) || suiting(job.materials)(one), meta);
-}
-
-/** The order and item that the parts are for, if any. */
-function itemOf(draft: Draft, { job, substitute }: Output) {
-  const order = substitute ? undefined : draft.get('orders', job.order);
-  const item = order?.items.find(({ jobs }) => jobs.includes(job.id));
-  return order && item && { order, item };
-}
-
-/**
- * Adds parts to the job's order, or to stock if it has none. A negative quantity takes back parts that the filter
- * accepts.
- * @returns how many of those could not be found
- */
-function bookParts(draft: Draft, output: Output, quantity: number, filter: Filter, meta: Meta): number {
-  const part = getPart(draft, output.part);
-  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + quantity) });
-  if (quantity <= 0) return loseParts(draft, output, -quantity, filter, meta);
-  const added = [{ ...output.entry, quantity }];
-  const { order, item } = itemOf(draft, output) ?? {};
-  if (order === undefined || item === undefined) addStock(draft, output.part, added);
-  else
-    replaceItem(draft, order, item, {
-      ...item,
-      printed: item.printed + quantity,
-      held: withEntries(item.held, added),
-    });
-  return 0;
-}
-
-/**
- * Takes back parts that turn out not to exist: first the job's spares in stock, then its order's own parts, then
- * any others in stock, then those that other orders took from stock. An order for 10 has printed 12, and 5 are
- * rejected: the 2 spares leave the stock, the order is left with 7, and 3 are supplied again.
- * @returns how many could not be found
- */
-function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): number {
-  const { order, item } = itemOf(draft, output) ?? {};
-  if (order === undefined || item === undefined) return withdrawStock(draft, output.part, lost, filter, meta);
-  const spares = countOf(takeStock(draft, item.part, Math.min(lost, item.spare), filter, meta));
-  const { taken, item: rest } = withoutParts(item, Math.min(lost - spares, item.printed), 'printed', filter);
-  const own = countOf(taken);
-  // The item cannot have printed more than is left of its output: 12 made less 5 lost is 7. Any more that it
-  // holds, such as parts in another colour, came from stock.
-  const printed = clamp(item.printed + item.spare - lost, 0, rest.printed);
-  const spare = Math.max(0, item.spare - (lost - own));
-  const next = { ...rest, printed, spare, fromStock: goodPartsOf(rest) - printed };
-  // A delivered order that now has 7 of its 10 parts is reopened, since the customer is owed 3.
-  const isOwed = order.state === 'delivered' && neededParts(order, next) > 0;
-  const reopened: Order = isOwed ? { ...order, state: 'open' } : order;
-  const isReplaced = output.job.status !== 'Cancelled';
-  replaceItem(draft, reopened, item, isReplaced ? replaceLoss(draft, reopened, item, next, meta) : next);
-  return withdrawStock(draft, item.part, lost - spares - own, filter, meta);
-}
-
-/**
- * Replaces the parts that an item has just lost, but not those that a person had cancelled before. If an order for
- * 10 has 6 because a plate of 4 was cancelled, and then loses 2, only 2 are supplied again.
- */
-const replaceLoss = (draft: Draft, order: Order, before: OrderItem, item: OrderItem, meta: Meta) =>
-  trySupplyItem(draft, order, item, asShop(meta), { except: missingParts(order, before) });
-
-/** Higher priority first, then by due date and arrival, as in the queue. */
-const byUrgency = (a: Order, b: Order) =>
-  b.priority - a.priority ||
-  (a.dueAt ?? Number.MAX_SAFE_INTEGER) - (b.dueAt ?? Number.MAX_SAFE_INTEGER) ||
-  a.createdAt - b.createdAt ||
-  byId(a.id, b.id);
-
-/**
- * Removes parts that went to stock but turn out not to exist. If the stock has too few, the least urgent orders
- * that took some give them up. Delivered orders are left alone. If 5 are rejected while 2 are in stock and an open
- * order has taken 4, the stock is emptied, and the order gives up 3, which are printed again.
- * @returns how many could not be found
- */
-export function withdrawStock(
-  draft: Draft,
-  id: Id | null,
-  count: number,
-  filter: Filter,
-  meta: Meta,
-): number {
-  const part = getPart(draft, id)?.id;
-  let left = count - countOf(takeStock(draft, id, count, filter, meta));
-  if (part === undefined || left === 0) return 0;
-  for (const order of draft.find('orders', byPart(part)).sort(byUrgency).reverse()) {
-    const items = order.items.map((item) => {
-      const most = item.part === part ? Math.min(left, item.fromStock) : 0;
-      const { taken, item: rest } = withoutParts(item, most, 'fromStock', filter);
-      left -= countOf(taken);
-      return taken.length === 0 ? item : replaceLoss(draft, order, item, rest, meta);
-    });
-    edit(draft, 'orders', order.id, { items });
-    if (left === 0) break;
-  }
-  return left;
-}
-
-/**
- * Lets the orders that are waiting for plates of a part take it from stock instead, the most urgent first. If 6
- * clips reach the stock and two orders wait for 4 each, the first takes 4 and drops its plate, and the second takes
- * 2.
- */
-function offerStock(draft: Draft, part: Id, meta: Meta): void {
-  if (stockOf(draft, part).length === 0) return;
-  for (const { id } of draft.find('orders', byAwaitedPart(part)).sort(byUrgency))
-    if (stockOf(draft, part).length > 0) balanceOrder(draft, id, meta, false);
-}
-
-/**
- * Makes an order's parts and jobs match what it wants, and updates its state. If it wants 10 and holds 12, 2 go to
- * stock and its waiting plates are dropped.
- */
-function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
-  const order = draft.get('orders', id);
-  if (order === undefined) return;
-  // Its parts may have been merged while it was closed.
-  const items = order.items
-    .map((item) => followSlicing(draft, order, withCurrentPart(draft, item), meta))
-    .map((item) => balanceItem(draft, order, item, meta));
+/** Returns the parts that an order no longer wants to stock, and replaces those that it has lost. */
+function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Meta, isUndo: boolean): void {
+  const stored = draft.get('orders', id) as Order;
+  const isOwed = stored.state === 'delivered' && lacksParts(stored);
+  const order: Order = isOwed ? { ...stored, state: 'open' } : stored;
+  const items = order.items.map((given, position) => {
+    // Its parts may have been merged while it was closed.
+    const item = followSlicing(draft, order, withCurrentPart(draft, given), meta);
+    const needed = neededParts(order, item);
+    if (needed < 0) return withoutSurplus(draft, item, -needed);
+    const old = before?.items[position];
+    const hasLost = before && old && neededParts(before, old) <= 0 && goodPartsOf(item) < goodPartsOf(old);
+    // An undo returns the item to how it was, which may be without a job.
+    const wasCancelled = isUndo && findOwnedJob(draft, item.jobs.at(-1) ?? null)?.status === 'Cancelled';
+    return hasLost && needed > 0 && !wasCancelled ? replaceLoss(draft, order, item, meta) : item;
+  });
   const lines = order.lines.map((line) => withCurrentPart(draft, line));
-  edit(draft, 'orders', id, { items, lines, ...progressOf({ ...order, items }, meta.at, isUndo) });
+  edit(draft, 'orders', id, { items, lines, state: order.state });
 }
 
-/**
- * An order is ready once it has all its parts and every SKU is known: with 10 of 10 clips but 3 of 4 lids, it is
- * open.
- */
-function progressOf(order: Order, at: number, isUndo: boolean): Pick<Order, 'state' | 'readyAt'> {
-  const { state, lines, items, readyAt, deliveredAt } = order;
-  if (state === 'cancelled') return { state, readyAt: null };
-  if (lines.some(hasUnknownSku) || items.some((item) => neededParts(order, item) > 0))
-    return { state: 'open', readyAt: null };
-  // Rejecting 3 of 10 delivered parts reopens the order. If that is undone, the customer has all 10 again, so
-  // the order is delivered rather than ready.
-  const isDelivered = state === 'delivered' || (isUndo && state === 'open' && deliveredAt !== null);
-  return { state: isDelivered ? 'delivered' : 'ready', readyAt: readyAt ?? (isDelivered ? deliveredAt : at) };
+function withoutSurplus(draft: Draft, item: OrderItem, surplus: number): OrderItem {
+  const { taken, rest } = take(item.held, surplus);
+  addStock(draft, item.part, taken);
+  return withHeld(item, rest);
+}
+
+/** What `allocate` reads of a print. Metering changes none of it. */
+const plateOf = (print: Print | undefined) =>
+  print && [
+    [print.job, print.outcome, print.parts, goodPartsOn(print), print.madeOf, print.substitute],
+    [print.collectedAt, print.attempt?.cancelRequested ?? false, print.attempt?.cancelsJob ?? false],
+  ];
+
+/** The parts whose claims, stock or plates have changed. Each comes with its record from before, if that has changed. */
+function affectedParts(draft: Draft): Map<Id, Part | undefined> {
+  const parts = new Map<Id, Part | undefined>();
+  const add = (part: Id | null | undefined) => {
+    const id = getPart(draft, part ?? null)?.id;
+    if (id !== undefined) getOrAdd(parts, id, () => undefined);
+  };
+  for (const { table, id, before } of draft.touched()) {
+    if (table === 'parts') parts.set(id, before);
+    else if (table === 'jobs') add(findOwnedJob(draft, id)?.part);
+    else if (table === 'products')
+      for (const product of [before, draft.get(table, id)])
+        for (const { part } of product?.parts ?? []) add(part);
+    else if (table === 'orders') {
+      const { state, items = [] } = draft.get(table, id) ?? {};
+      for (const [position, item] of items.entries())
+        if (state !== before?.state || !isSameValue(item, before?.items[position])) add(item.part);
+    } else if (table === 'prints') {
+      const print = draft.getLiveOrArchived(table, id);
+      const job = findOwnedJob(draft, print?.job ?? null);
+      if (!print || !job || isSameValue(plateOf(before), plateOf(print))) continue;
+      add(job.part);
+      add(partMadeBy(draft, print, job));
+    }
+  }
+  if (hasSettingChanged(draft, 'anyColour')) {
+    const owned = [...draft.openJobs()].filter(isOwned);
+    for (const { part } of owned.sort((a, b) => byId(a.id, b.id))) add(part);
+  }
+  return parts;
+}
+
+const hasFallen = (before: Part | undefined, part: Part | undefined) =>
+  before?.stock.some((entry) => countOf(part?.stock ?? [], sameAs(entry)) < entry.quantity) === true;
+
+const lacksParts = (order: Order) =>
+  order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
+
+/** An order is ready once it holds all its parts and every SKU is known. Its delivery fixes its cost. */
+function updateState(draft: Draft, id: Id, before: Order | undefined, at: number, isUndo: boolean): void {
+  const order = draft.get('orders', id) as Order;
+  const { state, items, readyAt, deliveredAt } = order;
+  if (state === 'cancelled') edit(draft, 'orders', id, { readyAt: null });
+  else if (lacksParts(order)) edit(draft, 'orders', id, { state: 'open', readyAt: null });
+  else if (state === 'delivered')
+    edit(draft, 'orders', id, {
+      readyAt: readyAt ?? deliveredAt,
+      items: items.map((item) => withFixedCost(draft, item)),
+    });
+  else {
+    const isUndelivered = isUndo && before?.state === 'delivered' && deliveredAt === null;
+    edit(draft, 'orders', id, {
+      state: 'ready',
+      readyAt: before?.state === 'delivered' && state === 'open' ? at : (readyAt ?? at),
+      items: isUndelivered ? items.map((item) => ({ ...item, fixedCost: NO_FIXED_COST })) : items,
+    });
+  }
 }

@@ -20,7 +20,7 @@ describe('stock', () => {
     ];
     shop.do(lids('A', 2), order('B', lines));
     expect(shop.order('A').state).toBe('ready');
-    expect(shop.order('B').lines.map(({ fromStock }) => fromStock)).toEqual([1, 2, 0]);
+    expect(shop.order('B').lines.map(({ good }) => good)).toEqual([1, 2, 0]);
     expect(shop.openJobs()).toMatchObject([
       { colour: '#000000', parts: 1 },
       { colour: 'Red', parts: 1 },
@@ -85,7 +85,7 @@ describe('a minimum stock', () => {
   it('is made up again when its parts go to a waiting order', () => {
     const shop = stocked(4).do(lids('A', 4)).printPlates(J1);
     expect(shop.order('A').state).toBe('ready');
-    expect(shop.openJobs()).toMatchObject([{ order: null, parts: 4 }]);
+    expect(shop.openJobs()).toMatchObject([{ order: null, parts: 8, goodParts: 4 }]);
   });
 
   it('leaves a cancelled job alone until the stock falls', () => {

@@ -6,7 +6,7 @@ import { colourHex, colourMatches, isHex, normalizeColour } from '../filaments/m
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import { isOwned } from '../jobs/schema.ts';
+import { isOwned, type Job } from '../jobs/schema.ts';
 import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
 import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
 import {
@@ -25,13 +25,13 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { ChoiceInput, inEachColour, wantedBy } from './choices.ts';
-import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
+import { addJob, asShop, isLive } from './jobs.ts';
 import { Colour, type Product, StockCount } from './schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;
-/** Keeps a job within the limit on plates. The rest is queued when the stock next falls. */
-const MAX_STOCK_JOB_PARTS = 10_000;
+/** Keeps a job within the limit on plates. */
+export const MAX_STOCK_JOB_PARTS = 10_000;
 
 type Minimum = Readonly<{ choice: PartChoice; quantity: number }>;
 
@@ -109,33 +109,17 @@ export const minimumsIn = (draft: Draft, part: Id) =>
 const shortfallOf = (draft: Draft, { choice, quantity }: Minimum) =>
   Math.min(MAX_STOCK_JOB_PARTS, quantity - countOf(stockOf(draft, choice.part), usableIn(draft, choice)));
 
-function stockJobsOf(draft: Draft, part: Id) {
-  const ids = draft.find('jobs', byPart(part)).flatMap((job) => (job.stockKey === null ? [] : job.id));
-  return Map.groupBy(liveJobs(draft, ids), (job) => job.stockKey ?? '');
-}
-
 /**
- * Queues the parts that are missing from a minimum stock. Only a fall in stock, a count or a change to a product or its
+ * Gives each minimum stock that lacks parts a job. Only a fall in stock, a count or a change to a product or its
  * part calls this, so a stock job that a person cancels is not recreated until then.
  */
 export function restock(draft: Draft, part: Id, meta: Meta): void {
   for (const [key, minimum] of minimumsIn(draft, part)) {
     if (awaitsSlicing(libraryOf(draft), minimum.choice)) continue;
-    const jobs = stockJobsOf(draft, part).get(key) ?? [];
-    const request = {
-      choice: minimum.choice,
-      inputs: { priority: STOCK_PRIORITY },
-      owner: { stockKey: key },
-    };
-    growJobs(draft, jobs, shortfallOf(draft, minimum), request, asShop(meta));
-  }
-}
-
-/** Drops the waiting plates that the minimum no longer calls for. */
-export function shrinkStockJobs(draft: Draft, part: Id): void {
-  for (const [key, jobs] of stockJobsOf(draft, part)) {
-    const minimum = minimumsIn(draft, part).get(key);
-    shrinkJobs(draft, jobs, minimum ? shortfallOf(draft, minimum) : 0);
+    const parts = shortfallOf(draft, minimum);
+    const isIts = (job: Job) => job.stockKey === key && isLive(draft, job);
+    if (parts > 0 && !draft.find('jobs', byPart(part)).some(isIts))
+      addJob(draft, minimum.choice, { priority: STOCK_PRIORITY, parts }, { stockKey: key }, asShop(meta));
   }
 }
 
@@ -145,12 +129,11 @@ export function addStock(draft: Draft, id: Id | null, added: Stock): void {
 }
 
 /** Takes up to `count` of the parts that the filter accepts, and returns them. */
-export function takeStock(draft: Draft, id: Id | null, count: number, filter: Filter, meta: Meta): Stock {
+export function takeStock(draft: Draft, id: Id | null, count: number, filter: Filter): Stock {
   const part = getPart(draft, id);
   const { taken, rest } = take(part?.stock ?? [], count, filter);
   if (part === undefined || taken.length === 0) return [];
   edit(draft, 'parts', part.id, { stock: rest });
-  restock(draft, part.id, meta);
   return taken;
 }
 
@@ -193,7 +176,7 @@ export const countPart = command(
     const [filter, made] = countedIn(draft, part, body);
     const quantity = body.stock - countOf(part.stock, filter);
     if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);
-    else takeStock(draft, part.id, -quantity, filter, meta);
+    else takeStock(draft, part.id, -quantity, filter);
     restock(draft, part.id, meta);
     return accept(part.id);
   },

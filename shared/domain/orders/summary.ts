@@ -1,10 +1,12 @@
 /** An order's progress, cost and price, as every screen, export and API shows them. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
+import { waitingCopies } from '../jobs/schema.ts';
 import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
-import { addCost, type BookedCost } from '../prints/usage-schema.ts';
+import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
+import { findPart } from '../parts/plates.ts';
 import { settingsOf } from '../settings/schema.ts';
-import { MILLICENTS_PER_CENT, shareOf } from './cost.ts';
+import { costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
@@ -13,23 +15,18 @@ import {
   type Order,
   type OrderItem,
   type OrderLine,
-  unqueuedParts,
 } from './schema.ts';
 
-type Records = Pick<Shop, 'jobs' | 'spools' | 'filaments' | 'printers' | 'settings'>;
+type Records = Pick<Shop, 'jobs' | 'parts' | 'spools' | 'filaments' | 'printers' | 'settings'>;
 
 /** An amount in whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if none is. */
 export type Amount = Readonly<{ cents: number | null; complete: boolean }>;
 
 export type PartCounts = Readonly<{
   wanted: number;
-  /** The parts that were printed or taken from stock. Never more than `wanted`. */
+  /** The parts that the order holds. Never more than `wanted`. */
   good: number;
-  /** How many of the `good` parts came from stock. */
-  fromStock: number;
-  /**
-   * Parts that are neither good nor in a job, because someone cancelled or shrank a job. `order.requeue` queues them.
-   */
+  /** Parts that are neither good nor in a job, because someone cancelled the job. `order.requeue` queues them. */
   missing: number;
 }>;
 
@@ -51,11 +48,9 @@ export type OrderSummary = PartCounts &
     unknownSkus: readonly string[];
     /** The jobs that are queued or printing. */
     openJobs: readonly Job[];
-    /**
-     * The cost of ended prints, including failed ones, and of parts from stock. Spares take their share to the stock.
-     */
+    /** What the good parts cost, at the average of their kind. That includes failed prints. */
     cost: Amount;
-    /** `cost`, and the remaining plates at today's prices. */
+    /** What `cost` will be once the remaining plates have been printed at today's prices. */
     expectedCost: Amount;
     price: Amount;
     /** The lines' suggested prices. If not `complete`, it is a lower bound. */
@@ -64,11 +59,10 @@ export type OrderSummary = PartCounts &
     margin: Amount;
   }>;
 
-const countsOf = (order: Order, items: readonly OrderItem[]): PartCounts => ({
+const countsOf = (shop: Records, order: Order, items: readonly OrderItem[]): PartCounts => ({
   wanted: sumBy(items, 'wanted'),
   good: sumBy(items, goodPartsOf),
-  fromStock: sumBy(items, 'fromStock'),
-  missing: sumBy(items, (item) => missingParts(order, item)),
+  missing: sumBy(items, (item) => missingParts(shop, order, item)),
 });
 
 function addAmounts(amounts: readonly Amount[]): Amount {
@@ -84,27 +78,32 @@ const toAmount = ({ millicents, gaps }: BookedCost): Amount => ({
   complete: gaps === 0,
 });
 
-function costSoFar({ printed, spare, printCost, stockCost }: OrderItem): Amount {
-  const own = spare === 0 ? printCost : shareOf(printCost, printed, printed + spare);
-  return toAmount(addCost(own, stockCost));
-}
+const costSoFar = (shop: Pick<Shop, 'parts'>, item: OrderItem) =>
+  toAmount(costOfItem(item, findPart(shop, item.part)));
+
+/** What an order's good parts cost. Its page, exports and reports all show this figure. */
+export const costOfOrder = (shop: Pick<Shop, 'parts'>, { items }: Order): Amount =>
+  addAmounts(items.map((item) => costSoFar(shop, item)));
 
 const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
 
 function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] {
-  const { printed, spare, coming, printCost, stockCost } = item;
-  const made = printed + spare + coming;
-  const kept = printed + Math.min(coming, neededParts(order, item));
-  const share = made === 0 ? 1 : kept / made;
-  const prints = [
-    toAmount(printCost),
-    ...openJobsOf(shop, item).map((job) => estimateCost(shop, job).totalCost),
-  ];
+  const needed = neededParts(order, item);
+  const [job] = openJobsOf(shop, item);
+  if (needed <= 0) return [costSoFar(shop, item)];
+  if (job === undefined) return [costSoFar(shop, item), UNKNOWN];
+  const { printed = 0, printCost = NO_COST } = findPart(shop, item.part) ?? {};
+  // A plate that has ended is in the part's totals already, and one that is shared is much like the job's own.
+  const copies = Math.max(job.running + waitingCopies(job), Number(printed === 0));
+  const share = (item.wanted - item.fixedCost.parts) / Math.max(1, printed + copies * job.partsPerPlate);
+  const plates = estimateCost(shop, { ...job, copies, done: 0, running: 0, coveredParts: 0 }).totalCost;
   return [
-    ...(share === 0 ? [] : prints.map(({ cents, complete }) => ({ cents: (cents ?? 0) * share, complete }))),
-    toAmount(stockCost),
-    ...(unqueuedParts(order, item) > 0 ? [UNKNOWN] : []),
+    toAmount(item.fixedCost),
+    ...[toAmount(printCost), plates].map(({ cents, complete }) => ({
+      cents: (cents ?? 0) * share,
+      complete,
+    })),
   ];
 }
 
@@ -117,7 +116,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     const { cents } = addAmounts(items.flatMap((item) => costs.get(item) ?? []));
     const percent = 100 + settingsOf(shop).markupPercent;
     const suggestedCents = cents ? Math.ceil((cents * percent) / (100 * line.quantity)) : null;
-    return { line, items, totalCents, suggestedCents, ...countsOf(order, items) };
+    return { line, items, totalCents, suggestedCents, ...countsOf(shop, order, items) };
   });
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
   const expectedCost = addAmounts([...[...costs.values()].flat(), ...waiting.map(() => UNKNOWN)]);
@@ -132,11 +131,11 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
   );
   const hasMargin = price.complete && expectedCost.cents !== null && order.state !== 'cancelled';
   return {
-    ...countsOf(order, order.items),
+    ...countsOf(shop, order, order.items),
     lines,
     unknownSkus: distinct(waiting.map(({ sku }) => sku)),
     openJobs: order.items.flatMap((item) => openJobsOf(shop, item)),
-    cost: addAmounts(order.items.map(costSoFar)),
+    cost: costOfOrder(shop, order),
     expectedCost,
     price,
     suggestedPrice,

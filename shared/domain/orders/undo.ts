@@ -17,7 +17,8 @@ import { bySku } from '../state/keys.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import { hasUnknownSku, isActive, type Order, type Product } from './schema.ts';
-import { withdrawStock } from './settle.ts';
+import { withdrawStock } from './booking.ts';
+import { setRejects } from './rejects.ts';
 import { addStock, restock } from './stock.ts';
 
 const changedSince = ({ table, id }: ActivityChange) =>
@@ -60,6 +61,7 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   const { id } = order;
   if (before === null || before.state === 'cancelled')
     return cancelOrder.handle(draft, { id, stopPrints: false }, meta);
+  if (before.rejects !== undefined) return setRejects(draft, order, before.rejects);
   if (before.state === 'delivered' && order.state !== 'ready')
     return refuse({ code: 'orderState', params: { order: id, state: order.state } });
   const restored = { ...order, ...before, ...withLines(order.items, before.lines ?? order.lines) };
@@ -90,8 +92,7 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   for (const change of changes) {
     if (!isStillAsLeft(change, draft.get('parts', change.id))) return changedSince(change);
     for (const added of withEntries([], stockChange(draft, activity, change.id)))
-      if (withdrawStock(draft, change.id, added.quantity, sameAs(added), meta) > 0)
-        return changedSince(change);
+      if (withdrawStock(draft, change.id, added.quantity, sameAs(added)) > 0) return changedSince(change);
   }
   for (const { id, before } of changes) if (before?.mergedInto === null) unmerge(draft, id);
   for (const { id, before } of changes) {

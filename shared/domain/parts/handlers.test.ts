@@ -43,6 +43,7 @@ const start = (id: string, on = 'Manual'): CommandInput => ({
   anyway: true,
 });
 const finish = (id: string): CommandInput => ({ type: 'job.finish', id });
+const clear = (): CommandInput => ({ type: 'printer.clear', id: 'Manual' });
 const merge = (id: string, ...parts: string[]): CommandInput => ({ type: 'part.merge', id, parts });
 const setPlate = (id: string, plateId: string, fields: object = {}): CommandInput => ({
   type: 'part.setPlate',
@@ -113,7 +114,7 @@ describe('undo and redo', () => {
   });
 
   it('take back what a merged part had printed, and what that cost', () => {
-    shop.do(order('O', [{ part: 'Hook', quantity: 2 }]), start('J-0001'), finish('J-0001'));
+    shop.do(order('O', [{ part: 'Hook', quantity: 2 }]), start('J-0001'), finish('J-0001'), clear());
     const before = records();
     shop.do(merge('Clip', 'Hook'));
     expect([part('Clip').printed, countOf(part('Clip').stock)]).toEqual([3, 1]);
@@ -220,7 +221,7 @@ it('counts a running print by the answer to a guess, and leaves a finished one',
   shop.do(order('O', [{ fileId: GUESS, quantity: 9 }]), start('J-0001'), finish('J-0001'), start('J-0001'));
   shop.do(setPlate(shop.job('J-0001').part!, GUESS, { quantity: 8 }));
   expect(shop.job('J-0001').copies).toBe(2);
-  shop.do(finish('J-0001'));
+  shop.do(finish('J-0001'), clear());
   expect([shop.print('P-0001').parts, shop.print('P-0002').parts, shop.orders.get('O')?.state]).toEqual([
     1,
     8,

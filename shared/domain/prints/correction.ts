@@ -5,6 +5,7 @@ import { accept, ById, command, forbidden, isResult, notFound, refuse } from '..
 import { hasSkipped } from '../ejection/rules.ts';
 import { Tool } from '../jobs/materials.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
+import { isOwned } from '../jobs/schema.ts';
 import type { Print } from '../model.ts';
 import { Count, Mg, Seconds } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -119,7 +120,8 @@ export function withdrawSpareUploads(draft: Draft): void {
   for (const { before, print } of changedOutcomes(draft)) {
     if (before.outcome === 'running' || print.outcome !== 'done') continue;
     const job = draft.get('jobs', print.job);
-    if (job?.parts) withdrawUploads(draft, [job], job.parts - job.goodParts);
+    // An order's plate may be wanted by another, which `settle` knows.
+    if (job?.parts && !isOwned(job)) withdrawUploads(draft, [job], job.parts - job.goodParts);
   }
 }
 

@@ -12,7 +12,7 @@ import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts'
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, Print } from '../model.ts';
 import { releasePrint, releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
-import { holdFields, waitingCopies } from '../jobs/schema.ts';
+import { holdFields, isOwned, staysOpen, waitingCopies } from '../jobs/schema.ts';
 import { Mg } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { markUsed } from '../slots/slots.ts';
@@ -180,7 +180,7 @@ export function checkSettleable(draft: Draft, { attempt, outside, printer }: Pri
 
 /** Updates a job's status after one of its prints has ended. */
 function updateJobStatus(draft: Draft, job: Job, at: number): void {
-  if (job.running === 0 && waitingCopies(job) === 0) closeJob(draft, job, 'Done', at);
+  if (job.running === 0 && waitingCopies(job) === 0 && !staysOpen(job)) closeJob(draft, job, 'Done', at);
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
@@ -278,6 +278,8 @@ export const failJob = command(
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
+    // Only its order or its minimum stock says how many parts it makes, so it waits for a person instead.
+    if (isOwned(job)) return requeueCopy(draft, { ...job, failed: after.failed, held: true }, print, meta.at);
     const next = { ...after, copies: job.copies - 1 };
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);
@@ -322,28 +324,37 @@ export const cancelJob = command(
     const unknownPrint = body.used.find(({ print }) => !running.some(({ id }) => id === print));
     if (unknownPrint !== undefined)
       return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: unknownPrint.print } });
-    for (const print of running) {
-      const usage = body.used.find((used) => used.print === print.id) ?? {};
-      const refusal = cancelPrint(draft, print, usage, meta);
-      if (refusal !== null) return refusal;
-    }
-    releaseWaiting(draft, job);
-    const next = {
-      ...job,
-      running: runningPrints(draft, job).length,
-      print: lastPrintOf(draft, job.id)?.id ?? null,
-    };
-    if (next.running === 0) {
-      closeJob(draft, next, 'Cancelled', meta.at);
-      return accept(job.id);
-    }
-    const stopping = {
-      ...next,
-      ...unassignSpools(draft, job, ({ retired }) => retired),
-      ...holdFields(true),
-    };
-    reserveWaiting(draft, stopping);
-    draft.put('jobs', stopping);
-    return recountParts(draft, job.id, meta.at);
+    return cancelWithPrints(draft, job, body.used, meta);
   },
 );
+
+/**
+ * Cancels an open job.
+ * @param kept prints that go on, and keep the job open until they end
+ */
+export function cancelWithPrints(
+  draft: Draft,
+  job: Job,
+  used: readonly (Usage & Readonly<{ print: Id }>)[],
+  meta: Meta,
+  kept: readonly Id[] = [],
+): CommandResult {
+  for (const print of runningPrints(draft, job).filter(({ id }) => !kept.includes(id))) {
+    const refusal = cancelPrint(draft, print, used.find((one) => one.print === print.id) ?? {}, meta);
+    if (refusal !== null) return refusal;
+  }
+  releaseWaiting(draft, job);
+  const next = {
+    ...job,
+    running: runningPrints(draft, job).length,
+    print: lastPrintOf(draft, job.id)?.id ?? null,
+  };
+  if (next.running === 0) {
+    closeJob(draft, next, 'Cancelled', meta.at);
+    return accept(job.id);
+  }
+  const stopping = { ...next, ...unassignSpools(draft, job, ({ retired }) => retired), ...holdFields(true) };
+  reserveWaiting(draft, stopping);
+  draft.put('jobs', stopping);
+  return recountParts(draft, job.id, meta.at);
+}

@@ -1,6 +1,7 @@
 /** What a job's remaining copies will cost at today's prices. Reports work out the cost of past prints. */
 import { sum, sumBy } from '../../lib/arrays.ts';
 import type { Job, JobMaterial, Shop } from '../model.ts';
+import { waitingCopies } from '../jobs/schema.ts';
 import { filamentSuits } from '../jobs/suitability.ts';
 import { centsPerKgOf, MG_PER_KG, ratesOf } from './prices.ts';
 import { settingsOf } from '../settings/schema.ts';
@@ -40,7 +41,7 @@ function total(amounts: readonly (number | null)[]) {
  * @param printer whose rates apply, if the job names none
  */
 export function estimateCost(shop: Records, job: Job, printer?: string) {
-  const copies = job.completedAt === null ? job.copies - job.done : 0;
+  const copies = job.completedAt === null ? job.running + waitingCopies(job) : 0;
   const rates = ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop));
   const hours = times(job.estimateSeconds, copies / 3_600);
   const materials = job.materials.map((entry) =>

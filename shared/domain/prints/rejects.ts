@@ -15,6 +15,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
 
 const MAX_REASON = 200;
+export const RejectReason = requiredLine(MAX_REASON);
 /** The reason for parts that the printer left out. */
 export const SKIPPED = 'Skipped';
 
@@ -34,7 +35,7 @@ export const rejectParts = command(
       description: 'By default, parts are taken from the latest finished prints.',
     }),
     parts: Parts.optional().meta({ description: 'By default, all good parts of one print.' }),
-    reason: requiredLine(MAX_REASON),
+    reason: RejectReason,
   }),
   (draft, { id, print, parts, reason }, meta) => {
     const live = draft.get('jobs', id);

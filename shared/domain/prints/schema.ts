@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { Decision } from '../dispatch/schema.ts';
 import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
-import { MadeOf } from '../parts/schema.ts';
+import { MadeOf, StockEntry } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import { BookedCost, BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
@@ -117,6 +117,18 @@ const Span = z.strictObject({ from: z.number(), to: z.number(), spools: z.array(
 /** `mayFill` is false if the records knew the spool to be somewhere else, or in this printer already. */
 const ReportedSpool = z.strictObject({ spool: z.string(), mayFill: z.boolean() });
 
+const Booked = z.strictObject({
+  part: z.string().nullable(),
+  job: z
+    .string()
+    .nullable()
+    .meta({ description: 'The job whose order got them first. Null for a substitute.' }),
+  parts: StockEntry,
+  gone: Count.meta({
+    description: 'Further parts, which a correction could not take back because they had left the shop.',
+  }),
+});
+
 export const printFields = {
   id: managed(z.string()),
   job: managed(z.string().nullable(), {
@@ -166,7 +178,8 @@ export const printFields = {
   }),
   rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
   bookedCost: managed(BookedCost.nullable().default(null), {
-    description: "What it adds to the cost of its job's order or part. Null without one, or while it runs.",
+    description:
+      "What it adds to the cost of its job's part. Null unless it printed for an order or for stock, or while it runs.",
     derived: true,
   }),
   timeZone: managed(z.string().nullable().default(null), {
@@ -226,6 +239,16 @@ export const printFields = {
   parts: managed(Count.default(1)),
   madeOf: managed(MadeOf.nullable().default(null), {
     description: 'The material and colours of its parts. Null unless it printed for an order or for stock.',
+  }),
+  collectedAt: managed(z.number().nullable().default(null), {
+    description:
+      'When its parts left the printer, from when on they count. Null unless it printed for an order or for stock.',
+    unit: 'epochMs',
+    derived: true,
+  }),
+  booked: managed(Booked.nullable().default(null), {
+    description: 'The parts that it has put into orders and stock.',
+    derived: true,
   }),
   substitute: managed(z.boolean().default(false), {
     description:

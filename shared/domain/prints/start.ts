@@ -15,7 +15,7 @@ import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields, reservationsOf } from './schema.ts';
 import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
-import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
+import { awaitsApproval, isCovered, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn, variantFor } from '../preflight/facts.ts';
@@ -68,6 +68,8 @@ export const startJob = command(
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running', meta);
     if (isResult(job)) return job;
+    const covering = isCovered(job) ? draft.get('prints', job.coveredBy.at(-1)) : undefined;
+    if (covering) return refuse({ code: 'covered', params: { job: job.id, printer: covering.printer } });
     if (waitingCopies(job) === 0)
       return refuse({ code: 'invalidTransition', params: { job: job.id, from: job.status, to: 'Running' } });
     if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });

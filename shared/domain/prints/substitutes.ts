@@ -5,6 +5,7 @@ import type { Part, Print } from '../model.ts';
 import { getPart, partOf } from '../parts/plates.ts';
 import type { Blocker } from '../preflight/schema.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
 import { recountJobs } from './assignment.ts';
 
 /** Whether a start despite these blockers may make parts that the job's order or minimum stock did not ask for. */
@@ -20,6 +21,10 @@ export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefi
   const isLater = print.outside !== null && part !== undefined && part.createdAt > print.startedAt;
   return isLater || part?.id === getPart(draft, job.part)?.id ? undefined : part;
 }
+
+/** The part that a print for an order or for stock makes. */
+export const partMadeBy = (draft: Draft, print: Print, job: Job): Id | null =>
+  ((print.substitute ? otherPartOf(draft, print, job) : undefined) ?? getPart(draft, job.part))?.id ?? null;
 
 /** Whether the print has counted for an order that the customer has by now. It can no longer become a substitute. */
 export function isDelivered(draft: Draft, { job, outcome, substitute }: Print): boolean {

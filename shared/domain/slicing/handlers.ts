@@ -10,7 +10,7 @@ import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
 import { isOwned } from '../jobs/schema.ts';
-import { followSlicing } from '../orders/items.ts';
+import { followSlicing } from '../orders/supply.ts';
 import { liveJobs } from '../orders/jobs.ts';
 import { goodPartsOf, type Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
@@ -94,7 +94,7 @@ function hasCountedParts(draft: Draft, { id, stock }: Part): boolean {
   return (
     stock.length > 0 ||
     orders.some(({ items }) => items.some((item) => item.part === id && goodPartsOf(item) > 0)) ||
-    draft.find('jobs', byPart(id)).some((job) => isOwned(job) && job.running > 0)
+    draft.find('jobs', byPart(id)).some((job) => isOwned(job) && job.running + job.coveredBy.length > 0)
   );
 }
 

@@ -30,7 +30,7 @@ describe('a model', () => {
   it('becomes a part that can be ordered, and waits without a job', () => {
     const shop = new ModelShop().do(clips(5));
     expect(shop.clip()).toMatchObject({ name: 'clip', plates: [], model: { fileId: CLIP, meshId: CLIP } });
-    expect(shop.order('O')).toMatchObject({ state: 'open', missing: 0, items: [{ toSlice: true }] });
+    expect(shop.order('O')).toMatchObject({ state: 'open', missing: 0, items: [{ toSlice: 5 }] });
     expect(shop.order('O').expectedCost).toEqual({ cents: null, complete: false });
     expect(shop.stateOf()).toEqual({ code: 'noProfile' });
     expect(shop.openJobs()).toEqual([]);
@@ -55,7 +55,7 @@ describe('a model', () => {
     });
     expect(jobsIn(shop)).toEqual([[5, 2]]);
     shop.undo();
-    expect(shop.order('O')).toMatchObject({ missing: 0, openJobs: [], items: [{ toSlice: true }] });
+    expect(shop.order('O')).toMatchObject({ missing: 0, openJobs: [], items: [{ toSlice: 5 }] });
   });
 
   it('is offered its own sliced file when a newer model has the same name', () => {
@@ -73,7 +73,7 @@ describe('a model', () => {
     expect(jobsIn(shop)).toEqual([[5, 4]]);
     expect(shop.undo().order('O')).toMatchObject({
       openJobs: [],
-      items: [{ part: CLIP_PART, toSlice: true }],
+      items: [{ part: CLIP_PART, toSlice: 5 }],
     });
   });
 
@@ -298,7 +298,7 @@ describe('automatic slicing', () => {
     const id = shop.do(approve).openJobs()[0]?.id ?? '';
     shop.start(id).do({ type: 'part.slice', id: CLIP_PART, settings: { supports: true } });
     expect(shop.job(id)).toMatchObject({ copies: 1, running: 1 });
-    expect(shop.do({ type: 'job.finish', id }).order('O')).toMatchObject({
+    expect(shop.finish(id).order('O')).toMatchObject({
       good: 9,
       missing: 0,
       openJobs: [],

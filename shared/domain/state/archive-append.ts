@@ -4,6 +4,7 @@ import type { FinishingTable } from '../model.ts';
 import type { Id } from '../text.ts';
 import type { Draft } from './draft.ts';
 import { completionOf, inCompletionOrder } from './indexes.ts';
+import { ON_PRINTERS } from './keys.ts';
 
 /** Numbers of finished jobs and closed orders kept in the live tables, which every client holds. */
 export const RECENT_JOBS = 200;
@@ -20,7 +21,7 @@ export function* archiveFinished(draft: Draft, commands: number): Generator<unde
   // A batch archives the backlog of earlier ones, or jobs would pile up. The jobs that it finishes stay, so it can be
   // undone.
   const backlog = Math.max(MAX_ARCHIVED_PER_COMMAND, draft.finishedCount('jobs') - RECENT_JOBS);
-  for (const id of oldest(draft, 'jobs', RECENT_JOBS, Math.min(backlog, limit))) {
+  for (const id of oldestJobs(draft, Math.min(backlog, limit))) {
     for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);
     draft.archive('jobs', id);
     yield;
@@ -31,6 +32,14 @@ export function* archiveFinished(draft: Draft, commands: number): Generator<unde
     draft.archive('orders', id);
     yield;
   }
+}
+
+/** A job stays while one of its plates waits to be cleared, since those parts have yet to be counted. */
+function oldestJobs(draft: Draft, limit: number): Id[] {
+  if (oldest(draft, 'jobs', RECENT_JOBS, 1).length === 0) return [];
+  const waiting = new Set(draft.find('prints', ON_PRINTERS).map(({ job }) => job));
+  const ids = oldest(draft, 'jobs', RECENT_JOBS, limit + waiting.size);
+  return ids.filter((id) => !waiting.has(id)).slice(0, limit);
 }
 
 /**

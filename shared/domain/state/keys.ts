@@ -1,4 +1,4 @@
-/** The keys by which a draft looks up filaments, orders, products, parts and jobs without a scan. */
+/** The keys by which a draft looks up filaments, orders, products, parts, jobs and prints without a scan. */
 import type { Entities, TableName } from '../entities.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
@@ -13,10 +13,13 @@ export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
 export const byPart = (part: Id) => `part/${part}`;
-/** Finds the open orders whose jobs print a part, or will once it is sliced. */
+/** Finds the open and ready orders that wait for a part to be sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
 /** Finds the parts that have a plate in a file, or have it as their model. */
 export const byFile = (file: Id) => `file/${file}`;
+
+/** Finds the prints for orders and stock that are running, or have ended and wait to be cleared. */
+export const ON_PRINTERS = 'onPrinters';
 
 const NONE: readonly string[] = [];
 
@@ -25,9 +28,9 @@ function orderKeys(order: Order): readonly string[] {
   if (order.source) keys.push(bySource(order.source.store, order.source.ref));
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
-  for (const { part, coming, toSlice } of order.items.filter(({ wanted }) => wanted > 0)) {
+  for (const { part, toSlice } of order.items.filter(({ wanted }) => wanted > 0)) {
     keys.push(byPart(part));
-    if (coming > 0 || toSlice) keys.push(byAwaitedPart(part));
+    if (toSlice !== undefined) keys.push(byAwaitedPart(part));
   }
   return keys;
 }
@@ -36,7 +39,7 @@ function orderKeys(order: Order): readonly string[] {
 export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] =>
   'externalId' in record ? orderKeys(record as Order) : NONE;
 
-export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs';
+export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs' | 'prints';
 
 const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {
   orders: orderKeys,
@@ -44,6 +47,7 @@ const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly stri
     retired ? NONE : [...[sku, ...aliases].map(bySku), ...parts.map(({ part }) => byPart(part))],
   parts: (part) => fileIdsIn(part).map(byFile),
   jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
+  prints: ({ madeOf, collectedAt }) => (madeOf !== null && collectedAt === null ? [ON_PRINTERS] : NONE),
 };
 
 const isKeyed = (table: TableName): table is KeyedTable => Object.hasOwn(KEYS, table);

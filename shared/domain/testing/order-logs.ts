@@ -97,8 +97,31 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       stopPrints: amount > 4,
     }),
   ],
-  [3, (shop, n) => ({ type: 'order.deliver', id: pick(shop.orders.values(), n) })],
+  [
+    3,
+    (shop, n) => ({
+      type: 'order.deliver',
+      id: pick(
+        shop.orders.values().filter(({ state }) => state === 'ready'),
+        n,
+      ),
+    }),
+  ],
   [1, (shop, n) => ({ type: 'order.requeue', id: pick(shop.orders.values(), n) })],
+  [
+    2,
+    (shop, n, amount) => ({
+      type: 'order.reject',
+      id: pick(
+        shop.orders.values().filter(({ items }) => items[0]?.held[0]),
+        n,
+      ),
+      parts: Math.ceil(amount / 3),
+      reason: 'Returned',
+    }),
+  ],
+  [8, (_, n) => ({ type: 'printer.clear', id: n % 3 === 0 ? 'P2' : 'P1' })],
+  [1, (shop, n, amount) => ({ type: 'job.move', id: openJob(shop, n), before: openJob(shop, amount) })],
   [1, () => product({ id: 'KIT', sku: 'KIT', parts: KIT })],
   [
     2,

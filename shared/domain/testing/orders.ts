@@ -5,6 +5,7 @@ import { summariseOrder } from '../orders/summary.ts';
 import { countOf, stockKey } from '../parts/stock.ts';
 import { RECENT_JOBS, RECENT_ORDERS } from '../state/archive-append.ts';
 import { liveOrArchived } from '../state/archives.ts';
+import { clearPlate } from './connected.ts';
 import { file, fileId, plate } from './files.ts';
 import { job, printer, ShopFixture, spool } from './shop-fixture.ts';
 
@@ -73,9 +74,21 @@ export class OrderShop extends ShopFixture {
     );
   }
 
-  /** Starts and finishes plates of a job. */
+  /** Clears every plate that waits for it. */
+  clear(): this {
+    for (const { id, state } of [...this.printers.values()])
+      if (state === 'plate') this.do(clearPlate(this, id));
+    return this;
+  }
+
+  /** Finishes a job's running plate, and clears it. */
+  finish(id: string, fields: object = {}): this {
+    return this.do({ type: 'job.finish', id, ...fields }).clear();
+  }
+
+  /** Starts, finishes and clears plates of a job. */
   printPlates(id: string, plates = 1, overrides: object = {}): this {
-    for (let count = 0; count < plates; count += 1) this.start(id, overrides).do({ type: 'job.finish', id });
+    for (let count = 0; count < plates; count += 1) this.start(id, overrides).finish(id);
     return this;
   }
 

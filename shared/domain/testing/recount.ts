@@ -1,5 +1,6 @@
 /** Recomputes a shop's derived fields from its jobs, prints and spools. */
 import type { Shop } from '../model.ts';
+import { waitingCopies } from '../jobs/schema.ts';
 
 export type Recount = Readonly<{
   /** By spool: the total reserved for waiting copies and running prints, and for running prints alone. */
@@ -24,7 +25,7 @@ export function recount(shop: Shop): Recount {
     if (job.status !== 'Queued' && job.status !== 'Running') continue;
     for (const { spool, weightMg } of job.materials)
       if (spool !== null && job.approval !== 'pending' && !job.unreserved)
-        add(reservedMg, spool, (job.copies - job.done - job.running) * weightMg);
+        add(reservedMg, spool, waitingCopies(job) * weightMg);
     if (job.printer !== null) add(openJobs, job.printer, 1);
   }
   for (const print of shop.prints.values()) {

@@ -21,6 +21,7 @@ import { summarise } from '../prints/usage.ts';
 import { restoreColours } from '../jobs/colours.ts';
 import { checkFilesExist } from '../jobs/files.ts';
 import { countParts, finishedOutcome } from '../jobs/parts.ts';
+import { isOwned, staysOpen } from '../jobs/schema.ts';
 
 type RecordReader = (table: LoggedTable, id: Id) => object | undefined;
 
@@ -123,7 +124,7 @@ function restoreJob(
   const restored = change === undefined ? job : jobBefore(job, change, meta.at);
   if (restored === null) return refuse({ code: 'jobEnded', params: { job: job.id } });
   // The copy count may have been edited since.
-  if (restored.copies !== job.copies && !Copies.safeParse(restored.copies).success)
+  if (!isOwned(job) && restored.copies !== job.copies && !Copies.safeParse(restored.copies).success)
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job) };
   detachJob(draft, before);
@@ -160,7 +161,8 @@ function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
   const [copies, done, failed] = COUNTS.map((name) => job[name] + (before[name] ?? 0) - (after[name] ?? 0));
   const restored = { ...job, ...before, copies: copies ?? 0, done: done ?? 0, failed: failed ?? 0 };
   if (before.status === 'Cancelled') return restored;
-  if (restored.done < restored.copies) return { ...restored, status: 'Queued', completedAt: null };
+  if (restored.done < restored.copies || staysOpen(job))
+    return { ...restored, status: 'Queued', completedAt: null };
   return { ...restored, status: 'Done', completedAt: before.completedAt ?? job.completedAt ?? at };
 }
 

@@ -16,6 +16,7 @@ export const orderActivity: Translation<typeof english> = {
     'order.create': 'eine Bestellung für {{name}} angelegt',
     'order.edit': 'die Bestellung für {{name}} bearbeitet',
     'order.requeue': 'die fehlenden Teile der Bestellung für {{name}} eingereiht',
+    'order.reject': 'Teile der Bestellung für {{name}} aussortiert',
     'order.deliver': 'die Bestellung für {{name}} ausgeliefert',
     'order.cancel': 'die Bestellung für {{name}} storniert',
     'order.sync': 'die Bestellung für {{name}} aus dem Onlineshop übernommen',

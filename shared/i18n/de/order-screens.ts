@@ -65,14 +65,17 @@ export const orderScreens: Translation<typeof english> = {
     unqueuedCost: 'In den Kosten fehlen die Teile, die nicht eingereiht sind.',
     stockCost: 'Die Kosten einiger Teile aus dem Lager sind nicht bekannt.',
     unknownSku: 'Unbekannte SKU',
-    fromStock: '{{number}} aus dem Lager',
-    printed: '{{number}} gedruckt',
     notQueued: '{{number}} nicht eingereiht',
     printedOther_one: '{{name}}: 1 Teil in {{colour}} ging ins Lager.',
     printedOther_other: '{{name}}: {{count}} Teile in {{colour}} gingen ins Lager.',
     printingOther_one: '{{name}}: 1 Teil wird in {{colour}} gedruckt und geht ins Lager.',
     printingOther_other: '{{name}}: {{count}} Teile werden in {{colour}} gedruckt und gehen ins Lager.',
     accept: 'Für diese Bestellung annehmen',
+  },
+  reject: {
+    title: 'Teile für {{name}} aussortieren',
+    description:
+      'Sie werden abgeschrieben und aus dem Lager ersetzt oder neu gedruckt. Eine ausgelieferte Bestellung wird wieder geöffnet.',
   },
   cancel: {
     action: 'Bestellung stornieren …',

@@ -132,8 +132,11 @@ export const refusals: Translation<typeof english> = {
   notForOrder: '{{print}} wurde nicht für eine Bestellung gedruckt.',
   miscounted: 'Die guten Teile von {{name}} ergeben nicht die Summe: erneut exportieren.',
   partFileDeleted: '{{name}} hat keine Platte in der Bibliothek: erst eine geslicte Datei hinzufügen.',
+  notHeld_one: 'Die Bestellung hat nur eines dieser Teile.',
+  notHeld_other: 'Die Bestellung hat nur {{count}} dieser Teile.',
+  covered: '{{job}} hat nichts zu drucken. Die Teile sind auf {{printer}}.',
   ownedJob:
-    '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',
+    '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr oder weniger Teile dort die Menge ändern.',
   lastCopies: 'Zu wenige andere Computer haben eine Kopie von {{name}}.',
   forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',

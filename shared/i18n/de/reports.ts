@@ -85,6 +85,7 @@ export const reports: Translation<typeof english> = {
     person: 'Person',
     customer: 'Kunde',
   },
+  stock: 'Bestand',
   unnamed: 'Ohne Angabe',
   total: 'Gesamt',
   truncated: '{{shown}} von {{all}} Zeilen. Die Summe und der CSV-Export enthalten alle.',

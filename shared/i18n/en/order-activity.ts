@@ -14,6 +14,7 @@ export const orderActivity = {
     'order.create': 'added an order for {{name}}',
     'order.edit': 'edited the order for {{name}}',
     'order.requeue': 'queued the missing parts of the order for {{name}}',
+    'order.reject': 'rejected parts of the order for {{name}}',
     'order.deliver': 'delivered the order for {{name}}',
     'order.cancel': 'cancelled the order for {{name}}',
     'order.sync': 'took over the order for {{name}} from the online store',

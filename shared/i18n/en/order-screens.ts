@@ -63,14 +63,17 @@ export const orderScreens = {
     unqueuedCost: 'The cost leaves out the parts that are not queued.',
     stockCost: 'The cost of some parts from stock is not known.',
     unknownSku: 'Unknown SKU',
-    fromStock: '{{number}} from stock',
-    printed: '{{number}} printed',
     notQueued: '{{number}} not queued',
     printedOther_one: '{{name}}: 1 printed in {{colour}} went to stock.',
     printedOther_other: '{{name}}: {{count}} printed in {{colour}} went to stock.',
     printingOther_one: '{{name}}: 1 is printing in {{colour}}, and will go to stock.',
     printingOther_other: '{{name}}: {{count}} are printing in {{colour}}, and will go to stock.',
     accept: 'Accept for this order',
+  },
+  reject: {
+    title: 'Reject parts for {{name}}',
+    description:
+      'They are written off, and replaced from stock or printed again. A delivered order is reopened.',
   },
   cancel: {
     action: 'Cancel order…',

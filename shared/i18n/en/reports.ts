@@ -83,6 +83,7 @@ export const reports = {
     person: 'Person',
     customer: 'Customer',
   },
+  stock: 'Stock',
   unnamed: 'Not specified',
   total: 'Total',
   truncated: 'Showing {{shown}} of {{all}} rows. The total and the CSV export include them all.',

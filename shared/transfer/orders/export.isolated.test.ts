@@ -21,6 +21,7 @@ const WITHOUT_OWN_COLUMN = [
   'priority',
   'lines',
   'items',
+  'rejects',
   'source',
   'submittedBy',
   'needsApproval',

@@ -37,7 +37,6 @@ function columnsOf(currency: string): Cells {
     // The number of parts is unknown while the SKU is.
     Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
     'Good parts': ({ part }) => part.good,
-    'From stock': ({ part }) => part.fromStock,
     ...Object.fromEntries(
       Object.entries(TOTALS).map(([name, key]) => [
         `Order ${name}`,

@@ -61,6 +61,21 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
     { type, customer: 'Web shop', externalId: '#1042', lines: [{ sku: 'VASE-XL', quantity: 1 }] },
     { type, id: 'O-0006', customer: 'Northbank Phones', lines: [{ fileId: sign, quantity: 2 }] },
     { type: 'order.cancel', id: 'O-0006' },
+    // The second shares the first one's plate.
+    ...['Okafor Robotics', 'Weather & Sons'].map((customer): CommandInput => ({
+      type,
+      customer,
+      lines: [{ fileId: clips, quantity: 2, colour: 'Teal' }],
+    })),
+    { type: 'printer.create', id: 'MK4S-9', maker: 'Prusa', model: 'MK4S' },
+    {
+      type: 'spool.create',
+      id: 'S-0099',
+      filament: { product: { maker: 'eSun', material: 'PLA', colour: 'Teal', hex: '#008080' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    { type: 'job.start', id: 'J-0014', printer: 'MK4S-9', spool: 'S-0099', anyway: true },
   ];
 }
 
@@ -74,6 +89,13 @@ export const ORDERS: readonly Scene[] = [
     act: ({ see }) => see('.orders .column-finish .job-tone'),
   },
   { name: 'orders-page', ...onPage, fullPage: true },
+  { name: 'orders-shared', stage: 'orders', screen: 'orders/O-0008' },
+  {
+    name: 'orders-shared-job',
+    stage: 'orders',
+    screen: 'jobs/J-0015',
+    act: ({ see }) => see('.job-waits a'),
+  },
   { name: 'orders-today', stage: 'orders', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
@@ -109,5 +131,11 @@ export const ORDER_FORMS = {
   },
   'order.edit': { name: 'orders-edit', ...onPage, act: press('Edit') },
   'order.cancel': { name: 'orders-cancel', ...onPage, act: ({ menu }) => menu('O-0003', 'Cancel order…') },
+  'order.reject': {
+    name: 'orders-reject',
+    stage: 'orders',
+    screen: 'orders/O-0001',
+    act: ({ menu }) => menu('O-0001', 'Reject parts…'),
+  },
   'order.slip': { name: 'orders-slip', ...onPage, act: press('Packing slip') },
 } as const satisfies Readonly<Record<string, Scene>>;

@@ -48,6 +48,13 @@ export function jobSchemas(decimal: DecimalSeparator) {
         print: optionalId,
       })
       .transform(({ badParts, ...body }) => ({ ...body, parts: badParts })),
+    orderReject: z
+      .object({
+        badParts: amount(Parts, WHOLE, decimal),
+        reason: Commands['order.reject'].shape.reason,
+        item: z.string(),
+      })
+      .transform(({ badParts, reason, item }) => ({ item: Number(item), parts: badParts, reason })),
     jobFail: printUsage,
     /** Filament used by each running print, in fields `used0`, `used1`, … */
     jobCancel: (prints: readonly Readonly<{ id: string; materials: Tools }>[]) => {

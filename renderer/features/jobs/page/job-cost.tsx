@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
 import { estimateCost } from '#shared/domain/prints/job-cost.ts';
+import { isCovered } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
@@ -42,7 +43,8 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
   const printer = useOutlook(job.id)?.next?.printer;
   const left = useDeepSelector(({ tables }) => estimateCost(tables, job, printer));
   const isOpen = job.completedAt === null;
-  if (!isOpen && !hasPrinted) return null;
+  // Another job's plate may make all its parts.
+  if (!hasPrinted && (!isOpen || (job.running === 0 && isCovered(job)))) return null;
 
   const spent = (kind: (typeof KINDS)[number]) => (hasPrinted ? report?.total[kind] : NOTHING);
   const whole = (kind: (typeof KINDS)[number]) => {
@@ -51,7 +53,7 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
   };
   const format = (amount: Cost | undefined) => (amount ? cost(amount) : failed ? t('reports.unknown') : '…');
   const total = whole('totalCost');
-  const parts = isOpen ? partsOf(job) : job.goodParts;
+  const parts = isOpen ? partsOf(job) - job.coveredParts : job.goodParts;
   return (
     <section className="card page-part" aria-labelledby="job-cost">
       <h2 id="job-cost">{t('jobs.cost.title')}</h2>

@@ -2,7 +2,7 @@ import { ArrowLeft, SearchX } from 'lucide-react';
 import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
-import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isCovered, suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { variantsOf } from '#shared/domain/jobs/variants.ts';
 import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Job } from '#shared/domain/model.ts';
@@ -32,6 +32,7 @@ import { JobActions } from '../job-actions.tsx';
 import { ColourNote } from '../job-colour.tsx';
 import { JobFixes } from '../job-fixes.tsx';
 import { JobMaterials, JobWeight } from '../job-row.tsx';
+import { coveringPrint } from '../job-status.ts';
 import { JobFinish, JobLateness } from '../job-times.tsx';
 import { partsOf } from '../list-selectors.ts';
 import { bestStart } from '../queue-selectors.ts';
@@ -85,9 +86,9 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
 function Overview({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime } = translator;
-  const done = job.goodParts;
+  const done = suppliedParts(job);
   const wanted = partsOf(job);
-  const progress = formatJobProgress(translator, { ...job, parts: wanted });
+  const progress = formatJobProgress(translator, { ...job, parts: wanted, goodParts: done });
   const time = useTotals(job)?.ms ?? null;
   const open = isOpen(job.status);
   return (
@@ -121,14 +122,38 @@ function Overview({ job }: JobProps) {
             )}
           </Fact>
           <Fact name={t('jobs.columns.time')}>
-            {time === null ? t('jobs.finishAt.unknown') : printTime(time)}
+            {time === null ? t('jobs.finishAt.unknown') : time > 0 ? printTime(time) : null}
           </Fact>
           <OwnerFact job={job} />
         </dl>
         {open && waitingCopies(job) > 0 && <Waits job={job} />}
+        {open && job.running === 0 && isCovered(job) && <Covered job={job} />}
         <JobFailures job={job} />
       </div>
     </section>
+  );
+}
+
+/** The plate that makes the rest of the job's parts. */
+function Covered({ job }: JobProps) {
+  const { t } = useTranslator();
+  const { text, tone } = useWaiting(job);
+  const other = useReplica(({ tables }) => tables.jobs.get(coveringPrint(tables, job)?.job));
+  return (
+    <div className="job-waits" data-tone={tone}>
+      <p className="job-tone" data-tone={tone}>
+        {text}
+      </p>
+      {other && other.id !== job.id && (
+        <p>
+          <a href={routeHref('jobs', other.id)}>
+            {other.order === null
+              ? t('jobs.page.stockPlate')
+              : t('jobs.page.orderPlate', { name: other.customer })}
+          </a>
+        </p>
+      )}
+    </div>
   );
 }
 

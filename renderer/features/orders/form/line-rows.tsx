@@ -235,8 +235,7 @@ function StartsAgain({ line, texts, order }: Readonly<{ line: string; texts: Lin
     order.items.some(
       (item) =>
         item.line === stored?.id &&
-        (item.printed + item.fromStock > 0 ||
-          item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
+        (item.held.length > 0 || item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
     ),
   );
   const isSame =

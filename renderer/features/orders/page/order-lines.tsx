@@ -1,7 +1,6 @@
 import { hasUnknownSku, type Order } from '#shared/domain/orders/schema.ts';
 import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
 import { slicingStep } from '#shared/domain/slicing/tasks.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
@@ -65,19 +64,12 @@ function Line(summary: LineProps) {
   );
 }
 
-function Parts({ good, wanted, fromStock, missing, items, order }: LineProps) {
+function Parts({ good, wanted, missing, items, order }: LineProps) {
   const { t, number } = useTranslator();
-  const printed = good - fromStock;
   const unsliced = slicingStep(useLibrary(), order, items);
   return (
     <>
       <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
-      <p className="job-detail">
-        {joinFacts(
-          fromStock > 0 && t('orderScreens.page.fromStock', { number: number(fromStock) }),
-          printed > 0 && t('orderScreens.page.printed', { number: number(printed) }),
-        )}
-      </p>
       {unsliced && (
         <a className="job-tone" data-tone="task" href={partHref(unsliced.items[0]?.part ?? '')}>
           {t(`slicing.${unsliced.code}`)}

@@ -1,5 +1,5 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import { type Order, unqueuedParts } from '#shared/domain/orders/schema.ts';
+import { type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { OrderSummary } from '#shared/domain/orders/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
@@ -131,9 +131,14 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
 /** Says why the cost is incomplete. Setting a price helps only in the last case. */
 function CostGap({ order, summary }: OrderProps & Readonly<{ summary: OrderSummary }>) {
   const { t } = useTranslator();
-  if (summary.unknownSkus.length > 0 || order.items.some((item) => unqueuedParts(order, item) > 0))
+  if (
+    summary.unknownSkus.length > 0 ||
+    summary.missing > 0 ||
+    order.items.some((item) => partsToSlice(order, item) > 0)
+  )
     return <p className="hint">{t('orderScreens.page.unqueuedCost')}</p>;
-  const isFromStock = order.items.some(({ stockCost }) => stockCost.gaps > 0);
+  const isFromStock =
+    order.items.some(({ held, jobs }) => held.length > 0 && jobs.length === 0) && !summary.cost.complete;
   if (isFromStock) return <p className="hint">{t('orderScreens.page.stockCost')}</p>;
   return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} open={summary.openJobs} />;
 }

@@ -1,0 +1,54 @@
+/** Shares a booked plate's spares among the other jobs of its part, as `allocate` will once it has started. */
+import { normalizeColour } from '../domain/filaments/matching.ts';
+import { contentOf } from '../domain/machines/slot-states.ts';
+import type { Job } from '../domain/model.ts';
+import type { MadeOf } from '../domain/parts/schema.ts';
+import { madeOf, suiting } from '../domain/parts/stock.ts';
+import type { Id } from '../domain/text.ts';
+import { type Model, takeParts } from './model.ts';
+import type { Match } from './supply.ts';
+
+function madeBy({ fit, supplies }: Match): MadeOf {
+  return madeOf(
+    fit.variant.materials.map((entry) => {
+      const filament = supplies.find(({ need }) => need.tools.includes(entry.tool))?.spool.filament;
+      const content = filament?.material ? contentOf(filament) : null;
+      return content?.colour ? { ...entry, colour: content.colour, hex: content.hex } : entry;
+    }),
+  );
+}
+
+function suits({ materials, anyColour }: Job, made: MadeOf): boolean {
+  // An assigned spool lifts the colour of the job, but not that of its order.
+  const wanted = materials.map((entry) =>
+    entry.spool === null || anyColour ? entry : { ...entry, colourRequired: true },
+  );
+  const isOther = (name: string) => materials.some(({ otherColours }) => otherColours?.includes(name));
+  return suiting(wanted)(made) && !made.colours.some(({ colour }) => isOther(normalizeColour(colour)));
+}
+
+/**
+ * Takes a plate's parts off the waiting ones of its job, and of those that can use the rest. Orders come before the job
+ * for stock even on its own plate.
+ * @param job with the colours that the print decides
+ * @returns the other jobs that get parts
+ */
+export function sharePlate(model: Model, match: Match, job: Job): Id[] {
+  const { work, variant } = match.fit;
+  const own = job.stockKey === null ? Math.min(work.waiting, variant.partsPerPlate) : 0;
+  let spares = variant.partsPerPlate - own;
+  const served: Id[] = [];
+  let made: MadeOf | undefined;
+  for (const other of work.peers) {
+    if (spares === 0) break;
+    const isBehind = job.stockKey !== null && other.job.stockKey !== null;
+    if (other === work || other.waiting === 0 || isBehind || !suits(other.job, (made ??= madeBy(match))))
+      continue;
+    const parts = Math.min(spares, other.waiting);
+    takeParts(model, other, parts, other.job);
+    served.push(other.job.id);
+    spares -= parts;
+  }
+  takeParts(model, work, own + spares, job);
+  return served;
+}

@@ -1,0 +1,168 @@
+/** Runs `allocate` for a part, and stores the result in its orders, its stock and its jobs. */
+import { sumBy } from '../../lib/arrays.ts';
+import { edit } from '../handler.ts';
+import { goodPartsOn, jobPartsOn } from '../jobs/parts.ts';
+import { inQueueOrder } from '../jobs/queue.ts';
+import { awaitsApproval, isOwned } from '../jobs/schema.ts';
+import type { Job, Print } from '../model.ts';
+import type { MadeOf, PartChoice } from '../parts/schema.ts';
+import { type Filter, madeOf, suiting, withEntries } from '../parts/stock.ts';
+import { isUploading, withdrawUpload } from '../prints/attempts.ts';
+import { partMadeBy } from '../prints/substitutes.ts';
+import type { Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byAwaitedPart, byPart, ON_PRINTERS } from '../state/keys.ts';
+import { byId, type Id } from '../text.ts';
+import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
+import { findOwnedJob } from './cost.ts';
+import { endJob, isLive, liveJobs, sizeJob } from './jobs.ts';
+import { neededParts, type Order, type OrderItem } from './schema.ts';
+import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
+import { getOrAdd } from '../../lib/maps.ts';
+
+/** A print for an order or for stock that is running, or waits to be cleared. */
+type Started = Readonly<{ print: Print; job: Job }>;
+type ItemClaim = Claim & Readonly<{ order: Order; item: OrderItem; job: Job | undefined }>;
+
+/** The items that a command has changed, by order. They are written together, since an order can have many. */
+export type ItemEdits = Map<Id, Map<OrderItem, OrderItem>>;
+
+/** The started plates of each part. Those that have finished come first, and then the oldest. */
+export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
+  const started = draft.find('prints', ON_PRINTERS).flatMap((print) => {
+    const job = findOwnedJob(draft, print.job);
+    return job && (print.outcome === 'running' || goodPartsOn(print) > 0) ? { print, job } : [];
+  });
+  started.sort((a, b) => Number(a.print.outcome === 'running') - Number(b.print.outcome === 'running'));
+  return Map.groupBy(started, ({ print, job }) => partMadeBy(draft, print, job));
+}
+
+/** A best seller has many items, but few colours, so each verdict is reached only once. */
+function filtersIn(draft: Draft): (choice: PartChoice) => Filter {
+  const filters = new Map<string, Filter>();
+  return (choice) =>
+    getOrAdd(filters, `${choice.fileId}/${choice.plateIndex}/${choice.material}/${choice.colour}`, () => {
+      const verdicts = new Map<MadeOf, boolean>();
+      let usable: Filter | undefined;
+      return (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, choice)));
+    });
+}
+
+/** The items that have a job, a plate or a model to slice, in queue order. */
+function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: readonly Started[]) {
+  const filterFor = filtersIn(draft);
+  const claims = new Map<OrderItem, ItemClaim>();
+  function claimOf(order: Order, item: OrderItem, job: Job | undefined, takes: Claim['takes']): ItemClaim {
+    return getOrAdd(claims, item, () => {
+      const usable = filterFor(item);
+      // A first copy has decided the colours of the rest.
+      const kept = job?.askedColours.length ? suiting(job.materials) : undefined;
+      const suits: Filter = kept ? (made) => usable(made) && kept(made) : usable;
+      return { order, item, job, takes, suits, lacks: Math.max(0, neededParts(order, item)) };
+    });
+  }
+  const byJob = new Map<Id, ItemClaim>();
+  function add(job: Job, isOpen: boolean): void {
+    const order = draft.get('orders', job.order);
+    const item = order?.items.find((one) => one.jobs.includes(job.id));
+    if (order === undefined || item === undefined) return;
+    // If an undo has brought back an item's earlier job, that one goes on.
+    const main = isOpen && item.jobs.length === 1 ? job : liveJobs(draft, item.jobs)[0];
+    const takes = item.toSlice === undefined ? 'anything' : 'shelf';
+    byJob.set(job.id, claimOf(order, item, main, main && !awaitsApproval(main) ? takes : 'nothing'));
+  }
+  for (const job of jobs) add(job, true);
+  for (const order of draft.find('orders', byAwaitedPart(part)))
+    for (const item of order.items)
+      if (item.part === part && item.toSlice !== undefined)
+        claimOf(order, item, undefined, order.needsApproval ? 'nothing' : 'shelf');
+  for (const { job } of started) if (job.part === part && !byJob.has(job.id)) add(job, false);
+  return { claims: [...claims.values()], byJob };
+}
+
+function plateOf({ print, job }: Started, owner: Claim | undefined): Plate {
+  const parts = print.outcome === 'running' ? print.parts : goodPartsOn(print);
+  return {
+    print: print.id,
+    parts: Math.max(0, parts - (print.booked?.gone ?? 0)),
+    made: print.madeOf ?? madeOf(job.materials),
+    owner:
+      print.substitute || (print.attempt?.cancelsJob === true && print.outcome === 'running')
+        ? undefined
+        : owner,
+    isShared: print.outcome !== 'running' || print.attempt?.cancelRequested !== true,
+  };
+}
+
+/** @param hasFallen whether the command has taken some of the part's stock already */
+export function coverPart(
+  draft: Draft,
+  part: Id,
+  started: readonly Started[],
+  hasFallen: boolean,
+  edits: ItemEdits,
+  meta: Meta,
+): void {
+  const liveOnes = () => draft.find('jobs', byPart(part)).filter((job) => isOwned(job) && isLive(draft, job));
+  let jobs = liveOnes().sort(inQueueOrder);
+  const { claims, byJob } = itemClaims(draft, part, jobs, started);
+  const minimums = new Map<string | null, Claim>();
+  for (const [key, { choice, quantity }] of minimumsIn(draft, part))
+    minimums.set(key, { lacks: quantity, suits: usableIn(draft, choice), takes: 'minimum' });
+  // A plate for stock has no owner, since orders come first.
+  const plates = started.map((one) => plateOf(one, byJob.get(one.job.id)));
+  const { covers, stock } = allocate([...claims, ...minimums.values()], stockOf(draft, part), plates);
+
+  const isTaken = stock !== stockOf(draft, part);
+  if (isTaken) edit(draft, 'parts', part, { stock });
+  if ((isTaken || hasFallen) && minimums.size > 0) {
+    restock(draft, part, meta);
+    jobs = liveOnes();
+  }
+  for (const claim of claims) editItem(edits, claim, covers.get(claim));
+  const needed = new Set(covers.values().flatMap(({ prints }) => prints));
+  for (const { print } of started.toReversed())
+    if (isUploading(print) && !print.substitute && !needed.has(print.id)) withdrawUpload(draft, print);
+
+  const stockJobs = jobs.filter(({ stockKey }) => stockKey !== null).sort((a, b) => byId(a.id, b.id));
+  for (const { id, stockKey } of jobs) {
+    const job = draft.get('jobs', id) as Job;
+    const claim = byJob.get(id);
+    const main = stockKey === null ? claim?.job : stockJobs.find((one) => one.stockKey === stockKey);
+    const owner = claim ?? minimums.get(stockKey);
+    const cover = owner && main?.id === id ? covers.get(owner) : undefined;
+    if (cover === undefined || (cover.lacks > 0 && claim?.item.toSlice !== undefined)) endJob(draft, job, 0);
+    else if (cover.lacks === 0) endJob(draft, job, filledBy(job, claim));
+    else sizeJob(draft, job, taskOf(job, cover, started));
+  }
+}
+
+/** A job for stock whose parts were only counted into it has done nothing. */
+function filledBy({ parts, goodParts, coveredParts }: Job, claim: ItemClaim | undefined): number {
+  if (claim === undefined)
+    return goodParts + coveredParts > 0 ? Math.min(parts ?? 0, goodParts + coveredParts) : 0;
+  return claim.order.state === 'cancelled' ? 0 : claim.item.wanted;
+}
+
+function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {
+  const own =
+    job.running + job.done > 0 ? started.flatMap(({ print }) => (print.job === job.id ? print : [])) : [];
+  // The rest of a large minimum is queued as the stock arrives.
+  const later = job.stockKey === null ? 0 : Math.max(0, toPrint - MAX_STOCK_JOB_PARTS);
+  return {
+    lacks: lacks - later,
+    toPrint: toPrint - later,
+    uncollected: sumBy(own, jobPartsOn),
+    coveredBy: prints.filter((id) => !own.some((print) => print.id === id && print.outcome === 'running')),
+  };
+}
+
+function editItem(edits: ItemEdits, { order, item }: ItemClaim, cover: Cover | undefined): void {
+  if (cover === undefined || (cover.taken.length === 0 && (item.toSlice ?? cover.toPrint) === cover.toPrint))
+    return;
+  getOrAdd(edits, order.id, () => new Map()).set(item, {
+    ...item,
+    held: withEntries(item.held, cover.taken),
+    ...(item.toSlice !== undefined && { toSlice: cover.toPrint }),
+  });
+}

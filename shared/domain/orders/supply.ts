@@ -1,0 +1,93 @@
+/** Gives an order's item or a minimum stock a job. `cover.ts` then decides how much that job prints. */
+import { needsApproval } from '../access/actor.ts';
+import { isResult, refuse } from '../handler.ts';
+import { matchColours } from '../jobs/colours.ts';
+import { resolveCopies } from '../jobs/parts.ts';
+import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
+import { withEntries } from '../parts/stock.ts';
+import { replan } from '../prints/rejects.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { findOwnedJob } from './cost.ts';
+import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
+import { restock, takeStock, usableIn } from './stock.ts';
+import { addJob, asShop, liveJobs } from './jobs.ts';
+
+/**
+ * Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced.
+ * @param isPending whether a new job needs approval, because the order's sender does
+ */
+export function supplyItem(
+  draft: Draft,
+  order: Order,
+  given: OrderItem,
+  meta: Meta,
+  isPending = false,
+): OrderItem | CommandResult {
+  const [job] = liveJobs(draft, given.jobs);
+  const item = job || isPending || needsApproval(draft, meta) ? given : withStock(draft, order, given, meta);
+  return withJob(draft, order, item, meta, isPending);
+}
+
+/** Like `supplyItem`, for a command that must not be refused. What cannot be queued shows as missing. */
+export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta: Meta, isPending: boolean) {
+  const item =
+    isPending || liveJobs(draft, given.jobs).length > 0 ? given : withStock(draft, order, given, meta);
+  const supplied = withJob(draft, order, item, asShop(meta), isPending);
+  return isResult(supplied) ? item : supplied;
+}
+
+/** No job that is waiting could use these parts, or they would not be on the shelf. */
+function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
+  const taken = takeStock(draft, item.part, neededParts(order, item), usableIn(draft, item));
+  if (taken.length === 0) return item;
+  restock(draft, item.part, meta);
+  return { ...item, held: withEntries(item.held, taken) };
+}
+
+function withJob(draft: Draft, order: Order, item: OrderItem, meta: Meta, isPending: boolean) {
+  const parts = Math.max(0, neededParts(order, item));
+  if (awaitsSlicing(libraryOf(draft), item)) return { ...item, toSlice: parts };
+  if (parts === 0) return item;
+  const [job] = liveJobs(draft, item.jobs);
+  if (job !== undefined) {
+    const copies = resolveCopies({ parts }, { ...job, coveredParts: 0 });
+    return typeof copies === 'number' ? item : refuse(copies);
+  }
+  const { id, customer, dueAt, priority, submittedBy } = order;
+  const inputs = { customer, dueAt, priority, parts, ...(isPending && PENDING) };
+  const result = addJob(draft, item, inputs, { order: id, submittedBy }, meta);
+  if (!result.ok) return result;
+  keepColours(draft, item, result.id);
+  return { ...item, jobs: [...item.jobs, result.id] };
+}
+
+const PENDING = { approval: 'pending', orderDueAt: null } as const;
+
+/** Gives a new job the colours in which the item's earlier parts were printed. */
+function keepColours(draft: Draft, item: OrderItem, job: Id): void {
+  const original = item.jobs
+    .map((id) => findOwnedJob(draft, id))
+    .findLast((one) => one !== undefined && one.goodParts > 0);
+  if (original?.askedColours.length && item.held.length > 0) matchColours(draft, job, original);
+}
+
+/** Replaces the parts that a full item has lost. Its last job is reopened if it can be, and so keeps its place. */
+export function replaceLoss(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
+  const job = draft.get('jobs', item.jobs.at(-1));
+  const canReopen = liveJobs(draft, item.jobs).length === 0 && !awaitsSlicing(libraryOf(draft), item);
+  if (job?.status !== 'Done' || !canReopen) return trySupplyItem(draft, order, item, meta, false);
+  const { dueAt } = order;
+  const parts = job.goodParts + neededParts(order, item);
+  const dates = dueAt !== job.dueAt && { dueAt, orderDueAt: dueAt };
+  replan(draft, job, { ...job, ...dates, parts, coveredParts: 0 }, meta.at);
+  return item;
+}
+
+/** Queues an item's parts once its model has a plate, and makes it wait again if that plate is withdrawn. */
+export function followSlicing(draft: Draft, order: Order, given: OrderItem, meta: Meta): OrderItem {
+  const { toSlice, ...item } = given;
+  if (!isActive(order) || (toSlice !== undefined) === awaitsSlicing(libraryOf(draft), item)) return given;
+  return trySupplyItem(draft, order, item, meta, order.needsApproval);
+}

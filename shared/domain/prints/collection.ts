@@ -1,0 +1,50 @@
+/** Notes when the parts of a print for an order or for stock have left its printer. */
+import { isOwned } from '../jobs/schema.ts';
+import type { Print, Printer } from '../model.ts';
+import type { Draft } from '../state/draft.ts';
+import { ON_PRINTERS } from '../state/keys.ts';
+import { byId, type Id } from '../text.ts';
+import { storePrint } from './assignment.ts';
+import { isUndoneStart } from './lookup.ts';
+
+const awaitsClearing = (printer: Printer | undefined) =>
+  printer?.state === 'plate' && !printer.retired && printer.print === null && !printer.connection?.external;
+
+/** Whether the printer waits to have this print cleared. */
+function isOnPlate(draft: Draft, { id, printer: printerId, startedAt }: Print): boolean {
+  if (!awaitsClearing(draft.get('printers', printerId)) || draft.get('prints', id) === undefined)
+    return false;
+  const follows = (other: Print) =>
+    other.printer === printerId && (other.startedAt - startedAt || byId(other.id, id)) > 0;
+  return !draft.all('prints').some((other) => follows(other) && !isUndoneStart(other));
+}
+
+/**
+ * Sets `collectedAt` once the printer no longer waits to have a print cleared, whatever has ended the wait. Only an undo
+ * puts a print back on its plate.
+ */
+export function collectPrints(draft: Draft, isUndo: boolean): void {
+  const printers = new Set<Id>();
+  const prints = new Set<Id>();
+  for (const { table, id, before } of draft.touched()) {
+    if (table === 'prints') prints.add(id);
+    if (table !== 'printers') continue;
+    printers.add(id);
+    if (isUndo && !awaitsClearing(before) && awaitsClearing(draft.get(table, id)))
+      for (const print of draft.all('prints'))
+        if (print.printer === id && print.collectedAt !== null && isOnPlate(draft, print))
+          draft.put('prints', { ...print, collectedAt: null });
+  }
+  // An outside print can follow another without a change to the printer.
+  for (const id of prints) printers.add(draft.get('prints', id)?.printer ?? '');
+  if (printers.size === 0) return;
+  for (const { id, printer } of draft.find('prints', ON_PRINTERS)) if (printers.has(printer)) prints.add(id);
+  for (const id of prints) {
+    const print = draft.getLiveOrArchived('prints', id);
+    const job = draft.getLiveOrArchived('jobs', print?.job);
+    if (print === undefined) continue;
+    const isDue = print.outcome !== 'running' && job !== undefined && isOwned(job);
+    const collectedAt = isDue ? (print.collectedAt ?? (isOnPlate(draft, print) ? null : draft.at)) : null;
+    if (collectedAt !== print.collectedAt) storePrint(draft, { ...print, collectedAt });
+  }
+}

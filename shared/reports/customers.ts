@@ -1,0 +1,22 @@
+/** A customer is charged what their orders cost. The stock bears the rest of what was printed for orders and for stock. */
+import type { Order, State } from '../domain/model.ts';
+import { type Amount, costOfOrder } from '../domain/orders/summary.ts';
+import { archivedRecords } from '../transfer/archived-records.ts';
+import type { Span } from './period.ts';
+
+/** The orders that became ready in the period, and the open ones if it includes `now`. It yields null for the others. */
+export function* orderCosts(
+  shop: State,
+  { start, end }: Span,
+  now: number,
+): Generator<[Order, Amount] | null> {
+  function* orders() {
+    for (const order of archivedRecords(shop.archive.orders)) if (!shop.orders.has(order.id)) yield order;
+    yield* [...shop.orders.values()];
+  }
+  for (const order of orders()) {
+    const at = order.readyAt ?? order.cancelledAt ?? now;
+    const cost = at >= start && at < end ? costOfOrder(shop, order) : null;
+    yield cost === null || (cost.complete && cost.cents === 0) ? null : [order, cost];
+  }
+}
