@@ -201,7 +201,7 @@ export const connect: Connect = (request, connection) => {
     for (let page = 1; ; page += 1) {
       const order: Order | null = await run('find', { id: idOf(ref), after }, Order.nullable());
       if (!order?.lineItems) return order && toOrder(order);
-      const { pageInfo, nodes } = order.lineItems;
+      const { pageInfo, nodes }: NonNullable<Order['lineItems']> = order.lineItems;
       items.push(...nodes);
       if (!pageInfo.hasNextPage || page * LINES_PER_PAGE >= MAX_ORDER_LINES)
         return toOrder({ ...order, lineItems: { pageInfo, nodes: items } });
