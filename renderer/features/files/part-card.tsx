@@ -1,4 +1,4 @@
-import { HardDrive, TriangleAlert } from 'lucide-react';
+import { HardDrive, TriangleAlert, User } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { senderName } from '#shared/domain/access/names.ts';
@@ -52,7 +52,16 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
 export function Submitter({ row: { part } }: RowProps) {
   const { t } = useTranslator();
   const name = useReplica(({ tables }) => senderName(tables, part.submittedBy));
-  return name && <p className="muted wrap">{t('account.approval.submittedBy', { name })}</p>;
+  if (name === undefined) return null;
+  const text = t('account.approval.submittedBy', { name });
+  return (
+    <p className="muted wrap file-submitter" title={text}>
+      <span aria-hidden>
+        <User size={13} /> {name}
+      </span>
+      <span className="sr-only">{text}</span>
+    </p>
+  );
 }
 
 /** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */

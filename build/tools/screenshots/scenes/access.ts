@@ -199,7 +199,7 @@ export const ACCESS: readonly Scene[] = [
     name: 'access-submitted-part',
     stage: 'people',
     screen: 'files',
-    act: ({ page }) => page.getByText('Submitted by Chiara').scrollIntoViewIfNeeded(),
+    act: ({ page }) => page.getByTitle('Chiara').first().waitFor({ state: 'attached' }),
   },
   { name: 'access-viewer', stage: 'people', screen: 'printers', act: signInAs('Deniz') },
 ];
