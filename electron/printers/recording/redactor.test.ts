@@ -146,3 +146,15 @@ it('keeps the settings that a driver reads, and the commands of a macro', () => 
     settings: { extruder: { ...extruder, pid_kp: null }, 'gcode_macro park': { gcode: 'G28\nM84' } },
   });
 });
+
+it('tells the owner’s settings from a driver’s requests', () => {
+  const path = '/printer/objects/query?configfile=settings';
+  expect(new Redactor({ secret: '', url: 'http://10.0.0.7', identity: null, name: null }).path(path)).toBe(
+    path,
+  );
+  const kept = { params: { config: { printer_check: true } }, plugins: { cancelobject: {} } };
+  expect(redact(kept)).toEqual(kept);
+  expect(redact({ result: { config: { door: { code: 4711 } } } })).toEqual({
+    result: { config: { door: { code: null } } },
+  });
+});

@@ -143,7 +143,7 @@ export class Redactor {
     inSettings = false,
   ): Generator<undefined, unknown> {
     const field = inherited ?? memoise(this.#fields, `${parent}\n${name}`, () => describeField(parent, name));
-    const isSetting = inSettings || holdsSettings(name);
+    const isSetting = inSettings || (depth > 0 && holdsSettings(parent, name));
     if (isSetting && typeof value !== 'object' && !isHarmlessSetting(name)) {
       // A key or a name is still learned, since it may turn up in a message.
       yield* this.steps(value, '', '', field);

@@ -5,19 +5,21 @@
 
 /** The fields that hold settings, with everything inside. Klipper's `TYPE NAME` counts by its type. */
 const SECTIONS =
-  /^(config|configfile|settings|plugins|scripts|extra|variables?(_.*)?|save_variables|gcode_macro|delayed_gcode)( |$)/i;
+  /^(configfile|settings|plugins|scripts|extra|variables?(_.*)?|save_variables|gcode_macro|delayed_gcode)( |$)/i;
 
 /** Add a setting when a driver begins to read it. Its value is still redacted like any other. */
 const READ_BY_DRIVERS = new RegExp(
   `^(${`nozzle_diameter max_temp scale extruder pause_on_runout
     automap_strategy box_count enable_box last_load_slot (filament|color)_slot\\d+ value_t\\d+
     bound_services restart_klipper_when_powered
-    upnpUuid`
+    upnpUuid cancelobject`
     .split(/\s+/)
     .join('|')})$`,
 );
 
-export const holdsSettings = (field: string): boolean => SECTIONS.test(field);
+/** Moonraker answers with its own as `config`, which in a request to an Elegoo is what the driver wrote. */
+export const holdsSettings = (parent: string, field: string): boolean =>
+  SECTIONS.test(field) || (parent === 'result' && field === 'config');
 
 export const isHarmlessSetting = (field: string): boolean => READ_BY_DRIVERS.test(field);
 

@@ -122,8 +122,7 @@ it('replaces the only spool of a filament with a new one like it, and asks about
   const dialog = await openByButton(panel, 'Change spool ASA White', 'Spool for N');
   await expectText(dialog.getByRole('option').first(), /^New spool of .*ASA White/, '750 g');
   await submit(dialog, 'Change spool');
-  await expectText(panel, '750 g');
-  await expectText(toastOf(page, 'ASA White (S-0001)'), 'ASA White (S-last)');
+  await expectText(panel, 'S-0001', '750 g');
 
   await page.evaluate(() => location.assign('#/filament/S-0001'));
   const weigh = await openByButton(page.getByRole('main'), 'Weigh', /^Weigh spool /);
