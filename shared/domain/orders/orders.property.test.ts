@@ -17,7 +17,7 @@ import { orderLogs, orderLogShop } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
 import { Draft } from '../state/draft.ts';
 import { metaOf } from '../testing/meta.ts';
-import { hasUnknownSku, neededParts, type OrderItem } from './schema.ts';
+import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
 import { minimumsOf, usableBy } from './stock.ts';
 
@@ -108,7 +108,9 @@ function checkStock(shop: OrderShop): void {
 
 function expectSettled(shop: OrderShop): void {
   const draft = new Draft(shop, shop.now);
-  for (const table of ['orders', 'parts', 'prints', 'printers'] as const)
+  // A closed order follows its part only when it is next changed.
+  for (const order of shop.orders.values().filter(isActive)) draft.put('orders', order);
+  for (const table of ['parts', 'prints', 'printers'] as const)
     for (const record of shop[table].values()) draft.put(table, record);
   settle(draft, new Set(), metaOf(1e6), false);
   for (const { table, id, entity } of draft.changes()) expect(entity).toEqual(shop[table].get(id));
@@ -153,8 +155,8 @@ const goneOf = (prints: Iterable<Print>) => sumBy([...prints], ({ booked }) => b
 const isRecoloured = (shop: OrderShop, before: readonly Print[]) =>
   before.some((print) => print.booked !== null && realColourOf(shop.print(print.id)) !== realColourOf(print));
 
-/** The command of the latest activity, or the one that it undoes. */
-function actionOf(shop: OrderShop, activity = shop.lastActivity()): string {
+/** The command of an activity, or the one that it undoes. */
+function actionOf(shop: OrderShop, activity: string): string {
   const { action = '', undoes = null } = shop.archive.activity.get(activity) ?? {};
   return undoes === null ? action : actionOf(shop, undoes);
 }
@@ -227,7 +229,7 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         checkPlates(shop);
         expectSettled(shop);
         const now = excessOf(shop);
-        const action = command.type === 'activity.undo' ? actionOf(shop) : command.type;
+        const action = command.type === 'activity.undo' ? actionOf(shop, String(command.id)) : command.type;
         const gone = goneOf(shop.prints.values()) - goneOf(prints);
         if (action !== 'part.count') {
           expect(sum([...now.values()])).toBe(sum([...excess.values()]) + gone);
