@@ -8,13 +8,13 @@ import { startKlipperPrinter } from '../moonraker/moonraker.ts';
 import { managePrograms } from '../program.ts';
 import { lacksSlicer, provenFile, PRUSA_SLICER } from './prusa-slicer.ts';
 
-/** Klipper prints in real time, so the bed, the head and the parts are tiny. */
+/** Klipper prints in real time, so the bed, the head and the parts are small. */
 const PUSHER_MM = 14;
 const TOP_MM = 0.65;
 const SNIPPET = [
   'G1 Y30 F12000\nG1 Z0.3',
   // `M114` tells the console where the head is. The lanes leave out the right of the bed.
-  ...[7, 21].map((x) => `G1 X${x}\nM114\nG1 Y0\nM114\nG1 Y30`),
+  ...[7, 21, 35].map((x) => `G1 X${x}\nM114\nG1 Y0\nM114\nG1 Y30`),
 ].join('\n');
 
 const Prints = z.object({ items: z.array(RECORDS.prints) });
@@ -51,7 +51,7 @@ it.skipIf(lacksSlicer)(
       Written.parse(await send('POST', `/files?name=${name}`, content)).id;
     const proven = await provenFile('Box', { 'bed-shape': '0x0,60x0,60x30,0x30' });
     await send('POST', '/profiles', { fileId: await upload('proven.gcode', proven), review: false });
-    const fileId = await upload('tile.stl', binaryStlOf(box(5, 5, TOP_MM)));
+    const fileId = await upload('strip.stl', binaryStlOf(box(14, 3, TOP_MM)));
     await execute({
       type: 'order.create',
       customer: 'Ada',
