@@ -5,7 +5,7 @@
 const WORDS = new Set(
   `
 abnormal abort about above abs absolute accel accelerometer accept access accuracy ace ack across acrylic action
-activate active ad adapted adaptive adc add address adjust
+activate active ad adapted adaptive adc add addr address adjust
 adjustment advance adventurer adxl aero afc after again against agent ahead
 air airflow alarm alert alias aligned alignment alive all allocation allow almost along already also
 alternative although always amber ambient among amount ams an analysis and angle anker anomaly another any
@@ -31,7 +31,7 @@ credentials critical cropped cross curren current curve custom cut cuts cutter c
 database date day db dbm deactivate deadline debris debug decision decoding decompression default define
 definition degree degrees dele delete delta design destination detach detail detect determine dev developer
 deviation device diagnose diameter dict dictionary did didn't different digest digital dir direction
-directive directly directory dirty disable disconnect disk display dist distance div do dock docs doctype
+directive directly directory dirty disable disconnect discovery disk display dist distance div do dock docs doctype
 documentation doesn't don't done door down download drift drive driver drop dropoff dry dryer dual due dump
 duplicate duration during dust dwarf dwin dynamic each early echo eddy edge effector either eject ejected elapsed
 electronics elegoo element elements else emergency emptied empty enable encoder encoding encountered encryption end
@@ -98,12 +98,12 @@ setup several severe shake shall shape shaper shared sheet shift short shortage 
 shutdown side signal signalled signature silent silk silver simulated simulation since single size skew skip
 skipped slack sleep slice slicer slightly slip slope slot slow small smart smoke smooth snapmaker snapshot
 so soak socket soft software some something sometimes soon source sovol space spaghetti span spare speaker specified
-specify speed spelling spi spin spinning splice spool spooler spoolman sql stable stack stage stainless
+specify speed spelling spi spin spinning splice spool spooler spoolman sql src stable stack stage stainless
 stale stall stamp standard standby start starting startup state station statistic stats status stay steel step
 stepcompress stepper stick sticky still stock stop stopped stor storage store stored str strategy stream
 streaming string strip strong stru stuck sub subfolder submitted subscribe subscription succeed success
 successfully such sudden sudo sufficient suitable sunlu support sure suspend sw swap switch sync syntax syst
-system table tag take taken tangle tank tap tare target task tcp td tech telemetry tell temp temperature
+system table tag take taken tangle tank tap tare tar target task tcp td tech telemetry tell temp temperature
 template tension terminal terminate test text textured than that the their them then there thermal
 thermistor these they thing this those three throttle through thumb thumbnail thus tick tight tighten tile
 tilt time timelapse timeout timer timeslot tip title tlp tls tmc tmp to today together token tolerance too took
