@@ -135,7 +135,7 @@ export const ITEM_SCHEMAS = [
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
   item('model', ['setModel'], 'A printer has not reported its model, and nobody has entered it.', {
     suggestions: z
-      .array(z.object({ maker: z.string(), model: z.string(), slicerModels: z.array(z.string()).readonly() }))
+      .array(z.object({ maker: z.string(), model: z.string(), slicerModels: z.array(z.string()) }))
       .meta({
         description: 'What waiting files are sliced for, likeliest first. Each is a body for `printer.edit`.',
       }),

@@ -4,7 +4,7 @@ import { COMMON_MODELS, splitModel } from './common-models.ts';
 import { isGenericModel, matchModel, modelName } from './models.ts';
 
 /** The fields with which the printer takes the file. */
-export type SuggestedModel = Pick<Printer, 'maker' | 'model' | 'slicerModels'>;
+type SuggestedModel = Readonly<{ maker: string; model: string; slicerModels: string[] }>;
 
 /**
  * Returns null if the printer has a model or takes the file already, or if the file is probably for another printer.
@@ -27,7 +27,7 @@ export function suggestModel(
     const isAlike = ({ connection }: Printer) => connection?.kind === printer.connection?.kind;
     if (takers.length > 0 && !takers.some(isAlike)) return null;
   }
-  const suggested = { maker: maker || printer.maker, model, slicerModels: printer.slicerModels };
+  const suggested = { maker: maker || printer.maker, model, slicerModels: [...printer.slicerModels] };
   return matchModel(slicedFor, suggested) === 'other'
     ? { ...suggested, slicerModels: [...printer.slicerModels, slicedFor] }
     : suggested;
