@@ -9,9 +9,9 @@ import { sliceError } from './program.ts';
 import type { PlateSettings } from './settings.ts';
 
 /** What came of a layout. `hasConflict` if the slicer said that paths cross, or crashed after writing them, as it then does. */
-export type Trial = Readonly<{ outlines: Outlines; hasConflict: boolean }>;
+type Trial = Readonly<{ outlines: Outlines; hasConflict: boolean }>;
 
-export type Fitting<T extends Trial> = Readonly<{
+type Fitting<T extends Trial> = Readonly<{
   /** The model's, from above. */
   outline: Outline;
   settings: Pick<PlateSettings, 'distanceMm' | 'leastDistanceMm' | 'rimMm' | 'hasSupports'>;
