@@ -81,6 +81,20 @@ describe('a colour that the shop does not have', () => {
     expect(shop.try(dispatch(shop, 'A')).ok).toBe(true);
   });
 
+  it('is called another shade if the shop has one, and prints in that once it is chosen', () => {
+    const shop = onePrinter().do(
+      ...sliced('A', '#0000ff'),
+      spool('B', {}, { colour: 'Army Blue', hex: '#3f5b7b' }),
+    );
+    expect(today(shop)).toEqual([
+      expect.stringContaining('The PLA Blue of A is another shade than your Army Blue.'),
+    ]);
+    const materials = shop.jobs.get('A')?.materials.map((entry) => ({ ...entry, colour: 'Army Blue' }));
+    shop.do({ type: 'job.edit', id: 'A', materials });
+    expect(today(shop)).toEqual([expect.stringContaining('Army Blue')]);
+    expect(today(shop).join()).not.toContain('shade');
+  });
+
   it('is not asked about once the shop has it', () => {
     const shop = onePrinter().do(
       ...sliced('A', '#00ae42'),

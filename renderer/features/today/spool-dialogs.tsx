@@ -4,7 +4,6 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { productName } from '#shared/contract/refusal-messages.ts';
 import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
@@ -306,7 +305,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
         )}
       </div>
       {mismatch?.kind === 'material' && <CheckboxField name="anyway" label={t('tasks.spool.anyway')} />}
-      {old && <CheckboxField name="retire" label={t('tasks.spool.retire', { spool: productName(old) })} />}
+      {old && <CheckboxField name="retire" label={t('tasks.spool.retire', { spool: feed.from ?? '' })} />}
       {!isCounted && values.spool !== NO_RECORD && (
         <TextField name="usedMg" label={t('tasks.spool.used')} width={3} numeric />
       )}

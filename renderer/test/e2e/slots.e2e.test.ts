@@ -122,9 +122,9 @@ it('replaces the only spool of a filament with a new one like it, and asks about
   const dialog = await openByButton(panel, 'Change spool ASA White', 'Spool for N');
   await expectText(dialog.getByRole('option').first(), /^New spool of .*ASA White/, '750 g');
   await submit(dialog, 'Change spool');
-  await expectText(panel, 'S-0001', '750 g');
+  await expectText(panel, /ASA White S-\d+/, '750 g');
 
-  await page.evaluate(() => location.assign('#/filament/S-0001'));
+  await panel.getByRole('link', { name: '750 g', exact: true }).click();
   const weigh = await openByButton(page.getByRole('main'), 'Weigh', /^Weigh spool /);
   await fill(weigh, { 'Remaining (g)': '7400' });
   await button(weigh, 'Save weight').click();
