@@ -1,7 +1,7 @@
 /** A customer is charged what their orders cost. The stock bears the rest of what was printed for orders and for stock. */
 import type { Order, State } from '../domain/model.ts';
 import { type Amount, costOfOrder } from '../domain/orders/summary.ts';
-import { archivedRecords } from '../transfer/archived-records.ts';
+import { archivedRecords } from '../domain/state/archived-records.ts';
 import type { Span } from './period.ts';
 
 /** The orders that became ready in the period, and the open ones if it includes `now`. It yields null for the others. */

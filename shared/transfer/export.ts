@@ -3,7 +3,7 @@ import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import { hasArchive, type State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
-import { archivedRecords } from './archived-records.ts';
+import { archivedRecords } from '../domain/state/archived-records.ts';
 
 /** Approximate chunk length in characters. */
 const CHUNK_LENGTH = 32_768;

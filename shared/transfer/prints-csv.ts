@@ -8,7 +8,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { jobOf } from '../reports/report.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
 import { Tally } from '../reports/tally.ts';
-import { archivedRecords } from './archived-records.ts';
+import { archivedRecords } from '../domain/state/archived-records.ts';
 import { BYTE_ORDER_MARK, writeCsv } from './csv.ts';
 import { costColumns } from './report-csv.ts';
 import { formatTimestamp } from './sheets/dates.ts';

@@ -5,7 +5,6 @@ import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
 import { Count, Parts, Price, Priority, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
-import type { Job, Table } from '../model.ts';
 
 export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
 export type OrderState = (typeof ORDER_STATES)[number];
@@ -187,7 +186,7 @@ export const goodPartsOf = ({ held }: OrderItem) => sumBy(held, 'quantity');
 export const neededParts = ({ state }: Pick<Order, 'state'>, item: OrderItem) =>
   (state === 'cancelled' ? 0 : item.wanted) - goodPartsOf(item);
 
-type Jobs = Readonly<{ jobs: Table<Job> }>;
+type Jobs = Readonly<{ jobs: ReadonlyMap<string, Readonly<{ completedAt: number | null }>> }>;
 
 /** The parts that need a person to queue them, because their job was cancelled. */
 export const missingParts = ({ jobs }: Jobs, order: Pick<Order, 'state'>, item: OrderItem) =>

@@ -4,7 +4,7 @@ import { type Amount, type LineSummary, summariseOrder } from '../../domain/orde
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { byId, type Id } from '../../domain/text.ts';
-import { archivedRecords } from '../archived-records.ts';
+import { archivedRecords } from '../../domain/state/archived-records.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import type { Column } from '../sheets/sheet.ts';
 import { FIELD_COLUMNS } from './layouts.ts';

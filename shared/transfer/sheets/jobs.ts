@@ -10,7 +10,7 @@ import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
-import { archivedRecords } from '../archived-records.ts';
+import { archivedRecords } from '../../domain/state/archived-records.ts';
 import { withKnownFiles } from './job-files.ts';
 import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';

@@ -1,5 +1,5 @@
-import type { Archive } from '../domain/model.ts';
-import type { Id } from '../domain/text.ts';
+import type { Archive } from '../model.ts';
+import type { Id } from '../text.ts';
 
 /** Yields the latest version of each archived record, in order of first appearance. */
 export function* archivedRecords<E extends Readonly<{ id: Id }>>(archive: Archive<E>): Generator<E> {
