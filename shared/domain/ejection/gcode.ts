@@ -61,13 +61,26 @@ export class Toolhead {
   /** In mm. NaN is unknown. */
   readonly position = { X: NaN, Y: NaN, Z: NaN };
   isRelative = false;
+  /** Klipper's saved states, by name. */
+  readonly #saved = new Map<string, Pick<Toolhead, 'position' | 'isRelative'>>();
 
   run(command: GcodeCommand): void {
     const { position } = this;
     if (command.name === 'G90' || command.name === 'G91') this.isRelative = command.name === 'G91';
     if (command.name === 'G28') position.X = position.Y = NaN;
+    if (command.name.endsWith('_GCODE_STATE')) this.#saveOrRestore(command);
     for (const { name, value } of isMove(command) ? parametersOf(command) : [])
       if (name === 'X' || name === 'Y' || name === 'Z')
         position[name] = this.isRelative ? position[name] + value : value;
+  }
+
+  #saveOrRestore({ name, parameters }: GcodeCommand): void {
+    const [, key = 'DEFAULT'] = /\bNAME=(\S+)/.exec(parameters) ?? [];
+    const { position, isRelative } = this;
+    if (name === 'SAVE_GCODE_STATE') this.#saved.set(key, { position: { ...position }, isRelative });
+    const saved = this.#saved.get(key);
+    if (name !== 'RESTORE_GCODE_STATE' || saved === undefined) return;
+    this.isRelative = saved.isRelative;
+    if (/\bMOVE=1/.test(parameters)) Object.assign(position, saved.position);
   }
 }

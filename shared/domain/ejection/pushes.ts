@@ -15,8 +15,12 @@ export type Push = Readonly<{ from: Point; to: Point; heightMm: number }>;
 const EDGE_MM = 30;
 /** Footprints are rounded outwards. */
 const ROUNDING_MM = 1;
-/** Arcs, inches, offsets and firmware's own moves put the head elsewhere than straight lines would. */
-const HIDES_PATH = /^(?:G(?:[23]|20|27|38\S*|5[3-9]?|61)|M206|SET_GCODE_OFFSET)$/;
+/**
+ * Arcs, inches, offsets and firmware's own moves put the head elsewhere than straight lines would. So do Marlin's macros
+ * (`M810`) and Bambu Lab's conditions (`M622`).
+ */
+const HIDES_PATH =
+  /^(?:G(?:[23]|12|20|27|38\S*|5[3-9]?|6[18]|150\S*)|M(?:125|206|428|622|81\d)|SET_GCODE_OFFSET)$/;
 
 function hidesPath(command: GcodeCommand, known: KnownCommands | undefined): boolean {
   if (/^G\d/.test(command.name) || HIDES_PATH.test(command.name)) return HIDES_PATH.test(command.name);
@@ -44,7 +48,8 @@ export function movesBelow(gcode: string, topMm: number, known?: KnownCommands):
     if (hidesPath(command, known)) return null;
     const { X, Y, Z } = head.position;
     head.run(command);
-    if (effectsOf(command, known).includes('homeZ')) head.position.Z = NaN;
+    // Marlin and Klipper may lift the head before they home X or Y.
+    if (command.name === 'G28' || effectsOf(command, known).includes('homeZ')) head.position.Z = NaN;
     const to = [head.position.X, head.position.Y] as const;
     const move = { from: [X, Y], to, heightMm: Math.max(Z, head.position.Z) } as const;
     const step = minus(to, move.from);
@@ -58,13 +63,15 @@ export function movesBelow(gcode: string, topMm: number, known?: KnownCommands):
   return moves;
 }
 
-/** Whether a move ends at an edge of the bed that it was heading for. */
-export const leavesBed = ({ from, to }: Push, bed: Rectangle): boolean =>
-  ([0, 1] as const).some((axis) =>
-    to[axis] < from[axis]
-      ? to[axis] <= bed[axis][0] + EDGE_MM
-      : to[axis] > from[axis] && to[axis] >= bed[axis][1] - EDGE_MM,
+/** Whether a move ends at an edge of the bed that it was heading for, rather than running along. */
+export function leavesBed({ from, to }: Push, bed: Rectangle): boolean {
+  const step = minus(to, from);
+  return ([0, 1] as const).some(
+    (axis) =>
+      2 * Math.abs(step[axis]) >= Math.abs(step[axis === 0 ? 1 : 0]) &&
+      (step[axis] < 0 ? to[axis] <= bed[axis][0] + EDGE_MM : to[axis] >= bed[axis][1] - EDGE_MM),
   );
+}
 
 /** Whether a push begins behind an object, and meets its middle below its top. A glancing blow only turns a part. */
 export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: number): boolean {

@@ -21,6 +21,7 @@ const printerWith = (snippet: string, fields: Partial<Printer> = {}): Printer =>
 const pushes = (...lanes: number[]) =>
   `G1 Y220|G1 Z{max(max_layer_z - 20, 1)}|${lanes.map((x) => `G1 X${x}|G1 Y0|G1 Y220`).join('|')}`;
 const ONE_PUSH = 'G1 X110 Y220|G1 Z{max(max_layer_z - 20, 1)}|G1 Y0';
+const LIFT_AND_RESTORE = 'SAVE_GCODE_STATE NAME=eject|G91|G1 Z2|RESTORE_GCODE_STATE NAME=eject';
 const SWEEP = pushes(20, 56, 92, 128, 164, 200);
 
 /** An object of 30 × 30 mm around a point. */
@@ -46,6 +47,8 @@ describe('plain moves', () => {
     ['relative moves', 'G1 X110 Y220 Z60|G91|G1 Z-50|G1 Y-220', plateOf(at(110, 140))],
     ['a push to the side', 'G1 X0 Y140|G1 Z1|G1 X220', plateOf(at(60, 140), at(110, 150))],
     ['a slanting push', 'G1 X220 Y220|G1 Z1|G1 X0 Y0', plateOf(at(60, 70), at(150, 140))],
+    ['a push after a saved state', `${LIFT_AND_RESTORE}|${ONE_PUSH}`, plateOf(at(110, 60))],
+    ['lower case and comments', 'g1 x110 y220 ; not x0|g1z1|; G1 Z90|g01 y0', plateOf(at(110, 60))],
     ['a push and then homing', `${ONE_PUSH}|G28 X Y`, plateOf(at(110, 60))],
   ])('clear the plate for %s', (_, snippet, subject) => {
     expect(judge(printerWith(snippet), subject)).toBeNull();
@@ -59,6 +62,17 @@ describe('plain moves', () => {
     ['under a push at a fixed height', 'G1 X110 Y220|G1 Z10|G1 Y0', plateOf(at(110, 60, 8))],
     ['behind the beginning of the push', 'G1 X110 Y120|G1 Z1|G1 Y0', plateOf(at(110, 170))],
     ['on which the head comes down', 'G1 X110 Y120|G1 Z1|G1 Y0', plateOf(at(110, 115))],
+    ['that is only moved along an edge', 'G1 X25 Y220|G1 Z1|G1 X20 Y100', plateOf(at(25, 160))],
+    [
+      'beside a push that is absolute again',
+      `G1 X100 Y220|G1 Z1|${LIFT_AND_RESTORE}|G1 X10|G1 Y-2|G90|G1 Y220|G1 Y0`,
+      plateOf(at(110, 60)),
+    ],
+    [
+      'under a push from a restored height',
+      'G1 X110 Y220 Z20|SAVE_GCODE_STATE|G1 Z1|RESTORE_GCODE_STATE MOVE=1|G1 Y0',
+      plateOf(at(110, 60, 8)),
+    ],
     ['that is only moved along the bed', 'G1 X110 Y220|G1 Z1|G1 Y90', plateOf(at(110, 140))],
   ])('miss a part %s, whatever a person has said', (_, snippet, subject) => {
     expect(judge(printerWith(snippet, { clears: 'plate' }), subject)).toBe('outOfReach');
@@ -89,6 +103,12 @@ describe.each<[string, string, Partial<Printer>?]>([
   ['a sweep after a macro', `PREPARE|${SWEEP}`],
   ['a macro for flat parts', `{if max_layer_z < 5}|SCRAPE|{else}|${SWEEP}|{endif}`],
   ['an arc', 'G1 X110 Y220|G1 Z1|G2 X110 Y0 R200'],
+  ['inches', 'G20|G1 X4 Y8|G1 Z0.1|G1 Y0'],
+  ['Bambu Lab’s guarded move', 'G1 X110 Y220|G1 Z1|G380 S2 Z75|G1 Y0'],
+  ['a sweep that the printer may skip', `M1002 judge_flag eject|M622 J1|${SWEEP}|M623`],
+  ['one of Marlin’s macros', 'G1 X110 Y220|G1 Z1|M810|G1 Y0'],
+  ['a push after parking', 'G1 X110 Y220|G1 Z1|M125|G1 Y0'],
+  ['a push after homing, which may lift the head', 'G1 Z1|G28 X Y|G1 X110 Y220|G1 Y0'],
   ['a push from an unknown place', 'G1 Z1|G1 Y0'],
   ['moves above the parts', 'G1 X110 Y220|G1 Z{max_layer_z + 1}|G1 Y0'],
   ['a plate changer', SWEEP, { stackSize: 8 }],
