@@ -117,8 +117,12 @@ describe('a workbook', () => {
   it('is refused if it is cut off, too large or another archive', async () => {
     const bytes = await writeXlsx({ sheets: [spools] });
     const huge = zipSync({ 'xl/workbook.xml': new Uint8Array(33 * 1024 * 1024) }, { level: 0 });
+    const parts = unzipSync(bytes);
+    const path = 'xl/worksheets/sheet1.xml';
+    const firstRows = parts[path]!.subarray(0, Buffer.from(parts[path]!).indexOf('<row r="6"'));
     for (const [file, code] of [
       [bytes.subarray(0, -200), 'damagedWorkbook'],
+      [zipSync({ ...parts, [path]: firstRows }), 'damagedWorkbook'],
       [huge, 'workbookTooLarge'],
       [await withRow(['ID'], '<c r="XFD2"><v>1</v></c>'), 'tooManyColumns'],
       [zipSync({ 'content.xml': strToU8('<a/>') }), 'notWorkbook'],

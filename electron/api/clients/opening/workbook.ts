@@ -1,5 +1,5 @@
 /** Reads one sheet of an .xlsx workbook. Formulas give their saved values. */
-import { unzipSync } from 'fflate';
+import { strFromU8, unzipSync } from 'fflate';
 import { type Cell, isDateFormat, readXlsx, serialToDate, type Sheet } from 'hucre';
 import type { FileIssue } from '#shared/contract/file-issues.ts';
 import { MAX_COLUMNS, MAX_ROWS, MAX_WORKBOOK_MEGABYTES } from '#shared/contract/import-limits.ts';
@@ -15,6 +15,7 @@ const MAX_SHEET_ROWS = MAX_ROWS + 1_000;
 
 const refused = (issue: FileIssue, sheets: readonly string[] = []): WorkbookResult => ({ issue, sheets });
 const TOO_LARGE = refused({ code: 'workbookTooLarge', params: { megabytes: MAX_WORKBOOK_MEGABYTES } });
+const DAMAGED = refused({ code: 'damagedWorkbook', params: {} });
 
 /** @param name the sheet to read; needed if several have data */
 export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<WorkbookResult> {
@@ -23,6 +24,7 @@ export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<Wo
     const sizes = partSizes(bytes);
     if (!sizes.has('xl/workbook.xml')) return refused({ code: 'notWorkbook', params: {} });
     if (sizes.values().reduce((sum, size) => sum + size) > MAX_UNPACKED_BYTES) return TOO_LARGE;
+    if (hasCutSheet(bytes)) return DAMAGED;
     workbook = await readXlsx(bytes, {
       sheets: ({ hidden, veryHidden }) => hidden !== true && veryHidden !== true,
       sparse: true,
@@ -31,7 +33,7 @@ export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<Wo
       maxDecompressedBytes: MAX_UNPACKED_BYTES,
     });
   } catch {
-    return refused({ code: 'damagedWorkbook', params: {} });
+    return DAMAGED;
   }
   const filled = workbook.sheets.filter(({ cells }) => cells?.values().some(isFilled));
   const sheets = filled.map((sheet) => sheet.name);
@@ -55,6 +57,14 @@ function partSizes(bytes: Uint8Array): ReadonlyMap<string, number> {
     },
   });
   return sizes;
+}
+
+/** The reader takes a sheet that breaks off for one with fewer rows. */
+function hasCutSheet(bytes: Uint8Array): boolean {
+  const sheets = unzipSync(bytes, { filter: ({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name) });
+  return Object.values(sheets).some(
+    (xml) => !/<\/(?:\w+:)?worksheet\s*>/.test(strFromU8(xml.subarray(-1_000))),
+  );
 }
 
 const isFilled = ({ value, formula }: Cell) => (value === null ? formula !== undefined : value !== '');
