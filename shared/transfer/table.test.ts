@@ -67,6 +67,8 @@ it.each([
   ['Weight,Remaining', '2.5,600', 2_500, 600],
   ['Weight (kg),Used', '1,0.25', 1_000, 750],
   ['Weight,Remaining', '1000,5', 1_000, 5],
+  ['Weight,Remaining', '1000,0.75', 1_000, 750],
+  ['Weight,Remaining (g)', '1000,0.75', 1_000, 0.75],
   ['Lot,Remaining', 'a,0.4', 1_000, 400],
   ['Lot,Remaining', 'a,5', 1_000, 5],
 ])('reads %s of %s as %d g with %d g left', (header, cells, total, left) => {

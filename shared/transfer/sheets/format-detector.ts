@@ -96,7 +96,7 @@ export class FormatDetector {
   }
 
   /**
-   * No spool holds 1 g or 2.5 g, so such a column is in kilograms, and so is the 0.75 beside it. Without full weights,
+   * No spool holds 1 g or 2.5 g, so such a column is in kilograms, and so is the 0.75 beside it. Without such full weights,
    * only a fraction gives it away: 5 may be the last grams of a spool.
    */
   #withKilograms(formats: readonly CellFormat[]): readonly CellFormat[] {
@@ -110,9 +110,9 @@ export class FormatDetector {
       return { format, weights, isSmall, isFull: FULL_WEIGHTS.has(column?.field) };
     });
     const full = columns.find(({ isFull }) => isFull);
-    const inKilograms = full
-      ? full.isSmall || full.format.unit === 'kg'
-      : columns.some(({ isSmall, weights }) => isSmall && weights.some((one) => one > 0 && one < 1));
+    const inKilograms =
+      (full !== undefined && (full.isSmall || full.format.unit === 'kg')) ||
+      columns.some(({ isSmall, weights }) => isSmall && weights.some((one) => one > 0 && one < 1));
     return columns.map(({ format, isSmall }) =>
       inKilograms && isSmall ? { ...format, unit: 'kg' } : format,
     );
