@@ -24,10 +24,12 @@ export function SlicingStatus({
   material,
 }: Readonly<{ state: SlicingState; material: string | null }>) {
   const translator = useTranslator();
+  // `ModelWarnings`, beside this, states the doubt.
+  const shown: SlicingState = state.code === 'review' ? { code: 'review' } : state;
   return (
     <div className="slicing-status">
       <p className={state.code === 'failed' ? 'field-error' : 'muted'}>
-        {formatSlicingState(translator, state, material)}
+        {formatSlicingState(translator, shown, material)}
       </p>
       {state.code === 'slicing' && (
         <div
