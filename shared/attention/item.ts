@@ -193,6 +193,8 @@ export const ITEM_SCHEMAS = [
     next: Named.nullable().meta({ description: 'The job that is planned next.' }),
   }),
   item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
+  // Before a start, since a print that starts without the answer is not ejected.
+  item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
   item('start', ['start'], 'A job only needs a person to start it.', { job: Named }),
   item('slots', ['linkSpool'], 'It is not certain which spool a slot holds.', {
     slots: z.array(
@@ -205,7 +207,6 @@ export const ITEM_SCHEMAS = [
       }),
     ),
   }),
-  item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
   item('colour', ['allowAnyColour'], 'Jobs wait for their file’s colour, which the shop does not keep.', {
     ...Content.shape,
     shade: z

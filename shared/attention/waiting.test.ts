@@ -51,6 +51,17 @@ it('does not offer to release a job that is being cancelled', () => {
   expect([shop.job('J').status, today(shop)]).toEqual(['Running', []]);
 });
 
+it('asks what a macro clears before it offers a start, which would go without the macro', () => {
+  const shop = onePrinter().do(fileJob('J'), {
+    type: 'printer.edit',
+    id: 'P1',
+    autoDispatch: false,
+    selfClearing: true,
+    ejectSnippet: 'EJECT',
+  });
+  expect(today(shop).map((line) => line.split(' ')[0])).toEqual(['reach/P1', 'start/P1']);
+});
+
 const PASSING: [Report, RegExp][] = [
   [busy('question', 'Load filament?'), /openPrinter: .*Load filament/],
   [busy('calibrating'), /openPrinter: In use: Calibrating/],
