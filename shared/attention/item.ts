@@ -170,6 +170,7 @@ export const ITEM_SCHEMAS = [
   item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
   item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
+    customers: z.array(z.string()).meta({ description: 'Whose parts are on it. Orders share plates.' }),
     after: z.string().nullable().meta({ description: 'For `printer.clear`.' }),
     unconfirmed: z
       .enum(['missing', 'unobserved', 'restarted', 'controlOff'])

@@ -176,7 +176,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),
           item.noFilament && t('attention.noFilament'),
-          item.substitute ? t('jobs.substitute.mark') : item.print && translator.isolate(item.print.customer),
+          item.substitute ? t('jobs.substitute.mark') : formatNames(translator, item.customers),
           item.spoolFirst && t('attention.spoolFirst'),
         ]
           .filter(Boolean)

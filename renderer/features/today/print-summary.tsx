@@ -1,5 +1,6 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import type { Print } from '#shared/domain/model.ts';
+import { customersOf } from '#shared/domain/orders/plate-customers.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -30,6 +31,7 @@ export function PrintSummary({ print }: Readonly<{ print: Print }>) {
   const { t } = translator;
   const job = useRecord('jobs', print.job);
   const name = useReplica(({ tables }) => nameOfPrint(tables, print)) || t('history.unnamed');
+  const customers = useReplica(({ tables }) => translator.andList(customersOf(tables, print)));
   return (
     <div className="task-print">
       <PrintPhoto print={print} />
@@ -41,7 +43,7 @@ export function PrintSummary({ print }: Readonly<{ print: Print }>) {
         ) : (
           <FileName file={name} />
         )}
-        {job?.customer && <strong>{job.customer}</strong>}
+        {customers && <strong>{customers}</strong>}
         {job?.note && <span className="muted">{job.note}</span>}
         {print.failureReason !== '' && <span className="field-error">{formatReason(translator, print)}</span>}
         <PrintExtent print={print} />

@@ -8,6 +8,7 @@ const plate = (id: string): AttentionItem => ({
   ...about('plate', 'task', printer(id)),
   action: 'clearPlate',
   print: null,
+  customers: [],
   after: null,
   unconfirmed: null,
   stopped: null,
