@@ -17,6 +17,19 @@ const SNIPPET = [
   ...[7, 21, 35].map((x) => `G1 X${x}\nM114\nG1 Y0\nM114\nG1 Y30`),
 ].join('\n');
 
+/** One fast wall and nothing else. */
+const HOLLOW = {
+  perimeters: 1,
+  'top-solid-layers': 0,
+  'bottom-solid-layers': 0,
+  'fill-density': '0%',
+  'solid-infill-below-area': 0,
+  'external-perimeter-speed': 100,
+  'small-perimeter-speed': 100,
+  'retract-length': 0,
+  'slowdown-below-layer-time': 0,
+};
+
 const Prints = z.object({ items: z.array(RECORDS.prints) });
 type Objects = { status: { exclude_object: { objects: { center: [number, number] }[] } } };
 type Console = { gcode_store: { message: string }[] };
@@ -49,7 +62,7 @@ it.skipIf(lacksSlicer)(
     await execute({ type: 'printer.clear', id });
     const upload = async (name: string, content: Buffer) =>
       Written.parse(await send('POST', `/files?name=${name}`, content)).id;
-    const proven = await provenFile('Box', { 'bed-shape': '0x0,60x0,60x30,0x30' });
+    const proven = await provenFile('Box', { 'bed-shape': '0x0,60x0,60x30,0x30', ...HOLLOW });
     await send('POST', '/profiles', { fileId: await upload('proven.gcode', proven), review: false });
     const fileId = await upload('strip.stl', binaryStlOf(box(14, 3, TOP_MM)));
     await execute({
