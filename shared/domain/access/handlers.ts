@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { accept, ById, command, forbidden, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { closeOpenApi, requireApproval } from '../settings/safe-defaults.ts';
+import { closeOpenApi, requireApproval } from './safe-defaults.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, inIdOrder, sameText } from '../text.ts';
 import { logAccessEvent } from './actor.ts';

@@ -1,5 +1,5 @@
 /** Tightens the settings as a shop opens up to more people. An admin can loosen them again. */
-import { logAccessEvent } from '../access/actor.ts';
+import { logAccessEvent } from './actor.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 
