@@ -50,7 +50,8 @@ export function addFeatures(
       secrets: () => replica.shop.secrets,
     }),
   );
-  const discovery = services.add(new PrinterDiscovery({ loopbackOnly }));
+  const isOffNetwork = options.discovery === null;
+  const discovery = services.add(new PrinterDiscovery({ loopbackOnly: loopbackOnly || isOffNetwork }));
   const printers = services.add(
     new PrinterService({
       ...common,
