@@ -83,7 +83,16 @@ function after8({ stored, at }: Fixture): Differences {
       set('withoutSpool', []),
       set('substitute', false),
     ],
-    '/prints': [derived('name', ({ name, fileId }) => (fileId === null ? name : ANY))],
+    '/prints': [
+      derived('name', ({ name, fileId }) => (fileId === null ? name : ANY)),
+      // The ending that is booked on opening brings its run's id.
+      derived('run.runId', ({ runId, recordedAt }) => (Number(recordedAt) >= at ? ANY : runId)),
+    ],
+    // A file is scanned again for its objects, which draws a picture for a plate that has none.
+    '/files': [
+      derived('plates.thumbnail', ({ thumbnail }) => thumbnail === true || ANY),
+      derived('thumbnails', ({ thumbnails }) => ((thumbnails as unknown[]).length > 0 ? thumbnails : ANY)),
+    ],
     spools: [dropped('weighedPrints'), set('loadedAt', null)],
     printers: [
       derived('connection.shown', ({ lastRun }) => {

@@ -98,5 +98,5 @@ it('has a button for every blocker', () => {
   const codes = Blocker.options.flatMap(({ shape: { code } }) =>
     'options' in code ? code.options : code.value,
   );
-  expect(codes.filter((code) => fixesFor({ code } as Blocker).length === 0)).toEqual([]);
+  expect(codes.filter((code) => fixesFor({ code, has: null } as Blocker).length === 0)).toEqual([]);
 });

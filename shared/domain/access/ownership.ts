@@ -4,13 +4,13 @@
  */
 import { type Entities, isPublicTable, type PublicTable, type TableName } from '../entities.ts';
 import { newRecord } from '../fields.ts';
-import { fileAsSentBy } from '../files/schema.ts';
 import type { Part } from '../parts/schema.ts';
 import { printerFields } from '../printers/schema.ts';
 import { DEFAULT_SETTINGS } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile, byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
+import { fileAsSentBy } from './sent-file.ts';
 
 /** For a `State`, use a new `Draft` of it. */
 type Records = Pick<Draft, 'find'>;

@@ -222,12 +222,6 @@ export const fileFields = {
 /** A sliced file or a model in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;
 
-/** The file with the name and the time that it has for a submitter who sent it. */
-export function fileAsSentBy(file: LibraryFile, submitter: string | null): LibraryFile {
-  const sender = file.senders.find(({ id }) => id === submitter);
-  return sender ? { ...file, name: sender.name, createdAt: sender.at } : file;
-}
-
 export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
 
 export const isUnread = ({ mesh }: LibraryFile): boolean => mesh?.loses === 'unread';

@@ -5,7 +5,8 @@
 import type { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
-import { fileAsSentBy, type LibraryFile } from '../files/schema.ts';
+import { fileAsSentBy } from '../access/sent-file.ts';
+import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {

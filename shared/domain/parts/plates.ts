@@ -1,7 +1,8 @@
 /** Looks up a part's plates, and a plate's part. */
 import { distinct } from '../../lib/arrays.ts';
 import { materialFamily } from '../filaments/matching.ts';
-import { fileAsSentBy, isModel, type LibraryFile, type Plate, type PlateFilament } from '../files/schema.ts';
+import { fileAsSentBy } from '../access/sent-file.ts';
+import { isModel, type LibraryFile, type Plate, type PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';

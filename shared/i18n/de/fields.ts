@@ -84,6 +84,7 @@ export const fields: Translation<typeof english> = {
     colours: 'Farben',
     substitute: 'fürs Lager gedruckt',
     rejectedParts: 'aussortierte Teile',
+    rejects: 'zurückgenommene Teile',
     copies: 'Drucke',
     done: 'fertig',
     failed: 'fehlgeschlagen',

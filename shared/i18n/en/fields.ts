@@ -83,6 +83,7 @@ export const fields = {
     colours: 'colours',
     substitute: 'made for stock',
     rejectedParts: 'rejected parts',
+    rejects: 'returned parts',
     copies: 'copies',
     done: 'done',
     failed: 'failed',
