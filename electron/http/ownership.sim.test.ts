@@ -308,7 +308,10 @@ it.each(['submitter', 'viewer'] as const)(
       ...events.text.split('\n'),
     ];
     const leaks = received.filter((text) => text.includes(MARKER));
-    if (role === 'viewer') return void expect(leaks).not.toEqual([]);
+    if (role === 'viewer') {
+      expect(leaks).not.toEqual([]);
+      return;
+    }
     expect(leaks.map((text) => text.slice(0, 500)).slice(0, 5)).toEqual([]);
     for (const stream of [events.text, socket.received.join()]) expect(stream).toContain('mine.gcode');
     const download = await fetch(`${url}/api/v2/files/${own.fileId}/content`, { headers: bearer });

@@ -69,7 +69,7 @@ it('expects covered orders with their plate, before it starts and afterwards', (
   const expected = ORDERS.map(() => shop.now + HOUR_MS);
   expect(finishes(shop)).toEqual(expected);
   startAll(shop);
-  expect(finishes(shop)).toEqual(expected.map((time) => expect.closeTo(time, -4)));
+  expect(finishes(shop)).toEqual(expected.map((time): unknown => expect.closeTo(time, -4)));
 });
 
 it('expects a plate that ends after hours only when someone is back to clear it', () => {

@@ -62,10 +62,10 @@ describe('arrange', () => {
     expect(arrange(shapeOf(rectangle(0, 0, 251, 10)), BED, 1).places).toEqual([]);
   });
 
-  it('keeps any shape apart and on any bed', () => {
+  it('keeps any shape apart and on any bed', async () => {
     const point = fc.tuple(fc.integer({ min: 0, max: 90 }), fc.integer({ min: 0, max: 90 }));
     const beds = fc.constantFrom(BED, roomIn(circle(100)), roomIn(rectangle(-20, 200, 60, 0)));
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(point, { minLength: 3, maxLength: 6 }),
         beds,

@@ -65,7 +65,7 @@ it('never counts a plate as clear on which something stays', async () => {
   const lanes = fc.array(fc.integer({ min: 0, max: 220 }), { minLength: 1, maxLength: 8 });
   const verdicts = new Set<unknown>();
   await fc.assert(
-    fc.asyncProperty(cells, lanes, async (taken, xs) => {
+    fc.property(cells, lanes, async (taken, xs) => {
       const content = sliced(taken.map(([column, row]) => [25 * column, 25 * row]));
       const snippet = `G1 Y220\nG1 Z1\n${xs.map((x) => `G1 X${x}\nG1 Y0\nG1 Y220`).join('\n')}`;
       const obstacle = obstacleFor(snippet, content);

@@ -144,7 +144,9 @@ it('does not add a printer again under its host name', async () => {
   await fill(dialog, { Brand: 'Voron (Klipper)', Address: url, ID: 'Lefty' });
   await submit(dialog, 'Add printer');
   await expect
-    .poll(async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/Lefty`)).json())
+    .poll(async (): Promise<unknown> =>
+      (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/Lefty`)).json(),
+    )
     .toMatchObject({ connection: { identified: true } });
   await openByButton(page, 'Add printer', 'Add printer');
   await fill(dialog, { Brand: 'Voron (Klipper)', Address: url.replace('127.0.0.1', 'localhost') });

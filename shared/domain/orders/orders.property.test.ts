@@ -36,12 +36,17 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
   expect(lacks).toBeGreaterThanOrEqual(0);
   const jobs = item.jobs.map((id) => shop.job(id));
   const open = jobs.filter(({ completedAt }) => completedAt === null);
-  if (lacks === 0)
-    return void expect(open.filter((job) => job.running === 0 || waitingParts(job) > 0)).toEqual([]);
+  if (lacks === 0) {
+    expect(open.filter((job) => job.running === 0 || waitingParts(job) > 0)).toEqual([]);
+    return;
+  }
   // A second job stays open only for its running plate.
   const [job, ...others] = open;
   expect(others.filter((one) => one.running === 0 || waitingParts(one) > 0)).toEqual([]);
-  if (job === undefined) return void expect(jobs.some(({ status }) => status === 'Cancelled')).toBe(true);
+  if (job === undefined) {
+    expect(jobs.some(({ status }) => status === 'Cancelled')).toBe(true);
+    return;
+  }
   const own = printsOf(shop, [job.id]).filter((print) => isOnPrinter(print) && !print.substitute);
   const coming = sumBy(own, (print) => partsOn(print) - (print.booked?.gone ?? 0));
   if (own.every(({ booked }) => booked === null))
