@@ -16,6 +16,7 @@ it('describes a file without a workstation', async () => {
 it('measures a model', async () => {
   const { stdout } = await inspect(fixturePath('prusaslicer-unsliced.3mf'));
   expect(stdout).toMatch(/^Size +8 × 6 × 0.9 mm$/m);
+  expect(stdout).toMatch(/^This is tiny. It was probably drawn in inches.$/m);
 });
 
 it('prints the metadata as JSON', async () => {

@@ -1,6 +1,8 @@
 /** `printraft inspect`: reads a sliced file or a model on this computer. */
 import type { Command } from 'commander';
 import { type FileMetadata, isModel, type Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
+import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
+import { modelWarnings } from '#shared/domain/slicing/models.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { SlicedFileError } from '../../files/slicer/errors.ts';
 import type { CliContext } from '../context.ts';
@@ -47,7 +49,7 @@ function formatPlate({
 }
 
 function formatModel({ format, mesh }: FileMetadata): string {
-  return formatFacts({
+  const facts = formatFacts({
     Model: `${format.toUpperCase()}, not sliced`,
     ...(mesh && {
       Size: `${mesh.sizeMm.map((mm) => Number(mm.toPrecision(4))).join(' × ')} mm`,
@@ -55,6 +57,8 @@ function formatModel({ format, mesh }: FileMetadata): string {
       Surface: mesh.isOpen ? 'has holes' : 'closed',
     }),
   });
+  const warnings = (mesh ? modelWarnings(mesh, AS_DRAWN, []) : []).filter((warning) => warning !== 'open');
+  return facts + warnings.map((warning) => `${ENGLISH.t(`slicing.warnings.${warning}`)}\n`).join('');
 }
 
 function formatMetadata({ slicer, slicerVersion, printerModel, nozzleUm, plates }: FileMetadata): string {
