@@ -7,3 +7,19 @@ export function findByExternalId(shop: Draft | State, externalId: string | null)
   const draft = shop instanceof Draft ? shop : new Draft(shop);
   return externalId === null ? undefined : draft.find('orders', byExternalId(externalId))[0];
 }
+
+/** A submitter who has been removed is known by the approval that their order needed. */
+function isSubmitters(draft: Draft, { submittedBy, needsApproval }: Order): boolean {
+  const role = draft.get('users', submittedBy)?.role ?? draft.get('tokens', submittedBy)?.scope;
+  return role === undefined ? needsApproval : role === 'submitter';
+}
+
+/**
+ * The external id for an order from a store or a file. Earlier versions let submitters set one, and their orders must not
+ * be taken for a buyer's.
+ */
+export function shopsExternalId(shop: Draft | State, externalId: string): string {
+  const draft = shop instanceof Draft ? shop : new Draft(shop);
+  const order = findByExternalId(draft, externalId);
+  return order && isSubmitters(draft, order) ? shopsExternalId(draft, `${externalId}+`) : externalId;
+}

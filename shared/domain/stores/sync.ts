@@ -11,7 +11,7 @@ import { accept, command, edit, refuse } from '../handler.ts';
 import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
 import { liveJobs } from '../orders/jobs.ts';
 import { resolveLines } from '../orders/lines.ts';
-import { findByExternalId } from '../orders/lookup.ts';
+import { findByExternalId, shopsExternalId } from '../orders/lookup.ts';
 import { isActive, neededParts, type Order, orderFields, type OrderSource } from '../orders/schema.ts';
 import type { Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -33,7 +33,7 @@ export function findOrder(
   store: Pick<Store, 'id' | 'kind'>,
   { ref, number, paidAt, placedAt = 0 }: StoreOrder,
 ) {
-  const plain = `${store.kind}:${number}`;
+  const plain = shopsExternalId(draft, `${store.kind}:${number}`);
   // Every Shopify store starts at #1001, but no file had an order before it was placed. A store that has been removed may
   // be this one at its former address.
   const isSame = ({ source, createdAt }: Order) =>
@@ -41,7 +41,10 @@ export function findOrder(
       ? placedAt <= createdAt + DAY_MS
       : source.ref === ref && source.paidAt === paidAt && !draft.get('stores', source.store);
   const namesake = findByExternalId(draft, plain);
-  const externalId = namesake === undefined || isSame(namesake) ? plain : `${plain}@${store.id}/${ref}`;
+  const externalId =
+    namesake === undefined || isSame(namesake)
+      ? plain
+      : shopsExternalId(draft, `${plain}@${store.id}/${ref}`);
   const [linked] = draft.find('orders', bySource(store.id, ref));
   return { externalId, order: linked ?? findByExternalId(draft, externalId) };
 }
