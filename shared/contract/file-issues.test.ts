@@ -88,6 +88,7 @@ const EXAMPLES: FileIssueParams = {
   filamentImmutable: { filament: 'F-1' },
   totalAssumed: { grams: 750 },
   noSpools: {},
+  footnote: {},
   materialUnknown: { name: 'Lagoon' },
   filamentSkipped: {},
   noSuchColumn: { header: 'Bin' },

@@ -77,6 +77,7 @@ type SimpleIssues = Readonly<{
   implausibleTotal: Readonly<{ total: number }>;
   implausibleRemaining: Readonly<{ total: number; left: number }>;
   noSpools: NoParams;
+  footnote: NoParams;
   slotNeedsPrinter: NoParams;
   spoolLoaded: Readonly<{ printer: string }>;
   jobEnded: Readonly<{ status: string }>;

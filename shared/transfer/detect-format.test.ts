@@ -16,6 +16,16 @@ describe('CSV detection', () => {
     expect(detectFormat('file\tweight_g\tcopies\n')).toEqual({ kind: 'jobs', sure: true });
   });
 
+  it.each([
+    ['Brand,Material,Colour,Weight', 'spools'],
+    ['Hersteller;Material;Farbe;Gewicht (kg);Preis', 'spools'],
+    ['Brand,Material,Colour,Hex,Net weight', 'spools'],
+    ['Brand,Material,Colour,Weight,Density', 'filament'],
+    ['Maker,Material,Colour,Full spool (g)', 'filament'],
+  ])('takes %s for a list of %s', (header, kind) => {
+    expect(detectFormat(`${header}\n`)).toEqual({ kind, sure: true });
+  });
+
   it('marks an ambiguous header as a guess', () => {
     expect(detectFormat('ID,Note\nx,y\n')).toMatchObject({ sure: false });
   });

@@ -66,6 +66,8 @@ function rate(sheet: TableLayout, header: readonly string[], { columns }: Import
     hasRequired: sheet.requiredColumns.some((fields) => fields.every(has)),
     isDistinctive: sheet.distinctiveColumns?.some(has) === true,
     count: matched.length,
+    isSuggested:
+      sheet.isSuggestedBy?.(new Map(matched.map((one) => [one.column?.field, one.header]))) === true,
     own: matched.filter(
       ({ column, isExact }) =>
         isExact && column?.computed === false && sheet.columns.some((own) => own === column),
@@ -77,4 +79,5 @@ const bestFirst = (a: ReturnType<typeof rate>, b: ReturnType<typeof rate>) =>
   Number(b.hasRequired) - Number(a.hasRequired) ||
   Number(b.isDistinctive) - Number(a.isDistinctive) ||
   b.count - a.count ||
+  Number(b.isSuggested) - Number(a.isSuggested) ||
   b.own - a.own;

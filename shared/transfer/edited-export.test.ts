@@ -66,6 +66,21 @@ describe.each([
     expect(plan.changes.flatMap(({ values }) => values)).toHaveLength(1);
   });
 
+  it('finds a product whose SKU has changed since', () => {
+    const state = shopWithProducts();
+    const csv = convert(csvOf('products', state)).replace('KIT,KIT', 'KIT,Box');
+    run(
+      state,
+      { type: 'product.edit', id: 'KIT', sku: 'KIT-2' },
+      { type: 'product.edit', id: 'KIT', sku: 'KIT-3' },
+    );
+    expect(planCsv('products', csv, state)).toMatchObject({
+      errors: [],
+      creates: [],
+      changes: [{ id: 'KIT', values: [{ field: 'name', after: 'Box' }] }],
+    });
+  });
+
   it('shows the old and the new value', () => {
     const { state, csv } = edited('spools', 'Shelf', 'Attic');
     expect(planCsv('spools', csv, state).changes).toMatchObject([

@@ -7,14 +7,13 @@ import type { ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
 import { liveOrArchived } from '../domain/state/archives.ts';
 import { bySku } from '../domain/state/keys.ts';
-import { exportedValuesSteps } from './export-history.ts';
+import { exportedValuesSteps, formerSkusSteps } from './export-history.ts';
 import { rowError } from './import-planner.ts';
 import { fingerprint, identityOf, readExportCode } from './sheets/export-code.ts';
-import type { LineError, Row, SheetItem } from './sheets/read.ts';
+import type { Row, SheetItem } from './sheets/read.ts';
 import type { Column, Fields, Sheet } from './sheets/sheet.ts';
 import { exportedRows } from './sheets/write.ts';
 
-type Finding = Readonly<{ kind: 'warning'; warning: LineError } | { kind: 'overflow' }>;
 const PAUSE = { kind: 'pause' } as const;
 
 /** Passes on what `readSheet` yields, with an export's rows brought up to date. */
@@ -23,7 +22,7 @@ export function* withEditsOnly(
   items: Iterable<SheetItem>,
   shop: State,
   { keep, maxRows }: Pick<ImportOptions, 'keep'> & Readonly<{ maxRows: number }>,
-): Generator<SheetItem | Finding, undefined> {
+): Generator<SheetItem | Readonly<{ kind: 'overflow' }>, undefined> {
   const rows: (Row &
     Readonly<{ kind: 'given'; record?: Fields; code: ReturnType<typeof readExportCode> }>)[] = [];
   let findRecord: ReturnType<typeof recordFinder> | undefined;
@@ -37,11 +36,18 @@ export function* withEditsOnly(
     }
   }
   if (rows.length === 0) return;
+  if (sheet.table === 'products') {
+    // A product that has a row under its present SKU is not meant by another.
+    const listed = new Set(rows.map(({ record }) => record?.['id']));
+    const isLost = ({ record, exportCode }: (typeof rows)[number]) => !record && exportCode === undefined;
+    const formerSkus = rows.some(isLost) ? yield* pausing(formerSkusSteps(shop)) : undefined;
+    for (const [n, row] of rows.entries()) {
+      const record = isLost(row) ? formerSkus?.get(bySku(String(row.given['sku']))) : undefined;
+      if (record !== undefined && !listed.has(record.id)) rows[n] = { ...row, record };
+    }
+  }
   const uncoded = rows.flatMap(({ given, record, code }) => (record && !code ? [{ given, record }] : []));
-  const steps = exportedValuesSteps(sheet, uncoded, shop);
-  let step = steps.next();
-  for (; step.done !== true; step = steps.next()) yield PAUSE;
-  const history = step.value;
+  const history = yield* pausing(exportedValuesSteps(sheet, uncoded, shop));
 
   const rowOf = exportedRows(sheet, shop);
   const groups = groupsOf(sheet);
@@ -84,6 +90,12 @@ export function* withEditsOnly(
     }
     if (!hasConflict) yield { ...row, given };
   }
+}
+
+function* pausing<T>(steps: Generator<undefined, T>): Generator<typeof PAUSE, T> {
+  let step = steps.next();
+  for (; step.done !== true; step = steps.next()) yield PAUSE;
+  return step.value;
 }
 
 const describe = (columns: readonly Column[], values: Fields) =>

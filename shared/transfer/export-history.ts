@@ -3,7 +3,8 @@
  * most like its rows.
  */
 import { fieldsOf } from '../domain/entities.ts';
-import type { ActivityChange, Change, State } from '../domain/model.ts';
+import type { ActivityChange, Change, Product, State } from '../domain/model.ts';
+import { bySku } from '../domain/state/keys.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
 import { type Fields, mappableColumns, type Sheet } from './sheets/sheet.ts';
 import { exportedRows } from './sheets/write.ts';
@@ -72,6 +73,23 @@ export function* exportedValuesSteps(
     }
     yield;
   }
+}
+
+/** Returns the product that last gave up each SKU, by `bySku`. */
+export function* formerSkusSteps({
+  archive,
+  products,
+}: State): Generator<undefined, ReadonlyMap<string, Product>> {
+  const owners = new Map<string, Product>();
+  for (let position = 0; position < archive.activity.length; position++) {
+    for (const { table, id, before } of archive.activity.at(position)?.changes ?? []) {
+      const product = table === 'products' ? products.get(id) : undefined;
+      const sku = before?.['sku'];
+      if (product !== undefined && typeof sku === 'string') owners.set(bySku(sku), product);
+    }
+    yield;
+  }
+  return owners;
 }
 
 /** Leaves out the values that an earlier version logged in another form. */

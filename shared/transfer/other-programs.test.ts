@@ -134,7 +134,7 @@ describe('amounts', () => {
     ['Net weight,Gross weight,Tare', '1000,1235,215', 1_000, 1_020],
     ['Total,Remaining (m),Left', '750,100,300', 750, 300],
     ['Total,Remaining', '"1,000","1,025"', 1_000, 1_025],
-    ['Total,Remaining', '1.000,n/a', 1_000, 1_000],
+    ['Total,Remaining', '1.000,', 1_000, 1_000],
     ['Total,Used', '1000.000,2.500', 1_000, 997.5],
     ['Total\tUsed', '2,000\t1,234', 2_000, 766],
     ['Gewicht in g;Rest;Preis', '2.345;1.234;19,99 €', 2_345, 1_234],

@@ -77,9 +77,11 @@ export function* spoolmanTableSteps(
   const records: Fields[] = [];
   const lines: number[] = [];
   const errors: LineError[] = [];
+  const warnings: LineError[] = [];
   // Spoolman writes UTC without an offset.
   for (const item of readSheet(LAYOUT, tableRows(content), { dateOrder, decimal }, 'UTC')) {
     if (item.kind === 'error' && errors.push(item.error) >= MAX_ERRORS) break;
+    if (item.kind === 'warning') warnings.push(item.warning);
     if (item.kind === 'given') {
       records.push(item.given);
       if (lines.push(item.line) > limits.rows) return { ...failedJsonPlan([]), overflow: limits.rows };
@@ -97,6 +99,6 @@ export function* spoolmanTableSteps(
     creates: plan.creates.map(locate),
     same: plan.same.map(locate),
     errors: plan.errors.map(locate),
-    warnings: plan.warnings.map(locate),
+    warnings: [...plan.warnings.map(locate), ...warnings],
   };
 }

@@ -27,6 +27,11 @@ const AROUND: Readonly<Record<string, (table: string, delimiter: string) => stri
   'empty rows': (table, d) => `\n${d}${d}\n${table.replaceAll('\n', `\n${d}\n\n`)}`,
   'a total row': (table, d) => `${table}Total${d}1750\n`,
   subtotals: (table, d) => `${table}${d}PLA total:${d}2 spools\n\nGesamtsumme${d}$39.98\n`,
+  footnotes: (table, d) =>
+    `${table}Last counted in December\n${d}* estimated\nTotal${d}1750\n\nAsk Ada${d}\n`,
+  'a stray cell': (table, d) => `${table}${d.repeat(150)}x\n`,
+  'a stray cell that widens every row': (table, d) =>
+    `${table.replace(/\r?\n/g, `${d.repeat(16_000)}\n`)}${d.repeat(16_000)}x\n`,
   'a repeated header': (table) => table + table.slice(0, table.indexOf('\n') + 1),
 };
 
@@ -75,4 +80,13 @@ it.each([
   expect(commands('spools', `Material,Colour,${header}\nPLA,Black,${cells}\n`)).toMatchObject([
     { totalMg: total * 1_000, remainingMg: left * 1_000 },
   ]);
+});
+
+it('names a footnote that it skips, and takes no unfinished row for one', () => {
+  const table = 'Material,Colour,Total\nPLA,Red,1000\n';
+  expect(drain(planFileSteps('spools', `${table}Last counted in December\n`, shop())).warnings).toMatchObject(
+    [{ line: 3, reason: { code: 'footnote' } }],
+  );
+  for (const rest of ['PLA Matte\n', '\nPETG\n', 'PLA Silk Dual\nASA,Grey,750\n'])
+    expect(errors('spools', table + rest), rest).not.toEqual([]);
 });

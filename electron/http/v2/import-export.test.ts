@@ -42,6 +42,14 @@ describe('CSV import', () => {
     });
   });
 
+  it('previews the old and the new values', async () => {
+    await importFile('printers', 'ID,Maker,Model\nP1,Prusa,MK4\n');
+    const { body } = await importFile('printers', 'ID,Model\nP1,MK4S\n', '?dryRun=true');
+    expect(body).toMatchObject({
+      changes: [{ id: 'P1', values: [{ column: 'Model', before: 'MK4', after: 'MK4S' }] }],
+    });
+  });
+
   it('imports nothing if one row is invalid and reports its line', async () => {
     const before = dumpRecords(served);
     const refused = await importFile(

@@ -23,7 +23,7 @@ const Base = z.strictObject({
 });
 
 /** Why a spool's weight is only "about" right. */
-export const WeightDoubt = z.enum(['unwatched', 'estimated', 'spool', 'reported', 'order']);
+export const WeightDoubt = z.enum(['unwatched', 'estimated', 'spool', 'reported', 'order', 'imported']);
 export type WeightDoubt = z.output<typeof WeightDoubt>;
 
 /**

@@ -70,7 +70,7 @@ export const spoolFields = {
   }),
   weightDoubts: managed(z.array(WeightDoubt).readonly().default([]), {
     description:
-      'Why `remainingMg` is only about right, until the next weighing between prints. `unwatched`: PrintRaft was out of contact with its printer. `estimated`: a print was only estimated. `spool`: filament was charged to no spool. `reported`: a Spoolman report disagrees with the records. `order`: it may have been weighed during a print.',
+      'Why `remainingMg` is only about right, until the next weighing between prints. `unwatched`: PrintRaft was out of contact with its printer. `estimated`: a print was only estimated. `spool`: filament was charged to no spool. `reported`: a Spoolman report disagrees with the records. `order`: it may have been weighed during a print. `imported`: the list that it came from did not give its weight.',
     derived: true,
   }),
   loadedAt: managed(z.number().nullable().default(null), {

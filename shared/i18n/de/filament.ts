@@ -73,6 +73,7 @@ export const filament: Translation<typeof english> = {
     spool: 'Ein Teil des Filaments wurde von keiner Spule abgebucht.',
     reported: 'Eine Spoolman-Meldung passt nicht zu den Einträgen.',
     order: 'Sie wurde vielleicht während eines Drucks gewogen.',
+    imported: 'In der importierten Liste fehlte ihr Gewicht.',
   },
   place: {
     inPrinter: 'In {{printer}}',

@@ -316,6 +316,7 @@ export const imports: Translation<typeof english> = {
     implausibleTotal: 'hat eine volle Spule wirklich {{total}} g? Korrigieren oder die Gewichte bestätigen',
     implausibleRemaining:
       'sind auf einer Spule mit {{total}} g wirklich noch {{left}} g? Korrigieren oder die Gewichte bestätigen',
+    footnote: 'ausgelassen: eine Anmerkung unter der Tabelle',
     noSpools: 'ausgelassen: die Anzahl ist 0',
     slotNeedsPrinter: 'erfordert einen Drucker',
     spoolLoaded: 'nicht möglich, solange die Spule in {{printer}} eingelegt ist',

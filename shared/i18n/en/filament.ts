@@ -71,6 +71,7 @@ export const filament = {
     spool: 'Some filament was charged to no spool.',
     reported: 'A Spoolman report does not match the records.',
     order: 'It may have been weighed during a print.',
+    imported: 'The imported list did not give its weight.',
   },
   place: {
     inPrinter: 'In {{printer}}',

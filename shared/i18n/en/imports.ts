@@ -314,6 +314,7 @@ export const imports = {
     implausibleTotal: 'is a full spool really {{total}} g? Correct it, or confirm the weights',
     implausibleRemaining:
       'are {{left}} g really left on a spool of {{total}} g? Correct it, or confirm the weights',
+    footnote: 'skipped: a note below the table',
     noSpools: 'skipped: the quantity is 0',
     slotNeedsPrinter: 'requires a printer',
     spoolLoaded: 'cannot be set while the spool is loaded in {{printer}}',

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ImportOptions } from '../../contract/import-export.ts';
 import { drain } from '../../domain/steps.ts';
 import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
+import { PEOPLE, SUBMITTER } from '../../domain/testing/people.ts';
 import { spool } from '../../domain/testing/shop-fixture.ts';
 import { detectFormat } from '../detect-format.ts';
 import { exportShop } from '../export.ts';
@@ -432,4 +433,18 @@ it('imports a pending order that is paid on delivery', () => {
   const pending = (method: string) => shopifyCsv({ 'Financial Status': 'pending', 'Payment Method': method });
   expect(run(newShop(), pending('Cash on Delivery (COD)')).creates).toHaveLength(1);
   expect(run(newShop(), pending('Bank Deposit')).creates).toHaveLength(0);
+});
+
+it.each([
+  ['1042', 'Order,Customer,SKU,Quantity\n1042,Zed,LID,2\n'],
+  ['shopify:#1001', shopifyCsv({})],
+])("does not take a submitter's order %s from an earlier version for the file's", (externalId, csv) => {
+  const shop = newShop().do(...PEOPLE, order('theirs', [{ sku: 'LID', quantity: 4 }], { externalId }));
+  const entity = { ...shop.order('theirs'), customer: 'Sam', submittedBy: SUBMITTER.id };
+  shop.commit([{ table: 'orders', id: 'theirs', entity }]);
+  expect(run(shop, csv)).toMatchObject({ errors: [], creates: [{ id: 'O-0001' }] });
+  expect(run(shop, csv)).toMatchObject({ creates: [], same: [{ id: 'O-0001' }] });
+  expect(run(shop, `Order,Customer,SKU,Quantity\n${externalId},Sam,LID,4\n`).same).toMatchObject([
+    { id: 'theirs' },
+  ]);
 });

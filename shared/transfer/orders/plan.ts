@@ -6,7 +6,7 @@ import { type FileMessage, fileMessage, type SkipReason } from '../../contract/f
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
 import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { findByExternalId } from '../../domain/orders/lookup.ts';
+import { findByExternalId, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
@@ -69,7 +69,8 @@ export function* orderSteps(
     planned += order.rows.length;
     yield;
   }
-  return { ...planner.result(read.errors, read.columns), ...(preset && { preset }) };
+  const plan = planner.result(read.errors, read.columns);
+  return { ...plan, warnings: [...read.warnings, ...plan.warnings], ...(preset && { preset }) };
 }
 
 /** Shops export the newest order first, but the oldest should get the stock and lead the queue. */
@@ -146,7 +147,7 @@ class OrderPlanner {
       this.#preset,
     );
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
-    const existing = this.#find(number);
+    const existing = this.#find(order);
     if (existing !== undefined) this.#same.push({ line: first.line, id: existing.id });
     if (wanted.length === 0) {
       const reasons = rows.flatMap(({ given }) => reasonOf(given) ?? []);
@@ -162,16 +163,23 @@ class OrderPlanner {
   }
 
   /** A plain file shares its numbers with the REST API and with our own export. */
-  #externalId(number: string): string {
-    return this.#preset === undefined ? number : `${this.#preset}:${number}`;
+  #externalId(order: FileOrder): string {
+    const { shop } = this.#dryRun;
+    const { number } = order;
+    if (this.#preset !== undefined) return shopsExternalId(shop, `${this.#preset}:${number}`);
+    // Our export lists a submitter's order too.
+    const namesake = findByExternalId(shop, number);
+    return namesake && !sameText(namesake.customer, this.#customerOf(order))
+      ? shopsExternalId(shop, number)
+      : number;
   }
 
-  #find(number: string): Order | undefined {
+  #find(order: FileOrder): Order | undefined {
     const { shop } = this.#dryRun;
-    const found = findByExternalId(shop, this.#externalId(number));
+    const found = findByExternalId(shop, this.#externalId(order));
     if (found !== undefined) return found;
     // Our export gives an order without an external id its own id as the number.
-    const own = this.#preset === undefined ? liveOrArchived(shop, 'orders', number) : undefined;
+    const own = this.#preset === undefined ? liveOrArchived(shop, 'orders', order.number) : undefined;
     return own?.externalId === null ? own : undefined;
   }
 
@@ -203,7 +211,7 @@ class OrderPlanner {
   #create(order: FileOrder, wanted: readonly OrderFileRow[]): void {
     const { shop } = this.#dryRun;
     const values = order.rows.map(({ given }) => given);
-    const externalId = this.#externalId(order.number);
+    const externalId = this.#externalId(order);
     const result = this.#dryRun.try({
       ...otherInputsOf(values),
       type: 'order.create',

@@ -16,6 +16,7 @@ export type FileOrder = Readonly<{ number: string; rows: [OrderFileRow, ...Order
 type OrdersRead = Readonly<{
   orders: readonly FileOrder[];
   errors: readonly LineError[];
+  warnings: readonly LineError[];
   columns: readonly FileColumn[];
 }>;
 
@@ -27,10 +28,12 @@ export function* readOrders(
 ): Generator<undefined, OrdersRead | null> {
   const orders = new Map<string, FileOrder>();
   const errors: LineError[] = [];
+  const warnings: LineError[] = [];
   let columns: readonly FileColumn[] = [];
   let count = 0;
   for (const item of readSheet(layout, tableRows(content), options, timeZone)) {
     if (item.kind === 'error') errors.push(item.error);
+    if (item.kind === 'warning') warnings.push(item.warning);
     if (item.kind === 'columns') columns = item.columns;
     if (item.kind === 'given') {
       if (++count > maxRows) return null;
@@ -45,10 +48,10 @@ export function* readOrders(
       else order.rows.push(row);
     }
     if (errors.length >= MAX_ERRORS)
-      return { orders: [], errors: [...errors, tooManyErrors(errors)], columns };
+      return { orders: [], errors: [...errors, tooManyErrors(errors)], warnings, columns };
     yield;
   }
-  return { orders: [...orders.values()], errors, columns };
+  return { orders: [...orders.values()], errors, warnings, columns };
 }
 
 /** What is ordered. A row may leave out trailing cells, but not these. */

@@ -3,6 +3,7 @@ import { fileMessage } from '../../contract/file-issues.ts';
 import type { DateOrder } from '../../contract/import-export.ts';
 import { type DayEdge, parseZonedTime } from '../../i18n/zoned-time.ts';
 import { distinct } from '../../lib/arrays.ts';
+import { DAY_MS } from '../../lib/time.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 
 /** Formats epoch milliseconds as `2026-01-31T09:05:00Z`, including milliseconds only if non-zero. */
@@ -85,12 +86,22 @@ function readings(date: string, columnOrder: DateOrder | undefined): readonly st
   });
 }
 
+/** Excel counts days from here, and saves that number if a date's cell has lost its format. */
+const SERIAL_EPOCH = Date.UTC(1899, 11, 30);
+
+/** Rewrites a serial number from 1982 to 2091, such as `46099.5`, as a local date and time. Other cells stay. */
+function withoutSerial(cell: string): string {
+  if (!/^[3-6]\d{4}(?:[.,]\d+)?$/.test(cell)) return cell;
+  const at = SERIAL_EPOCH + Math.round((Number(cell.replace(',', '.')) * DAY_MS) / 1_000) * 1_000;
+  return new Date(at).toISOString().slice(0, 19).replace('T00:00:00', '');
+}
+
 /**
  * Parses `2026-03-18`, `18.03.2026`, `3/18/26` or `Mar 18, 2026`, optionally with a time, to epoch milliseconds.
  * The shop's time zone applies, except to a time that has an offset or whose header says UTC.
  */
 export function parseDate(cell: string, edge: DayEdge, format: CellFormat): CellResult<number> {
-  const [date, time] = splitTime(cell);
+  const [date, time] = splitTime(withoutSerial(cell));
   const [one = '', other] = readings(date, format.dateOrder);
   const at = parseZonedTime(one + time, time !== '' && format.unit === 'utc' ? 'UTC' : format.timeZone, edge);
   if (at === null) return fail(fileMessage('notDate'));

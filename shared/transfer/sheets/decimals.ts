@@ -71,8 +71,12 @@ const NOTATIONS = {
 /** A number whose separator could mark either decimals or thousands. */
 const AMBIGUOUS = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/;
 
+/** As a spreadsheet writes it, with a signed exponent: `1.2E+03`. Its separator is always the decimal mark. */
+const SCIENTIFIC = /^[+-]?\d{1,20}(?:[.,]\d{1,20})?e[+-]\d{1,3}$/i;
+
 /** The decimal mark of a cell that has only one sensible reading. Undefined if it has two, or no separator. */
 export function provenMark(cell: string, quantity: Quantity, headerUnit: string): DecimalMark | undefined {
+  if (SCIENTIFIC.test(cell)) return undefined;
   const { digits = '', unit = '' } = splitAmount(cell) ?? {};
   const isPoint = NOTATIONS.point.test(digits);
   if (isPoint !== NOTATIONS.comma.test(digits)) return isPoint ? 'point' : 'comma';
@@ -101,6 +105,11 @@ export function provenMark(cell: string, quantity: Quantity, headerUnit: string)
 export function parseAmount(cell: string, quantity: Quantity, format: CellFormat): CellResult<number> {
   if (cell.length > MAX_LENGTH)
     return fail(fileMessage('tooLarge', { cell: `${cell.slice(0, MAX_LENGTH)}…` }));
+  if (SCIENTIFIC.test(cell)) {
+    const value = Number(cell.replace(',', '.'));
+    if (Math.abs(value) > Number.MAX_SAFE_INTEGER) return fail(fileMessage('tooLarge', { cell }));
+    return parseAmount(value.toFixed(6), quantity, format);
+  }
   const amount = splitAmount(cell);
   const factor = amount === null ? undefined : unitFactor(quantity, amount.unit || format.unit);
   if (amount === null || factor === undefined) return fail(fileMessage('notNumber', { cell }));

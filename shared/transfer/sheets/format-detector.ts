@@ -57,7 +57,7 @@ export class FormatDetector {
       const cell = cells[i]?.trim() ?? '';
       const quantity = column?.quantity;
       const isNumber = types?.[i] === 'number';
-      if (unit === '' && SPOOL_WEIGHTS.has(column?.field) && /^[\d.,]+$/.test(cell))
+      if (unit === '' && SPOOL_WEIGHTS.has(column?.field) && /^[\d.,]+(?:e[+-]\d+)?$/i.test(cell))
         bareWeights.push({ cell, isNumber });
       // A workbook's numbers say nothing about how its texts are written.
       if (isNumber) continue;

@@ -15,6 +15,7 @@ import { EXPORT_CODE_HEADER } from './export-code.ts';
 import { FormatDetector } from './format-detector.ts';
 import { cleanHeader, findColumn, headerKey, isDiscarded, matchHeaders } from './headers.ts';
 import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
+import { isRemark, isStray } from './stray-cells.ts';
 import { TotalRows } from './total-rows.ts';
 
 /**
@@ -38,6 +39,7 @@ export type SheetItem =
   | (Row & Readonly<{ kind: 'given' }>)
   /** Lets the caller run other work. */
   | Readonly<{ kind: 'pause' }>
+  | Readonly<{ kind: 'warning'; warning: LineError }>
   | Readonly<{ kind: 'error'; error: LineError }>;
 
 /** Longer than any valid field. */
@@ -46,6 +48,7 @@ const MAX_CELL = 16_384;
 /** Rows that are examined for the file's notation before any is parsed. No import creates more records. */
 const SAMPLE_ROWS = 2_000;
 const MAX_EXAMPLE = 40;
+const MAX_FOOTNOTES = 20;
 
 const isBlank = ({ cells }: CsvRow) => cells.every((cell) => cell.trim() === '');
 
@@ -61,16 +64,22 @@ export function* readSheet(
   timeZone: string,
 ): Generator<SheetItem, undefined> {
   const iterator = rows[Symbol.iterator]();
-  const [header, ...sample] = yield* take(iterator, 1 + SAMPLE_ROWS);
-  if (header === undefined || header.kind === 'fault') {
-    yield header === undefined ? error(START, null, fileMessage('noHeader')) : syntaxError(header);
+  const [first, ...sample] = yield* take(iterator, 1 + SAMPLE_ROWS);
+  if (first === undefined || first.kind === 'fault') {
+    yield first === undefined ? error(START, null, fileMessage('noHeader')) : syntaxError(first);
     return;
   }
-  if (header.cells.length > MAX_COLUMNS) {
-    const size = { actual: header.cells.length, max: MAX_COLUMNS };
-    yield error(header.positionOf(0), null, fileMessage('tooManyColumns', size));
+  // One far-off cell makes a spreadsheet pad every row that it saves.
+  const width = first.cells.findLastIndex((cell) => cell.trim() !== '') + 1;
+  if (width > MAX_COLUMNS) {
+    yield error(
+      first.positionOf(0),
+      null,
+      fileMessage('tooManyColumns', { actual: width, max: MAX_COLUMNS }),
+    );
     return;
   }
+  const header: CsvRow = { ...first, cells: first.cells.slice(0, MAX_COLUMNS) };
   const matched = matchHeaders(sheet, header.cells, options.columns);
   const detector = new FormatDetector(matched, header.delimiter);
   const described = matched.map(({ header, column }) => ({
@@ -80,10 +89,12 @@ export function* readSheet(
   }));
   const columns = matched.map(({ column }) => column);
   const totals = new TotalRows(columns);
-  const isData = ({ cells }: CsvRow) =>
-    !totals.isLabelled(cells) && !cells.every((cell, i) => cell === (header.cells[i] ?? ''));
+  const isData = (row: CsvRow) =>
+    !isStray(row, header) &&
+    !totals.isLabelled(row.cells) &&
+    !row.cells.every((cell, i) => cell === (header.cells[i] ?? ''));
   for (const row of sample.filter((one) => one.kind === 'row')) {
-    if (isData(row) && !totals.hasOnlyAmounts(row.cells)) {
+    if (isData(row) && !isRemark(row, header, false) && !totals.hasOnlyAmounts(row.cells)) {
       detector.add(row);
       if (sheet.hasPersonalData !== true) addExamples(described, row.cells);
     }
@@ -106,19 +117,31 @@ export function* readSheet(
   yield* errors;
   if (errors.length > 0) return;
   const formats = detector.formats(options, timeZone);
+  function* read(row: CsvRow): Generator<SheetItem, undefined> {
+    for (const item of readRow(sheet, columns, formats, row)) {
+      if (item.kind !== 'given') yield item;
+      else
+        yield totals.isSum(row.cells, item.given)
+          ? PAUSE
+          : { ...item, exportCode: row.cells[codeAt], wasExported: Boolean(row.cells[createdAt]) };
+    }
+  }
+  /** They are footnotes only if no record follows. */
+  const remarks: CsvRow[] = [];
+  let lastLine = header.line;
   for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
     for (const row of batch) {
       if (row.kind === 'fault') yield syntaxError(row);
       else if (!isData(row)) yield PAUSE;
-      else
-        for (const item of readRow(sheet, columns, formats, row)) {
-          if (item.kind !== 'given') yield item;
-          else
-            yield totals.isSum(row.cells, item.given)
-              ? PAUSE
-              : { ...item, exportCode: row.cells[codeAt], wasExported: Boolean(row.cells[createdAt]) };
-        }
+      else if (remarks.length < MAX_FOOTNOTES && isRemark(row, header, row.line > lastLine + 1))
+        remarks.push(row);
+      else {
+        for (const one of [...remarks.splice(0), row]) yield* read(one);
+        lastLine = row.line;
+      }
     }
+  for (const { line } of remarks)
+    yield { kind: 'warning', warning: { line, column: null, character: 1, ...fileMessage('footnote') } };
 }
 
 function addExamples(columns: readonly { example: string }[], cells: readonly string[]): void {
@@ -243,7 +266,11 @@ function* readRow(
   for (const [i, cell] of cells.entries()) {
     const column = columns[i];
     const format = formats[i];
-    if (column === undefined || format === undefined || column.computed) continue;
+    if (column === undefined || format === undefined || (column.computed && !column.isInitial)) continue;
+    if (sheet.unknownCells?.[column.field]?.test(cell.trim())) {
+      given['hasUnknown'] = true;
+      continue;
+    }
     const percentField = cell.trimEnd().endsWith('%') ? sheet.percentFields?.[column.field] : undefined;
     const codec = percentField === undefined ? column : PERCENT;
     const read: CellResult<unknown> =

@@ -36,6 +36,8 @@ export type Column = Readonly<{
   aliases: readonly string[];
   /** Maintained by the shop: exported, but ignored on import. */
   computed: boolean;
+  /** Although it is computed, a new record starts with this value. */
+  isInitial?: boolean;
   /** The field can hold several lines, as G-code does. In other cells, a line break is read as a space. */
   multiline?: boolean;
   write: (row: Fields) => string;
@@ -49,10 +51,14 @@ export type TableLayout = Readonly<{
   importColumns?: readonly Column[];
   /** Maps a column's field to the field that takes its cell instead if that is a percentage, such as `50%`. */
   percentFields?: Readonly<Record<string, string>>;
+  /** By field, the cells that say that nobody knows the value. They set `hasUnknown` in place of the field. */
+  unknownCells?: Readonly<Record<string, RegExp>>;
   /** A file must have all the columns of at least one of these sets. */
   requiredColumns: readonly (readonly string[])[];
   /** Columns that mark a file as this table, however many columns it shares with another. */
   distinctiveColumns?: readonly string[];
+  /** Decides between tables that fit equally many columns. It gets the file's header for each field. */
+  isSuggestedBy?: (headers: ReadonlyMap<string | undefined, string>) => boolean;
   /** Discards the columns that `isPersonalColumn` names, even if they are mapped, and gives no examples of the others. */
   hasPersonalData?: boolean;
   /** The one field that may read such a column, because it keeps only a yes or no. */

@@ -24,6 +24,8 @@ export type SpoolRow = Partial<Spool> &
     remainingPercent?: number;
     usedPercent?: number;
     spoolName?: string;
+    /** A cell says that it is not known how much is left. */
+    hasUnknown?: boolean;
   }>;
 
 export function planSpool(given: Fields, shop: State): RowPlan {
@@ -145,6 +147,9 @@ function planNew(row: SpoolRow, shop: State): RowPlan {
   const filament = existing ?? described?.filament;
   const { totalMg, warning } = totalOf(row, filament);
   const remainingMg = remainingOf(row, totalMg, row.emptyReelMg ?? filament?.emptyReelMg ?? null, issues);
+  const isTotalAssumed = warning !== undefined && row.remainingMg === undefined && row.grossMg === undefined;
+  const isGuess = isTotalAssumed || (remainingMg === undefined && row.hasUnknown === true);
+  const weightDoubts = isGuess ? ['imported'] : (row.weightDoubts ?? []);
   const position = targetPosition(row, null, issues);
   // Creating a spool needs an active filament. For a retired spool, restore its retired filament temporarily.
   const restoreTemporarily = retired && existing?.retired === true;
@@ -154,6 +159,7 @@ function planNew(row: SpoolRow, shop: State): RowPlan {
     filament: described ? { product: described.product } : { id: row.filament },
     totalMg,
     remainingMg: remainingMg ?? totalMg,
+    weightDoubts: weightDoubts.length > 0 ? weightDoubts : undefined,
     note: [spoolName, note].filter(Boolean).join(': '),
     location: position?.location ?? row.location,
   };

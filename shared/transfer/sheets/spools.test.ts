@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { importCsv, planCsv } from '../testing/import-csv.ts';
+import { Tables } from '../../domain/state/tables.ts';
+import { csvOf, importCsv, planCsv } from '../testing/import-csv.ts';
 import { shopOf } from '../testing/shops.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
@@ -127,5 +128,42 @@ describe('an implausible weight', () => {
 
   it('is not a spool that was wound a little too full', () => {
     expect(commands('spools', 'ID,Remaining (g)\nS3,1060\n')).toHaveLength(1);
+  });
+});
+
+describe('a weight that the list does not know', () => {
+  function imported(header: string, cells: string) {
+    const state = new Tables();
+    expect(importCsv('spools', `Material,Colour,${header}\nPLA,Red,${cells}\n`, state).errors).toEqual([]);
+    return state;
+  }
+
+  it.each([
+    ...['n/a', '?', 'Unknown', 'unbekannt', '-'].map((cell) => ['Total,Remaining', `750,${cell}`] as const),
+    ['Total,Used', '750,n/a'] as const,
+    ['Total,Remaining (%)', '750,??'] as const,
+    ['Used', '200'] as const,
+  ])('is marked "about": %s of %s', (header, cells) => {
+    expect(imported(header, cells).spools.get('S-0001')?.weightDoubts).toEqual(['imported']);
+  });
+
+  it.each([
+    ['Total,Remaining', '750,', 750],
+    ['Total,Used', '750,-', 750],
+    ['Total,Remaining,Used', '750,n/a,200', 550],
+    ['Remaining', '300', 300],
+  ])('is not %s of %s', (header, cells, grams) => {
+    const spool = imported(header, cells).spools.get('S-0001');
+    expect(spool).toMatchObject({ remainingMg: grams * 1_000, weightDoubts: [] });
+  });
+
+  it('leaves a known spool as it is', () => {
+    expect(planCsv('spools', 'ID,Remaining\nS3,?\n', shop())).toMatchObject({ errors: [], commands: [] });
+  });
+
+  it('stays marked in an export that another shop imports', () => {
+    const other = new Tables();
+    importCsv('spools', csvOf('spools', imported('Total,Remaining', '750,?')).replace('F-0001', ''), other);
+    expect(other.spools.get('S-0001')?.weightDoubts).toEqual(['imported']);
   });
 });

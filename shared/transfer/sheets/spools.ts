@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { fileMessage, zodIssueMessage } from '../../contract/file-issues.ts';
 import { input } from '../../domain/fields.ts';
 import { filamentFields } from '../../domain/filaments/schema.ts';
+import { WeightDoubt } from '../../domain/journal/schema.ts';
 import type { Shop, Spool } from '../../domain/model.ts';
 import { Mg, Spools } from '../../domain/quantities.ts';
 import { spoolFields } from '../../domain/spools/schema.ts';
@@ -22,7 +23,21 @@ import { planSpool, type SpoolRow } from './spool-plan.ts';
 const { maker, material, colour, hex, moreHexes, diameterUm, densityMgPerCm3, nozzleC, bedC, article } =
   filamentFields;
 
-const columns = withColumnsAfter(columnsFor(spoolFields), { filament: { maker, material, colour } });
+const columns = [
+  ...withColumnsAfter(columnsFor(spoolFields), { filament: { maker, material, colour } }),
+  ...columnsFor({ weightDoubts: input(z.array(WeightDoubt), { csv: ['Weight doubts'] }) }).map((column) => ({
+    ...column,
+    computed: true,
+    isInitial: true,
+  })),
+];
+
+const UNKNOWN = /^(?:\?+|n[/.]?a\.?|unknown|not weighed|tbd|unbekannt|k\. ?a\.)$/i;
+/** Under Used, a dash or `none` is zero. As what is left, it could mean empty, full or unknown. */
+const UNKNOWN_LEFT = new RegExp(`${UNKNOWN.source}|^(?:'?[-–—]+|none)$`, 'i');
+
+/** Fields that a catalogue of filaments has, but hardly a list of what is on the shelf. */
+const CATALOGUE_FIELDS = ['densityMgPerCm3', 'nozzleC', 'bedC'];
 
 const importColumns = [
   ...columnsFor(
@@ -94,6 +109,12 @@ export const spoolSheet: Sheet = {
   columns,
   importColumns,
   percentFields: { remainingMg: 'remainingPercent', usedMg: 'usedPercent' },
+  unknownCells: {
+    remainingMg: UNKNOWN_LEFT,
+    remainingPercent: UNKNOWN_LEFT,
+    grossMg: UNKNOWN_LEFT,
+    usedMg: UNKNOWN,
+  },
   requiredColumns: [
     ['id'],
     ['filament'],
@@ -102,6 +123,11 @@ export const spoolSheet: Sheet = {
     ['material', 'spoolName'],
   ],
   distinctiveColumns: ['remainingMg', 'usedMg', 'grossMg', 'remainingPercent', 'spoolName'],
+  // Who lists a weight beside each colour is counting stock, unless it is headed as the size of the product.
+  isSuggestedBy: (headers) =>
+    headers.has('totalMg') &&
+    !/full.spool/i.test(headers.get('totalMg') ?? '') &&
+    !CATALOGUE_FIELDS.some((field) => headers.has(field)),
   records: ({ spools }) => inIdOrder(spools),
   rowOf: (spool, shop) => rowOf(spool as Spool, shop),
   linkedFields: ['printer', 'slot', 'location'],

@@ -114,6 +114,18 @@ describe('a workbook', () => {
     expect(errors.map(({ reason }) => reason?.code)).toEqual(Array(count).fill('noValue'));
   });
 
+  it.each([1, 2, 3])('ignores a stray cell at the far end of row %i', async (row) => {
+    const rows = [
+      ['ID', 'Lot'],
+      ['S3', 'L-1'],
+    ];
+    const cells = new Map([[`${row - 1},16383`, { value: 'x' }]]);
+    expect(await plan('spools', await writeXlsx({ sheets: [{ name: 'A', rows, cells }] }))).toMatchObject({
+      errors: [],
+      commands: [{ id: 'S3', lot: 'L-1' }],
+    });
+  });
+
   it('is refused if it is cut off, too large or another archive', async () => {
     const bytes = await writeXlsx({ sheets: [spools] });
     const huge = zipSync({ 'xl/workbook.xml': new Uint8Array(33 * 1024 * 1024) }, { level: 0 });
@@ -124,7 +136,13 @@ describe('a workbook', () => {
       [bytes.subarray(0, -200), 'damagedWorkbook'],
       [zipSync({ ...parts, [path]: firstRows }), 'damagedWorkbook'],
       [huge, 'workbookTooLarge'],
-      [await withRow(['ID'], '<c r="XFD2"><v>1</v></c>'), 'tooManyColumns'],
+      [
+        await withRow(
+          Array.from({ length: 201 }, (_, n) => `c${n}`),
+          '',
+        ),
+        'tooManyColumns',
+      ],
       [zipSync({ 'content.xml': strToU8('<a/>') }), 'notWorkbook'],
     ] as const)
       expect(await readWorkbook(file)).toMatchObject({ issue: { code } });

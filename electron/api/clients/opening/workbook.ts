@@ -70,32 +70,32 @@ function hasCutSheet(bytes: Uint8Array): boolean {
 const isFilled = ({ value, formula }: Cell) => (value === null ? formula !== undefined : value !== '');
 
 function readSheet({ cells = new Map<string, Cell>(), merges = [] }: Sheet, is1904: boolean) {
-  const rows = new Map<number, WorkbookCell[]>();
-  let width = 0;
+  const rows = new Map<number, Map<number, WorkbookCell>>();
+  const used = new Set<number>();
   for (const [key, cell] of cells) {
     if (!isFilled(cell)) continue;
     const [row = 0, column = 0] = key.split(',').map(Number);
-    width = Math.max(width, column + 1);
-    const values = rows.get(row) ?? [];
-    values[column] = valueOf(cell, is1904);
-    rows.set(row, values);
-    if (width > MAX_COLUMNS)
-      return { issue: { code: 'tooManyColumns', params: { actual: width, max: MAX_COLUMNS } } } as const;
+    rows.set(row, (rows.get(row) ?? new Map<number, WorkbookCell>()).set(column, valueOf(cell, is1904)));
+    used.add(column);
     if (rows.size > MAX_SHEET_ROWS)
       return { issue: { code: 'tooManyRows', params: { max: MAX_ROWS } } } as const;
   }
+  if (used.size > MAX_COLUMNS)
+    return { issue: { code: 'tooManyColumns', params: { actual: used.size, max: MAX_COLUMNS } } } as const;
+  // Empty columns keep the others in their places, unless a far-off cell would make the table too wide.
+  const width = Math.max(...used) + 1;
+  const columns =
+    width > MAX_COLUMNS ? [...used].sort((a, b) => a - b) : Array.from({ length: width }, (_, at) => at);
   // A text that is merged down several rows, such as a maker or a customer, belongs to each of them.
   for (const { startRow, endRow, startCol } of merges) {
-    const value = rows.get(startRow)?.[startCol];
-    for (let row = startRow + 1; value !== undefined && row <= endRow; row++) {
-      const values = rows.get(row);
-      if (values !== undefined) values[startCol] = value;
-    }
+    const value = rows.get(startRow)?.get(startCol);
+    for (let row = startRow + 1; value !== undefined && row <= endRow; row++)
+      rows.get(row)?.set(startCol, value);
   }
   const lines = [...rows]
     .sort(([a], [b]) => a - b)
     .map(([row, values]) => {
-      const padded = Array.from({ length: width }, (_, at) => (values[at] === undefined ? '' : values[at]));
+      const padded = columns.map((at) => (values.has(at) ? values.get(at) : ''));
       return JSON.stringify([row + 1, ...padded]);
     });
   return { content: { rows: lines } };
