@@ -86,7 +86,7 @@ export const CONNECTION_REQUESTS = {
   }),
   /**
    * Starts the state stream from scratch, replacing any earlier subscription on this connection. A submitter's state has
-   * only the settings, however much they have sent, and their records come as they change.
+   * only the settings and their account, however much they have sent, and their other records come as they change.
    */
   subscribe: connectionRequest({
     params: z.object({}),

@@ -116,7 +116,7 @@ function streamShop(workstation: Source, port: StreamPort, log: Logger): Stream 
     let first = true;
     for (const { rows, done } of slices(
       workstation.shop,
-      workstation.submitter ? ['settings'] : PUBLIC_TABLES,
+      workstation.submitter ? ['settings', 'users'] : PUBLIC_TABLES,
     )) {
       push({ push: 'state', body: { index, first, done, rows } });
       first = false;
