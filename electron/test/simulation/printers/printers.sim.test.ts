@@ -78,8 +78,8 @@ it('marks at most 10% of weights, asks about 2% of prints and logs 30 entries fo
   let asked = 0;
   let marked = 0;
   let unmarked = 0;
-  // An even seed has one workstation, which is quicker.
-  for (let seed = FIRST_SEED + (FIRST_SEED % 2); runs < (isFuzzing ? 2 * PRINTS : PRINTS / 2); seed += 2) {
+  // An even seed has one workstation, which is quicker. One seed has only about 20 weights, too few to judge a share.
+  for (let seed = FIRST_SEED + (FIRST_SEED % 2); runs < (isFuzzing ? 4 : 2) * PRINTS; seed += 2) {
     const counts = await runPrinters(seed, {
       steps: isFuzzing ? DEFAULT_STEPS : DEFAULT_STEPS / 2,
       calm: true,

@@ -45,9 +45,8 @@ export class Truth {
   }
 
   #count({ id, printer, build }: Machine, run: Run): void {
-    const isUnreportable =
-      (printer.flow !== 1 && !canReport(build.kind, 'flow')) ||
-      (run.skipped.size > 0 && !canReport(build.kind, 'skip'));
+    const hasHiddenSkip = run.skipped.size > 0 && !canReport(build.kind, 'skip');
+    const isUnreportable = hasHiddenSkip || (printer.flow !== 1 && !canReport(build.kind, 'flow'));
     run.usage.forEach(({ slot, spool, mm }, n) => {
       const key = `${id} ${run.id} ${n}`;
       const mg = (mm - (this.#countedMm.get(key) ?? 0)) * MG_PER_MM;
@@ -58,6 +57,9 @@ export class Truth {
       const beforeMg = this.leftMg(reel);
       if (recorded !== reel || isUnreportable) this.misrecord(reel, beforeMg - mg / 2);
       if (recorded !== reel && recorded !== null) this.misrecord(recorded);
+      // A spool that only the skipped object would have used feeds nothing, and is charged all the same.
+      for (const other of hasHiddenSkip ? (this.#loaded.get(id) ?? []) : [])
+        if (other !== null && other !== reel) this.misrecord(other);
       this.#leftMg.set(reel, beforeMg - mg);
     });
   }
