@@ -30,6 +30,8 @@ it.runIf(isInstalled('makensis'))('has an NSIS include that compiles without war
     OutFile check.exe
     RequestExecutionLevel admin
     !define APP_EXECUTABLE_FILENAME PrintRaft.exe
+    !define PRODUCT_NAME PrintRaft
+    !define isUpdated '"$CMDLINE" == --updated'
     !include "${INCLUDE}"
     !include LogicLib.nsh
     Section

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { fifo } from './fifo.ts';
 import { planner } from './planner.ts';
 import { playWeek } from './week.ts';
@@ -23,10 +24,13 @@ it('finishes orders sooner on printers that clear their own plate', () => {
 });
 
 it('delivers more of the same orders if every model has a plate', () => {
+  // One large order can decide a single week.
   const play = (models: 'one' | 'all') =>
-    playWeek(createWorkload(1, { scale: 0.5, jobs: 100, multiPart: true, models }), planner);
+    [1, 2, 3].map((seed) =>
+      playWeek(createWorkload(seed, { scale: 0.5, jobs: 100, multiPart: true, models }), planner),
+    );
   const one = play('one');
   const all = play('all');
-  expect(all.orderedHours).toBe(one.orderedHours);
-  expect(all.deliveredParts).toBeGreaterThan(one.deliveredParts);
+  expect(sumBy(all, 'orderedHours')).toBe(sumBy(one, 'orderedHours'));
+  expect(sumBy(all, 'deliveredParts')).toBeGreaterThan(sumBy(one, 'deliveredParts'));
 });

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { order, OrderShop, product } from '../testing/orders.ts';
 import { PEOPLE, SUBMITTER } from '../testing/people.ts';
+import type { Order } from '../orders/schema.ts';
 import type { StoreLine, StoreOrder } from './schema.ts';
 
 const secret = { id: 'store.key', keyId: '0'.repeat(64), ciphertext: 'A'.repeat(64) };
@@ -117,7 +118,7 @@ it('leaves out an ignored item, and keeps the orders of a store that is removed,
 it("leaves alone a submitter's order that has the number from an earlier version", () => {
   const { shop, sync } = connected();
   shop.do(...PEOPLE, order('theirs', [{ sku: 'LID', quantity: 4 }], { externalId: 'woocommerce:7' }));
-  const theirs = { ...shop.order('theirs'), submittedBy: SUBMITTER.id };
+  const theirs = { ...(shop.orders.get('theirs') as Order), submittedBy: SUBMITTER.id };
   shop.commit([{ table: 'orders', id: 'theirs', entity: theirs }]);
   sync('paid', [line('LID', 8)]);
   sync('paid', [line('LID', 8)]);

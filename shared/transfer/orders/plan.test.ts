@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ImportOptions } from '../../contract/import-export.ts';
+import type { Order } from '../../domain/orders/schema.ts';
 import { drain } from '../../domain/steps.ts';
 import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
 import { PEOPLE, SUBMITTER } from '../../domain/testing/people.ts';
@@ -440,7 +441,7 @@ it.each([
   ['shopify:#1001', shopifyCsv({})],
 ])("does not take a submitter's order %s from an earlier version for the file's", (externalId, csv) => {
   const shop = newShop().do(...PEOPLE, order('theirs', [{ sku: 'LID', quantity: 4 }], { externalId }));
-  const entity = { ...shop.order('theirs'), customer: 'Sam', submittedBy: SUBMITTER.id };
+  const entity = { ...(shop.orders.get('theirs') as Order), customer: 'Sam', submittedBy: SUBMITTER.id };
   shop.commit([{ table: 'orders', id: 'theirs', entity }]);
   expect(run(shop, csv)).toMatchObject({ errors: [], creates: [{ id: 'O-0001' }] });
   expect(run(shop, csv)).toMatchObject({ creates: [], same: [{ id: 'O-0001' }] });
