@@ -197,7 +197,8 @@ describe('a node', () => {
     expect(core.firstIndex).toBeGreaterThan(snapshotIndex - 1_001);
     expect(shop.node(leader).storage.dropped).toBe(snapshotIndex);
     await shop.start(offline!);
-    await shop.until('the snapshot is installed', () => shop.node(offline!).resets > 0);
+    // A snapshot of 1,600 printers takes about 10 s of virtual time.
+    await shop.until('the snapshot is installed', () => shop.node(offline!).resets > 0, 20_000);
     await shop.ready();
     expect(shop.node(offline!).resets).toBe(1);
     expect(await shop.settled(shop.node(offline!).running.submit(addPrinter('back')))).toMatchObject({
