@@ -171,7 +171,9 @@ function describeNewRecord({ t, number, grams }: Translator, command: SingleInpu
     case 'order.create':
       return joinDetails(
         command.customer,
-        command.lines.map(({ quantity, sku }) => `${number(quantity)} × ${sku ?? ''}`).join(', '),
+        command.lines
+          .map(({ quantity, name, sku }) => `${number(quantity)} × ${name ?? sku ?? ''}`)
+          .join(', '),
       );
     case 'task.create':
       return command.name;

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { FileKind, ImportOptions, ImportPreview } from '#shared/contract/import-export.ts';
+import { routeHref } from '../../shell/route.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import {
   closeDialog,
@@ -129,6 +130,12 @@ export function useImport(): ImportController {
     if (outcome.kind === 'accepted' && hasMoreParts(chosen, planned)) {
       if (chosen.file === null) setStep(afterFileLost(translator, chosen, null));
       else await preview(chosen);
+      return;
+    }
+    // Orders come daily, and their list shows the result.
+    if (outcome.kind === 'accepted' && planned?.kind === 'orders') {
+      closeDialog();
+      location.hash = routeHref('orders');
       return;
     }
     const next = afterSend(translator, chosen, planned, outcome);

@@ -144,7 +144,7 @@ describe('CSV import', () => {
     await expectText(dialog, /Recognised as a Shopify export/, /2 orders will be added/);
     expect(await countStoredFiles(page)).toBe(0);
     await button(dialog, 'Import all').click();
-    await button(dialog, 'Done').click();
+    await waitForDetached(dialog);
 
     await goTo(page, 'Today');
     await button(page.getByRole('main'), 'Resolve').click();
