@@ -1,21 +1,19 @@
 import { useMemo } from 'react';
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
 import { Deadline } from '../../components/time.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { toggleSort } from '../../lib/sorting.ts';
-import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
+import { formatContents } from './format-order.ts';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderFinish } from './order-times.tsx';
 import { customerReferenceOf, type OrderColumn, sortOrders, summariesOf } from './selectors.ts';
@@ -56,7 +54,7 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
   const summaryOf = summariesOf(shop);
   const header = (id: OrderColumn) => ({ id, sortKey: id, label: t(`orderScreens.columns.${id}`) });
   return [
-    { ...header('order'), width: '2fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
+    { ...header('order'), width: '1fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
     { ...header('state'), width: '6.5rem', cell: ({ state }) => <OrderBadge state={state} /> },
     {
       ...header('parts'),
@@ -81,10 +79,9 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
     },
     {
       ...header('finish'),
-      width: '1fr',
-      tightWidth: '1.4fr',
+      width: '9.5rem',
       labelStyle: 'repeated',
-      cell: (order) => <OrderFinish order={order} />,
+      cell: (order) => <OrderFinish order={order} brief />,
     },
     {
       ...header('cost'),
@@ -112,17 +109,17 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
 
 function Customer({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
-  const { id, customer, lines, items } = order;
-  const names = lines.map(({ name, colour }) =>
-    colour === null ? name : `${name} (${formatMaterial(translator, { colour })})`,
-  );
-  const detail = joinFacts(customerReferenceOf(order) ?? id, ifShort(names.join(', '), 80));
+  const products = useTable('products');
+  const { id, customer, items } = order;
   return (
     <div className="order-line-name">
       <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part} />
       <div>
-        <a href={routeHref('orders', id)}>{customer}</a>
-        <p className="job-detail">{detail}</p>
+        <p>
+          <a href={routeHref('orders', id)}>{customer}</a>{' '}
+          <span className="job-detail">{customerReferenceOf(order) ?? id}</span>
+        </p>
+        <p className="job-detail">{formatContents(translator, { products }, order)}</p>
       </div>
     </div>
   );

@@ -8,9 +8,13 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
+import { formatBriefObstacle } from './format-order.ts';
 
-/** The expected finish of an open order or what is in its way, or else the time at which it became ready. */
-export function OrderFinish({ order }: Readonly<{ order: Order }>) {
+/**
+ * The expected finish of an open order or what is in its way, or else the time at which it became ready.
+ * @param brief names only the kind of obstacle, for a narrow column
+ */
+export function OrderFinish({ order, brief = false }: Readonly<{ order: Order; brief?: boolean }>) {
   const translator = useTranslator();
   const now = useNow();
   const jobs = useTable('jobs');
@@ -32,7 +36,7 @@ export function OrderFinish({ order }: Readonly<{ order: Order }>) {
         ))}
       {reason && (
         <span className="job-tone" data-tone={isQuiet ? 'quiet' : 'task'} title={reason}>
-          {reason}
+          {brief && obstacle ? formatBriefObstacle(translator, obstacle) : reason}
         </span>
       )}{' '}
       <Lateness outlook={outlook} />

@@ -66,6 +66,7 @@ it('sorts by the price of the whole order', () => {
 it.each([
   ['shopify:#1001', '#1001'],
   ['etsy:3001', '3001'],
+  ['shopify:#1001@ST-0002/5512', '#1001'],
   ['PO:77', 'PO:77'],
   [null, null],
 ])('shows the reference %s to a customer as %s', (externalId, expected) => {

@@ -69,10 +69,11 @@ export function sortOrders(
   return sortRows(orders, values[column], descending);
 }
 
-const SOURCE = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):`);
+/** What follows the number tells apart two stores that have both used it. */
+const IMPORTED = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):(.*?)\\+*(?:@.*)?$`);
 
-/** The order's number as its customer knows it, without the prefix that an import adds. */
+/** The order's number as its customer knows it, without what an import adds. */
 export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
-  externalId?.replace(SOURCE, '') ?? null;
+  externalId?.replace(IMPORTED, '$1') ?? null;
 
 export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumBy(openJobs, 'running');

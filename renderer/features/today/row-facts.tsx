@@ -3,11 +3,16 @@ import { Trans } from 'react-i18next';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Elapsed } from '../../components/time.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
+import { formatContents } from '../orders/format-order.ts';
+import { OrderFinish } from '../orders/order-times.tsx';
+import { customerReferenceOf } from '../orders/selectors.ts';
 import { spareSpool } from './spool-change.ts';
 
 /** How long the printer has stood still, if that is known. */
@@ -24,6 +29,23 @@ export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
       <span className="muted today-since">
         <Trans t={t} i18nKey="today.since" components={{ since: <Elapsed at={at} /> }} />
       </span>
+    )
+  );
+}
+
+/** Which order is late, and why. */
+export function LateOrder({ id }: Readonly<{ id: string }>) {
+  const translator = useTranslator();
+  const order = useTable('orders').get(id);
+  const products = useTable('products');
+  return (
+    order && (
+      <>
+        <p>{joinFacts(customerReferenceOf(order) ?? id, formatContents(translator, { products }, order))}</p>
+        <p className="muted today-finish">
+          <OrderFinish order={order} />
+        </p>
+      </>
     )
   );
 }

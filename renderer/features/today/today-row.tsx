@@ -9,7 +9,7 @@ import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { PlatePicture } from './print-summary.tsx';
-import { Bring, needsFilament, StoppedFor } from './row-facts.tsx';
+import { Bring, LateOrder, needsFilament, StoppedFor } from './row-facts.tsx';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
@@ -76,6 +76,8 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
           {what !== '' && <FileName file={what} />}
           {needsFilament(item) ? (
             <Bring item={item} />
+          ) : item.kind === 'lateOrder' ? (
+            <LateOrder id={subject.id} />
           ) : (
             <p className="muted">
               {detail}

@@ -1,0 +1,61 @@
+/** An order in a few words, for a row of a list. Its page has the rest. */
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import type { OrderObstacle } from '#shared/dispatch/order-outlook.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+
+/** About what fits on one line of the list, on a laptop. */
+const ROW_LENGTH = 48;
+
+/** A listing's title goes on with search terms: `Wall hook, Coat hook | Gift for her`. */
+const titleOf = (name: string) => name.split(/, | [|–—-] /, 1)[0] ?? name;
+
+function nameOf(translator: Translator, { products }: Pick<Shop, 'products'>, line: OrderLine) {
+  const name = line.sku === null ? line.name : (products.get(line.product)?.name ?? titleOf(line.name));
+  const colour = line.colour && formatMaterial(translator, { colour: line.colour });
+  return { name, full: colour && !name.includes(colour) ? `${name} (${colour})` : name };
+}
+
+/** Says as much of what was ordered as fits on a line: `Wall hook (Blue), Vase`, `Wall hook and 2 more` or `3 items`. */
+export function formatContents(
+  translator: Translator,
+  shop: Pick<Shop, 'products'>,
+  { lines }: Pick<Order, 'lines'>,
+): string {
+  const { t } = translator;
+  const named = lines.map((line) => nameOf(translator, shop, line));
+  const names = distinct(named.map(({ name }) => name));
+  const [name = '', ...others] = names;
+  const candidates = [
+    distinct(named.map(({ full }) => full)).join(', '),
+    names.join(', '),
+    others.length > 0 ? t('orderScreens.andMore', { name, count: others.length }) : name,
+  ];
+  return (
+    candidates.find(({ length }) => length <= ROW_LENGTH) ??
+    (others.length > 0 ? t('orderScreens.items', { count: lines.length }) : name)
+  );
+}
+
+/** The kind of obstacle, in two or three words. */
+export function formatBriefObstacle({ t }: Translator, obstacle: OrderObstacle): string {
+  switch (obstacle.code) {
+    case 'unknownSku':
+      return t('orderScreens.obstacles.unanswered');
+    case 'missing':
+    case 'toSlice':
+    case 'toReview':
+    case 'noPrintTime':
+    case 'unapproved':
+    case 'beyond':
+      return t(`orderScreens.obstacles.${obstacle.code}`);
+    case 'blocked':
+      return obstacle.blockers.some(({ code }) => code === 'shortfall' || code === 'noSpool')
+        ? t('orderScreens.obstacles.filament')
+        : t('orderScreens.obstacles.blocked');
+    default:
+      return t('dispatch.obstacles.held');
+  }
+}
