@@ -11,7 +11,7 @@ import type { Scope } from './access/schema.ts';
 export { type Change, type Entities, PUBLIC_TABLES, type TableName, TABLES } from './entities.ts';
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
-export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus } from './jobs/schema.ts';
+export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus, type JobView } from './jobs/schema.ts';
 export type { Order, Product } from './orders/schema.ts';
 export type { Part } from './parts/schema.ts';
 export { type Printer } from './printers/schema.ts';

@@ -241,6 +241,9 @@ export const jobFields = {
 /** A request to print one or more copies of a file. */
 export type Job = RecordOf<typeof jobFields>;
 
+/** A job as people and programs see it, from `viewJob`. */
+export type JobView = Job;
+
 /** The parts that a job which counts them has neither started nor been promised. */
 const toPrint = ({ parts, goodParts, runningParts, coveredParts }: Job) =>
   Math.max(0, (parts ?? 0) - goodParts - runningParts - coveredParts);

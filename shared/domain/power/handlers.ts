@@ -6,7 +6,9 @@ import { editConnection, isConnected, STALE_REPORT } from '../machines/connected
 import { recordGap } from '../dispatch/handlers.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { waitingCopies } from '../jobs/schema.ts';
+import { libraryOf } from '../parts/plates.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
@@ -164,7 +166,7 @@ export const wakePrinter = command(
       allBlockers(preflight(factsIn(draft), job, up)).length === 0;
     if (!isPermitted) return STALE_REPORT;
     enter(draft, printer.id, plug, 'switchingOn', 'auto', meta);
-    draft.event = { action: 'printer.wake', printer: printer.id, note: job.name };
+    draft.event = { action: 'printer.wake', printer: printer.id, note: viewJob(libraryOf(draft), job).name };
     return accept(printer.id);
   },
 );
