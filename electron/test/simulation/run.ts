@@ -273,7 +273,8 @@ class Run {
     await this.#until('equal logs, all of them applied', equal);
     await this.#until('all damaged logs are repaired', () => this.#shop.every(({ disk }) => !disk.damaged));
     // Repair needs a leadership transfer, which outlasts the read timeout on slow disks.
-    await this.#until('a stable leader', () => hasStableLeader(this.#shop));
+    // A follower may then need a snapshot, and rightly refuses reads until it has that.
+    await this.#until('a stable leader', () => hasStableLeader(this.#shop) && equal());
     for (const workstation of this.#shop)
       await this.#until('a read on every workstation', workstation.barrier());
     await this.#until('equal logs again', equal);

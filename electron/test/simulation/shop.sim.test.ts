@@ -42,8 +42,7 @@ describe('a shop of real replicas under process, power, network, disk and clock 
     expect(sumBy(results, ({ counts }) => counts.writes)).toBeGreaterThan(30 * SEEDS);
   });
 
-  /** A read is refused because its workstation is still catching up. */
-  it.skip('answers every read after an update with seed 699348749', async () => {
+  it('answers every read once a repaired follower has caught up, with seed 699348749', async () => {
     await expect(runUpdate(699348749, { steps: UPDATE_STEPS })).resolves.toBeDefined();
   });
 
