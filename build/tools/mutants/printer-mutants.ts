@@ -78,7 +78,7 @@ export const PRINTER_MUTANTS: readonly (Omit<Mutant, 'level'> & Partial<Mutant>)
     name: 'late-off-forgotten',
     rule: 'nothing starts while a request to switch off may still reach the plug',
     caughtBy: /^power cut/,
-    foundAt: 6,
+    foundAt: 3,
     file: 'printers/power/rules.ts',
     find: 'if (ageMs < POWER_TIMING.lateOff) return null;',
     replace: '',
