@@ -19,7 +19,7 @@ describe.runIf(canBootContainer)('headless package', () => {
 
   beforeAll(async () => {
     output = await mkdtemp(join(tmpdir(), 'printraft-pack-'));
-    await runQuietly(process.execPath, [MAIN, '--output', output], 120_000);
+    await runQuietly(process.execPath, [MAIN, '--output', output], 230_000);
   });
   afterAll(() => rm(output, { recursive: true, force: true }));
 

@@ -8,7 +8,7 @@ import type { RunningEntry } from './run-entry.ts';
 
 export const READY = /Press Ctrl-C to stop/;
 /** Time to start three workstations and seed them on a busy machine. */
-export const READY_MS = 120_000;
+export const READY_MS = 240_000;
 
 type Demo = Readonly<{
   cwd: string;

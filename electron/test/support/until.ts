@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 /** Conditions are polled because they usually concern another process. */
 const POLL_INTERVAL_MS = 20;
 /** Generous, to allow for a busy machine. */
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 90_000;
 
 /**
  * Polls `condition` and resolves with its first result other than null, undefined or false. Rejects after

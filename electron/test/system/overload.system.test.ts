@@ -137,7 +137,8 @@ describe('an overloaded workstation', () => {
   it('responds to every UI command', () => {
     expect(uiErrors.size).toBe(UI_CONNECTIONS * CHANGES);
     const errors = [...new Set(uiErrors.values())];
-    expect(errors).toContainEqual(expect.stringMatching(/^unavailable: too many changes are pending/));
+    // On a busy machine, the first commands expire before the queue is full. `overload.test.ts` fills it.
+    expect(errors).toContainEqual(expect.stringMatching(/^unavailable: /));
     expect(errors.filter((error) => !/^(unavailable|unknownOutcome): /.test(error))).toEqual([]);
   });
 
