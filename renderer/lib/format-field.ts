@@ -2,7 +2,7 @@
 import { formatMadeOf, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
-import type { JobMaterial, Product } from '#shared/domain/model.ts';
+import type { Filament, JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
@@ -83,6 +83,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'priority') return formatPriority(translator, Number(value));
   if (typeof value === 'number') return formatNumber(translator, field, value);
   if (field === 'duration') return translator.duration((value as Duration).seconds * 1_000);
+  if (field === 'ordered') return translator.number((value as NonNullable<Filament['ordered']>).spools);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
   if (field === 'part' || field === 'mergedInto') return partName(value);
@@ -114,6 +115,12 @@ function formatList(translator: Translator, field: string, values: readonly unkn
   if (field === 'aliasColours')
     return (values as Product['aliasColours']).map(({ sku, colour }) => `${sku}: ${colour}`).join(', ');
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
+  if (field === 'boughtParts')
+    return (values as Product['boughtParts'])
+      .map(({ part, quantity }) =>
+        t('orderActivity.line', { quantity: number(quantity), name: partName(part) }),
+      )
+      .join(' + ');
   if (field === 'plates')
     return (values as Part['plates'])
       .flatMap((one) => (one.replacedBy ? [] : number(one.quantity)))

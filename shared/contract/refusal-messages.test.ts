@@ -43,6 +43,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
     params: { file: 'Lid.gcode', missing: ['material', 'weightMg'] },
   },
   fileDeleted: { code: 'fileDeleted', params: { job: 'J-1' } },
+  boughtPart: { code: 'boughtPart', params: { name: 'Magnet' } },
+  printedPart: { code: 'printedPart', params: { name: 'Lid' } },
   otherPart: { code: 'otherPart', params: { name: 'Lid' } },
   otherMaterial: { code: 'otherMaterial', params: { name: 'Lid' } },
   partShared: { code: 'partShared', params: { name: 'Lid' } },

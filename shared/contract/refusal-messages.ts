@@ -127,6 +127,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),
+  boughtPart: ({ t }, params) => t('buying.refusals.boughtPart', params),
+  printedPart: ({ t }, params) => t('buying.refusals.printedPart', params),
   otherPart: ({ t }, params) => t('refusals.otherPart', params),
   otherMaterial: ({ t }, params) => t('refusals.otherMaterial', params),
   partShared: ({ t }, params) => t('refusals.partShared', params),

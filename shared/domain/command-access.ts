@@ -83,7 +83,7 @@ const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T][
     products: lines.map(({ sku }) => sku),
   }),
   'order.cancel': ({ id }) => ({ orders: [id] }),
-  'part.create': ({ plates }) => ({ files: plates.map(({ fileId }) => fileId) }),
+  'part.create': ({ plates = [] }) => ({ files: plates.map(({ fileId }) => fileId) }),
   'part.edit': ({ id }) => ({ parts: [id] }),
   'part.setPlate': ({ id, fileId, replaces }) => ({ parts: [id], files: [fileId, replaces?.fileId] }),
   'part.merge': ({ id, parts }) => ({ parts: [id, ...parts] }),

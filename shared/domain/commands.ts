@@ -1,7 +1,13 @@
 /** The command registry, and the types and schemas derived from it. */
 import { z } from 'zod';
 import { sumBy } from '../lib/arrays.ts';
-import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
+import {
+  createFilament,
+  editFilament,
+  markFilamentOrdered,
+  restoreFilament,
+  retireFilament,
+} from './filaments/handlers.ts';
 import { enterGap } from './journal/gaps.ts';
 import { approveJob, declineJob } from './jobs/approval.ts';
 import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
@@ -54,7 +60,7 @@ import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
 import { countPart } from './orders/stock.ts';
 import { deleteFile, editFile } from './parts/files.ts';
-import { createPart, editPart, mergeParts, setPlate } from './parts/handlers.ts';
+import { createPart, editPart, mergeParts, receivePart, setPlate } from './parts/handlers.ts';
 import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
 import {
@@ -100,6 +106,7 @@ import { rejectOrderParts } from './orders/rejects.ts';
 export const COMMANDS = {
   'filament.create': createFilament,
   'filament.edit': editFilament,
+  'filament.markOrdered': markFilamentOrdered,
   'filament.retire': retireFilament,
   'filament.restore': restoreFilament,
   'spool.create': createSpool,
@@ -170,6 +177,7 @@ export const COMMANDS = {
   'part.approve': slicing.approveSlice,
   'part.cancelSlicing': slicing.cancelSlicing,
   'part.count': countPart,
+  'part.receive': receivePart,
   'part.import': importPart,
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,

@@ -31,6 +31,10 @@ export const Copies = count('copy', 'copies', MAX_COPIES);
 const upTo = (maximum: number) =>
   z.int('must be a whole number').min(1, 'must be at least 1').max(maximum, `must be at most ${maximum}`);
 export const Parts = upTo(1_000_000);
+export const StockCount = z
+  .int('must be a whole number')
+  .min(0, 'must not be negative')
+  .max(1_000_000, 'must be at most 1000000');
 export const PlateIndex = upTo(10_000);
 /** Hours or days between two completions of a maintenance task. */
 export const Interval = upTo(100_000);

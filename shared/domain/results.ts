@@ -65,6 +65,8 @@ export type Refusal =
   | RefusalOf<'noSuchPlate', { file: string; plates: readonly number[] }>
   | RefusalOf<'fileIncomplete', { file: string; missing: readonly ('material' | 'weightMg')[] }>
   | RefusalOf<'fileDeleted', { job: Id }>
+  | RefusalOf<'boughtPart', { name: string }>
+  | RefusalOf<'printedPart', { name: string }>
   | RefusalOf<'otherPart', { name: string }>
   | RefusalOf<'otherMaterial', { name: string }>
   | RefusalOf<'partShared', { name: string }>

@@ -1,6 +1,6 @@
-/** A customer is charged what their orders cost. The stock bears the rest of what was printed for orders and for stock. */
+/** A customer is charged what the printed parts of their orders cost. The stock bears the rest of what was printed for orders and for stock. */
 import type { Order, State } from '../domain/model.ts';
-import { type Amount, costOfOrder } from '../domain/orders/summary.ts';
+import { type Amount, costOfPrintedParts } from '../domain/orders/summary.ts';
 import { archivedRecords } from '../domain/state/archived-records.ts';
 import type { Span } from './period.ts';
 
@@ -16,7 +16,7 @@ export function* orderCosts(
   }
   for (const order of orders()) {
     const at = order.readyAt ?? order.cancelledAt ?? now;
-    const cost = at >= start && at < end ? costOfOrder(shop, order) : null;
+    const cost = at >= start && at < end ? costOfPrintedParts(shop, order) : null;
     yield cost === null || (cost.complete && cost.cents === 0) ? null : [order, cost];
   }
 }

@@ -98,6 +98,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   create('filament.create', product, 'Add a filament with a generated ID.'),
   step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
   { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
+  step('filament.markOrdered', FILAMENT, { spools: 2 }, 'Note that two spools are on their way.'),
   create(
     'spool.create',
     { filament: { id: FILAMENT }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
@@ -290,7 +291,18 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   ),
   step('print.accept', 'P-0001', {}, 'Rejected: only a print for an order can be accepted for it.'),
   step('order.cancel', 'O-0002', {}, 'Cancel that order.'),
-  step('product.edit', PRODUCT, { minimumStock: 10 }, 'Keep ten pairs in stock.'),
+  create(
+    'part.create',
+    { id: 'screw', name: 'Screw', bought: { priceCents: 350, packSize: 100, onOrder: 200 } },
+    'Add a part that the shop buys, at 3.50 for 100.',
+  ),
+  step('part.receive', 'screw', { quantity: 100 }, 'One of the two packs that were ordered has arrived.'),
+  step(
+    'product.edit',
+    PRODUCT,
+    { minimumStock: 10, boughtParts: [{ part: 'screw', quantity: 2 }] },
+    'Keep ten pairs in stock, and pack two screws with each.',
+  ),
   step('product.retire', PRODUCT, {}, 'Retire the product.'),
   step('product.restore', PRODUCT, {}, 'Restore the product.'),
   step(

@@ -76,10 +76,23 @@ export function* orderRecords(file: State, shop: State): Generator<OrderRecord> 
     yield {
       table: 'products',
       record,
-      command: () => ({ ...record, parts: record.parts.map(inShop), type: 'product.import' }),
+      command: () => ({
+        ...record,
+        parts: record.parts.map(inShop),
+        boughtParts: record.boughtParts.map(inShop),
+        type: 'product.import',
+      }),
     };
   for (const order of file.orders.values()) {
-    const record = { ...order, lines: order.lines.map(inShop), items: order.items.map(inShop) };
+    const record = {
+      ...order,
+      lines: order.lines.map((line) => ({
+        ...inShop(line),
+        ...(line.boughtParts && { boughtParts: line.boughtParts.map(inShop) }),
+      })),
+      deliveredParts: order.deliveredParts.map(inShop),
+      items: order.items.map(inShop),
+    };
     yield { table: 'orders', record, command: (restored) => orderCommand(record, file, restored) };
   }
 }

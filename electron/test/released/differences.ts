@@ -151,12 +151,22 @@ const AFTER_12: Differences = {
   settings: [set('v1Enabled', false), set('approvalWaived', false)],
   tokens: [set('person', null)],
   // `migrate-owners.test.ts` checks whose they become.
-  parts: [unchecked('submittedBy')],
+  filaments: [set('ordered', null)],
+  products: [set('boughtParts', [])],
+  parts: [set('bought', null), unchecked('submittedBy')],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
-  activity: ['usageFrom', 'pusherWidthMm', 'clears', ...AREA_EDGES, 'rejects', 'submittedBy'].map((field) =>
-    unchecked(`changes.after.${field}`),
-  ),
+  activity: [
+    'usageFrom',
+    'pusherWidthMm',
+    'clears',
+    ...AREA_EDGES,
+    'rejects',
+    'submittedBy',
+    'bought',
+    'boughtParts',
+    'ordered',
+  ].map((field) => unchecked(`changes.after.${field}`)),
   journals: ROWS,
   ledgers: [...ROWS, set('openingDoubts', []), unchecked('openingWeighing.includes'), andMore],
   spools: [unchecked('weightDoubts')],
@@ -190,6 +200,7 @@ const AFTER_12: Differences = {
     ),
     ...['fixedCost', 'toSlice'].map((field) => unchecked(`items.${field}`)),
     set('rejects', []),
+    set('deliveredParts', []),
   ],
   jobs: [set('coveredParts', 0), set('coveredBy', [])],
 };

@@ -93,6 +93,8 @@ const CASES: {
     [job, { code: 'fileIncomplete', params: { file: 'lid.gcode', missing: ['material', 'weightMg'] } }, null],
   ],
   fileDeleted: [[job, { code: 'fileDeleted', params: { job: 'J-1' } }, null]],
+  boughtPart: [[job, { code: 'boughtPart', params: { name: 'Magnet' } }, null]],
+  printedPart: [[job, { code: 'printedPart', params: { name: 'Lid' } }, null]],
   otherPart: [[job, { code: 'otherPart', params: { name: 'Clip' } }, null]],
   plateQuantity: [[job, { code: 'plateQuantity', params: { name: 'Clip', quantity: 4 } }, null]],
   notYours: [[job, { code: 'notYours', params: { kind: 'job', id: 'J-1' } }, null]],

@@ -22,6 +22,15 @@ function redundantFields(
   return isSummarised || readsTheSame ? ['materials'] : SUMMARY_FIELDS;
 }
 
+/** What has changed within a part's `bought`. */
+function boughtChange(change: ActivityChange): ActivityChange {
+  const [before = {}, after = {}] = [change.before, change.after].map(
+    (side) => (side?.bought ?? {}) as NonNullable<ActivityChange['after']>,
+  );
+  const changed = Object.entries(after).filter(([field, value]) => before[field] !== value);
+  return { ...change, before, after: Object.fromEntries(changed) };
+}
+
 /** Formats the user-visible fields of a change: `note set to dry`. */
 export function formatFieldChanges(translator: Translator, change: ActivityChange): string {
   const { table, before, after } = change;
@@ -29,6 +38,7 @@ export function formatFieldChanges(translator: Translator, change: ActivityChang
   return Object.keys(after ?? {})
     .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
     .map((field) => {
+      if (field === 'bought') return formatFieldChanges(translator, boughtChange(change));
       const [was = '', is = ''] = [before, after].map((side) =>
         formatFieldValue(translator, field, side?.[field]),
       );

@@ -14,7 +14,9 @@ export function formatOrderAction(translator: Translator, activity: Activity): s
   const aboutPlates = formatPartEvents(translator, partEventsOf([activity]));
   if (aboutPlates !== null || !hasPhrase(action)) return aboutPlates;
   const change =
-    action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
+    action.endsWith('.edit') || action === 'part.count' || action === 'part.receive'
+      ? subjectOf(activity, action)
+      : undefined;
   const phrase = translator.t(`orderActivity.phrases.${action}`, { name: note });
   return withDetail(translator, phrase, change ? formatFieldChanges(translator, change) : '');
 }

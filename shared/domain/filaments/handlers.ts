@@ -18,6 +18,7 @@ import {
   retired,
 } from '../handler.ts';
 import { ensureVendor, newSpoolmanId } from './spoolman-ids.ts';
+import { StockCount } from '../quantities.ts';
 import { NEW_FILAMENT } from '../spoolman/schema.ts';
 import type { Id } from '../text.ts';
 
@@ -71,6 +72,17 @@ export const editFilament = command(
       ? result
       : refuse({ code: 'duplicateProduct', params: { id: existing.id } });
   },
+);
+
+export const markFilamentOrdered = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Say how many spools of a filament are on their way from the supplier.',
+    sets: ['filaments.ordered'],
+  },
+  ById.extend({ spools: StockCount.meta({ description: 'All that have not arrived yet. 0 for none.' }) }),
+  (draft, { id, spools }, { at }) =>
+    edit(draft, 'filaments', id, { ordered: spools === 0 ? null : { spools, at } }),
 );
 
 export const retireFilament = command(

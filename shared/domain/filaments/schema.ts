@@ -75,6 +75,9 @@ export const filamentFields = {
     csv: ['Spools'],
     exportOnly: true,
   }),
+  ordered: managed(z.strictObject({ spools: Count, at: z.number() }).nullable().default(null), {
+    description: 'The last order from the supplier. Spools that are added after it count as arrived.',
+  }),
   spoolman: managed(FilamentExtras.default(NEW_FILAMENT), {
     description: 'What only Spoolman clients use.',
     derived: true,

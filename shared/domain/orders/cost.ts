@@ -5,7 +5,7 @@ import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import { isOwned } from '../jobs/schema.ts';
 import type { Job, Part, Print } from '../model.ts';
-import { getPart } from '../parts/plates.ts';
+import { getPart, type Library } from '../parts/plates.ts';
 import { countOf, type Stock } from '../parts/stock.ts';
 import { storePrint } from '../prints/assignment.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
@@ -14,7 +14,7 @@ import { partMadeBy } from '../prints/substitutes.ts';
 import { addCost, type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { goodPartsOf, type OrderItem } from './schema.ts';
+import { goodPartsOf, type Order, type OrderItem, type OrderLine } from './schema.ts';
 
 export const MILLICENTS_PER_CENT = 1_000;
 
@@ -31,6 +31,28 @@ export const costOfItem = (item: OrderItem, part: Part | undefined): BookedCost 
     item.fixedCost,
     shareOf(part?.printCost ?? NO_COST, goodPartsOf(item) - item.fixedCost.parts, part?.printed ?? 0),
   );
+
+/** What one of a bought part costs today. Null if it has no price. */
+export function unitMillicentsOf(part: Part | undefined): number | null {
+  const { priceCents = null, packSize = 1 } = part?.bought ?? {};
+  return priceCents === null ? null : Math.round((priceCents * MILLICENTS_PER_CENT) / packSize);
+}
+
+/** What a line's bought parts cost: at today's prices until the order is delivered, and nothing if it is cancelled before. */
+export function costOfBoughtParts(
+  { parts }: Pick<Library, 'parts'>,
+  order: Order,
+  line: OrderLine,
+): BookedCost {
+  let cost = NO_COST;
+  for (const { part, quantity } of line.boughtParts ?? []) {
+    const delivered = order.deliveredParts.find((one) => one.part === part);
+    if (order.state === 'cancelled' && delivered === undefined) continue;
+    const unit = delivered?.unitMillicents ?? unitMillicentsOf(parts.get(part));
+    cost = addCost(cost, { millicents: (unit ?? 0) * quantity * line.quantity, gaps: Number(unit === null) });
+  }
+  return cost;
+}
 
 /** Stops the item's cost from following its part's. One that lacks a price goes on following, so that it can get one. */
 export function withFixedCost(draft: Draft, item: OrderItem): OrderItem {

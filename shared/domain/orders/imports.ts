@@ -13,10 +13,12 @@ import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quant
 import type { Draft } from '../state/draft.ts';
 import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
+import { NewBought } from '../parts/bought-schema.ts';
 import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import { isSamePlate, Name, partFields, type Part, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
+import { BoughtParts } from './bought.ts';
 import { withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { findByExternalId } from './lookup.ts';
@@ -105,6 +107,9 @@ export const importPart = command(
     submittedBy: z.string().max(200).nullable().default(null),
     model: PartModel.nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
+    bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
+      .nullable()
+      .default(null),
     printed: Amount,
     printCost: Cost,
   }),
@@ -133,16 +138,14 @@ export const importProduct = command(
   options('Add a product from a full export.'),
   createSchema(productFields).extend({
     ...origin,
-    parts: z
-      .array(Choice.extend({ quantity: Parts }))
-      .min(1)
-      .max(MAX_PRODUCT_PARTS),
+    parts: z.array(Choice.extend({ quantity: Parts })).max(MAX_PRODUCT_PARTS),
+    boughtParts: BoughtParts.default([]),
     aliasColours: AliasColours.default([]),
     retired: z.boolean().default(false),
   }),
   (draft, product, meta) => {
     if (draft.isTaken('products', product.id)) return duplicateId('products', product.id);
-    const part = unknownPart(draft, product.parts);
+    const part = unknownPart(draft, [...product.parts, ...product.boughtParts]);
     return part === null
       ? saveProduct(draft, newRecord(productFields, product), meta)
       : notFound('parts', part);
@@ -157,6 +160,7 @@ const Line = Choice.extend({
   sku: Sku.nullable(),
   product: Id.nullable(),
   part: Id.nullable(),
+  boughtParts: BoughtParts.optional(),
 });
 
 const Item = Choice.extend({
@@ -198,6 +202,10 @@ export const importOrder = command(
       .meta({
         description: 'What the good parts are made of. `item` is a position in `items`.',
       }),
+    deliveredParts: z
+      .array(z.object({ part: Id, quantity: Count.max(1e13), unitMillicents: Count.max(1e13).nullable() }))
+      .max(MAX_ITEMS)
+      .default([]),
     state: z.enum(ORDER_STATES),
     needsApproval: z.boolean().default(false),
     readyAt: Timestamp.nullable().default(null),

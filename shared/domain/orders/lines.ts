@@ -74,7 +74,14 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const colour =
     line.colour ?? product.aliasColours.find(({ sku }) => sameText(sku, line.sku ?? ''))?.colour ?? null;
   return {
-    line: { ...line, product: product.id, name, colour, priceCents: line.priceCents ?? product.priceCents },
+    line: {
+      ...line,
+      product: product.id,
+      name,
+      colour,
+      priceCents: line.priceCents ?? product.priceCents,
+      ...(product.boughtParts.length > 0 && { boughtParts: product.boughtParts }),
+    },
     items: inColour(library, product.parts, colour).map((choice) => ({
       ...NO_PROGRESS,
       ...choiceOf(choice),

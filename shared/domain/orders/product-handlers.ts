@@ -17,6 +17,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { getPart, libraryOf, platesOf } from '../parts/plates.ts';
 import { Name } from '../parts/schema.ts';
+import { BoughtParts, resolveBoughtParts } from './bought.ts';
 import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
 import { byPart, bySku } from '../state/keys.ts';
@@ -45,6 +46,35 @@ function resolveParts(draft: Draft, given: z.output<typeof ProductParts>): Pick<
     parts.set(key, { ...resolved.choice, quantity: entry.quantity + (parts.get(key)?.quantity ?? 0) });
   }
   return { parts: [...parts.values()] };
+}
+
+const BOUGHT_PARTS = {
+  boughtParts: BoughtParts.optional().meta({ description: 'They may also be listed among `parts`.' }),
+};
+
+type Contents = Pick<Product, 'parts' | 'boughtParts'>;
+
+/** Sorts the given parts into printed and bought ones. A list that gets nothing stays as it is in `old`. */
+function resolveContents(
+  draft: Draft,
+  parts: z.output<typeof ProductParts> | undefined,
+  boughtParts: Contents['boughtParts'] | undefined,
+  old: Contents,
+): Contents | Refusal {
+  const isBought = ({ part }: z.output<typeof ChoiceInput>) => Boolean(getPart(draft, part)?.bought);
+  const listed = parts?.filter(isBought).map(({ part, quantity }) => ({ part: part ?? '', quantity })) ?? [];
+  const printed = parts
+    ? resolveParts(
+        draft,
+        parts.filter((one) => !isBought(one)),
+      )
+    : old;
+  if ('code' in printed) return printed;
+  const bought = resolveBoughtParts(draft, [
+    ...listed,
+    ...(boughtParts ?? (listed.length > 0 ? [] : old.boughtParts)),
+  ]);
+  return 'code' in bought ? bought : { parts: printed.parts, boughtParts: bought };
 }
 
 /** Returns a refusal if another live product has one of its SKUs, otherwise null. */
@@ -86,11 +116,11 @@ export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandRe
 
 export const createProduct = command(
   { permission: 'jobs.manage', summary: 'Add a product. Order lines that wait for its SKU are queued.' },
-  createSchema(productFields).extend({ parts: ProductParts }),
-  (draft, { id: requestedId, parts, ...fields }, meta) => {
+  createSchema(productFields).extend({ parts: ProductParts, ...BOUGHT_PARTS }),
+  (draft, { id: requestedId, parts, boughtParts, ...fields }, meta) => {
     if (requestedId !== undefined && draft.isTaken('products', requestedId))
       return duplicateId('products', requestedId);
-    const resolved = resolveParts(draft, parts);
+    const resolved = resolveContents(draft, parts, boughtParts, { parts: [], boughtParts: [] });
     if ('code' in resolved) return refuse(resolved);
     const id = requestedId ?? draft.newId('products');
     return saveProduct(
@@ -103,11 +133,15 @@ export const createProduct = command(
 
 export const editProduct = command(
   { permission: 'jobs.manage', summary: 'Update a product. Existing orders keep it as it was sold.' },
-  editSchema(productFields).extend({ parts: ProductParts.optional(), aliasColours: AliasColours.optional() }),
-  (draft, { id, parts, ...fields }, meta) => {
+  editSchema(productFields).extend({
+    parts: ProductParts.optional(),
+    ...BOUGHT_PARTS,
+    aliasColours: AliasColours.optional(),
+  }),
+  (draft, { id, parts, boughtParts, ...fields }, meta) => {
     const product = draft.get('products', id);
     if (product === undefined) return notFound('products', id);
-    const resolved = parts === undefined ? { parts: product.parts } : resolveParts(draft, parts);
+    const resolved = resolveContents(draft, parts, boughtParts, product);
     if ('code' in resolved) return refuse(resolved);
     return saveProduct(draft, { ...product, ...omitUndefined(fields), ...resolved }, meta);
   },

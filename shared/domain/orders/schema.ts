@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
+import { BoughtQuantity, DeliveredPart } from '../parts/bought-schema.ts';
 import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
-import { Count, Parts, Price, Priority, Timestamp } from '../quantities.ts';
+import { Count, Parts, Price, Priority, StockCount, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
@@ -17,10 +18,6 @@ export const MAX_SKU = 80;
 export const Sku = requiredLine(MAX_SKU);
 export const Colour = requiredLine(80);
 export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');
-export const StockCount = z
-  .int('must be a whole number')
-  .min(0, 'must not be negative')
-  .max(1_000_000, 'must be at most 1000000');
 
 /** What the customer asked for: a product, a part, or a SKU that no product has yet. */
 const OrderLine = PartChoice.extend({
@@ -31,6 +28,11 @@ const OrderLine = PartChoice.extend({
   sku: z.string().nullable().meta({ description: 'As it was ordered. Null for a part.' }),
   product: z.string().nullable().meta({ description: 'Null for a part, and while the SKU is unknown.' }),
   part: z.string().nullable().meta({ description: 'Null for a SKU.' }),
+  boughtParts: z
+    .array(BoughtQuantity)
+    .readonly()
+    .optional()
+    .meta({ description: 'For one unit, as the product had them when it was sold.' }),
   storeKey: z
     .string()
     .optional()
@@ -109,6 +111,10 @@ export const orderFields = {
       .default([]),
     { description: 'The parts that `order.reject` has written off. `item` is a position in `items`.' },
   ),
+  deliveredParts: managed(z.array(DeliveredPart).default([]), {
+    description: 'The bought parts that left the stock when it was delivered, at their price then.',
+    derived: true,
+  }),
   source: managed(OrderSource.nullable().default(null), {
     description: 'What its connected store last said about it.',
     derived: true,
@@ -167,6 +173,9 @@ export const productFields = {
   /** Commands set this through `resolveParts`. */
   parts: managed(z.array(PartChoice.extend({ quantity: Count }).readonly()), {
     description: 'How many of each part one product takes.',
+  }),
+  boughtParts: managed(z.array(BoughtQuantity).default([]), {
+    description: 'How many of each bought part one product takes.',
   }),
   retired: managed(z.boolean().default(false)),
   createdAt: managed(z.number(), { unit: 'epochMs' }),

@@ -20,13 +20,14 @@ import {
   take,
   withEntries,
 } from '../parts/stock.ts';
+import { StockCount } from '../quantities.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { ChoiceInput, inEachColour, wantedBy } from './choices.ts';
 import { addJob, asShop, isLive } from './jobs.ts';
-import { Colour, type Product, StockCount } from './schema.ts';
+import { Colour, type Product } from './schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;
@@ -173,6 +174,7 @@ export const countPart = command(
   (draft, body, meta) => {
     const part = getPart(draft, body.id);
     if (part === undefined) return notFound('parts', body.id);
+    if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
     const [filter, made] = countedIn(draft, part, body);
     const quantity = body.stock - countOf(part.stock, filter);
     if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);

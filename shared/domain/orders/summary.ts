@@ -6,7 +6,7 @@ import type { Job, Shop } from '../model.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { findPart } from '../parts/plates.ts';
 import { settingsOf } from '../settings/schema.ts';
-import { costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
+import { costOfBoughtParts, costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
@@ -81,9 +81,16 @@ const toAmount = ({ millicents, gaps }: BookedCost): Amount => ({
 const costSoFar = (shop: Pick<Shop, 'parts'>, item: OrderItem) =>
   toAmount(costOfItem(item, findPart(shop, item.part)));
 
-/** What an order's good parts cost. Its page, exports and reports all show this figure. */
-export const costOfOrder = (shop: Pick<Shop, 'parts'>, { items }: Order): Amount =>
+const boughtCostOf = (shop: Pick<Shop, 'parts'>, order: Order, lines = order.lines) =>
+  lines.map((line) => toAmount(costOfBoughtParts(shop, order, line)));
+
+/** The share of `costOfOrder` that came from the printers. */
+export const costOfPrintedParts = (shop: Pick<Shop, 'parts'>, { items }: Order): Amount =>
   addAmounts(items.map((item) => costSoFar(shop, item)));
+
+/** What an order's good parts and bought parts cost. Its page and exports show this figure. */
+export const costOfOrder = (shop: Pick<Shop, 'parts'>, order: Order): Amount =>
+  addAmounts([...order.items.map((item) => costSoFar(shop, item)), ...boughtCostOf(shop, order)]);
 
 const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
@@ -113,13 +120,20 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
   const lines = order.lines.map((line): LineSummary => {
     const items = order.items.filter((item) => item.line === line.id);
     const totalCents = line.priceCents === null ? null : line.priceCents * line.quantity;
-    const { cents } = addAmounts(items.flatMap((item) => costs.get(item) ?? []));
+    const { cents } = addAmounts([
+      ...items.flatMap((item) => costs.get(item) ?? []),
+      ...boughtCostOf(shop, order, [line]),
+    ]);
     const percent = 100 + settingsOf(shop).markupPercent;
     const suggestedCents = cents ? Math.ceil((cents * percent) / (100 * line.quantity)) : null;
     return { line, items, totalCents, suggestedCents, ...countsOf(shop, order, items) };
   });
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
-  const expectedCost = addAmounts([...[...costs.values()].flat(), ...waiting.map(() => UNKNOWN)]);
+  const expectedCost = addAmounts([
+    ...[...costs.values()].flat(),
+    ...boughtCostOf(shop, order),
+    ...waiting.map(() => UNKNOWN),
+  ]);
   const suggestedPrice = addAmounts(
     lines.map(({ line, suggestedCents }) => ({
       cents: suggestedCents && suggestedCents * line.quantity,

@@ -18,6 +18,7 @@ import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import { hasUnknownSku, isActive, type Order, type Product } from './schema.ts';
 import { withdrawStock } from './booking.ts';
+import { retireIfBought } from './bought.ts';
 import { setRejects } from './rejects.ts';
 import { addStock, restock } from './stock.ts';
 
@@ -98,6 +99,7 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   for (const { id, before } of changes) {
     const { stock: _stock, mergedInto: _mergedInto, ...fields }: Partial<Part> = before ?? { plates: [] };
     edit(draft, 'parts', id, fields);
+    if (before === null) retireIfBought(draft, id);
     addStock(draft, id, withEntries([], negated(stockChange(draft, activity, id))));
   }
   for (const { id, before } of changes)

@@ -1,14 +1,26 @@
 /** Command handlers that say which plates make which part. Jobs, orders and products follow after the command. */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
+import { actorCan } from '../access/actor.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { weightOf } from '../files/weight.ts';
-import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  forbidden,
+  isResult,
+  notFound,
+  refuse,
+} from '../handler.ts';
 import { addCost } from '../prints/usage-schema.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
+import { EditedBought, NewBought } from './bought-schema.ts';
 import {
   canBeSame,
   entryOf,
@@ -42,8 +54,12 @@ const DescribedPlate = PlateInput.extend({
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-export const requirePart = (draft: Draft, id: Id): Part | CommandResult =>
-  getPart(draft, id) ?? notFound('parts', id);
+/** Returns the part if the shop prints it, otherwise a refusal. */
+export function requirePart(draft: Draft, id: Id): Part | CommandResult {
+  const part = getPart(draft, id);
+  if (part === undefined) return notFound('parts', id);
+  return part.bought ? refuse({ code: 'boughtPart', params: { name: part.name } }) : part;
+}
 
 /** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
 function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sign: 1 | -1): void {
@@ -135,14 +151,21 @@ export const createPart = command(
       plates: z
         .array(DescribedPlate)
         .min(1, 'must not be empty')
-        .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`),
+        .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`)
+        .optional(),
+      bought: NewBought.optional().meta({
+        description: 'Instead of `plates`, for a part that the shop buys.',
+      }),
     }),
-  (draft, { id: requestedId, name, plates }, meta) => {
+  (draft, { id: requestedId, name, plates = [], bought = null }, meta) => {
+    if (bought && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+    if (bought && plates.length > 0) return refuse({ code: 'boughtPart', params: { name } });
+    if (!bought && plates.length === 0) return refuse({ code: 'noFile', params: {} });
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
     const id = requestedId ?? draft.newId('parts');
     const origin = { submittedBy: draft.submitter, createdAt: meta.at };
-    draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], ...origin }));
+    draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], bought, ...origin }));
     for (const plate of plates) {
       const taken = takePlate(draft, id, plate);
       if (isResult(taken)) return taken;
@@ -152,11 +175,31 @@ export const createPart = command(
 );
 
 export const editPart = command(
-  { permission: 'jobs.submit', summary: 'Rename a part, or say that it is not one with a similar name.' },
-  editSchema(partFields),
-  (draft, { id, ...fields }) => {
-    const part = requirePart(draft, id);
-    return isResult(part) ? part : edit(draft, 'parts', part.id, fields);
+  {
+    permission: 'jobs.submit',
+    summary: 'Rename a part, say that it is not one with a similar name, or update a bought one.',
+  },
+  editSchema(partFields).extend({ bought: EditedBought.nullish() }),
+  (draft, { id, bought, ...fields }) => {
+    const part = getPart(draft, id);
+    if (part === undefined) return notFound('parts', id);
+    if (!bought) return edit(draft, 'parts', part.id, fields);
+    if (part.bought === null) return refuse({ code: 'printedPart', params: { name: part.name } });
+    return edit(draft, 'parts', part.id, { ...fields, bought: { ...part.bought, ...omitUndefined(bought) } });
+  },
+);
+
+export const receivePart = command(
+  { permission: 'jobs.manage', summary: 'Add a delivery of a bought part to its stock.' },
+  ById.extend({ quantity: Parts.optional().meta({ description: 'By default, all that are on order.' }) }),
+  (draft, { id, quantity }) => {
+    const { name, bought } = draft.get('parts', id) ?? {};
+    if (name === undefined) return notFound('parts', id);
+    if (!bought) return refuse({ code: 'printedPart', params: { name } });
+    const received = quantity ?? bought.onOrder;
+    return edit(draft, 'parts', id, {
+      bought: { ...bought, stock: bought.stock + received, onOrder: Math.max(0, bought.onOrder - received) },
+    });
   },
 );
 

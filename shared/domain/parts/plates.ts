@@ -187,6 +187,7 @@ export function lookUpPart(
   const named = getPart(draft, given.part);
   if (given.part && named === undefined)
     return { code: 'notFound', params: { kind: 'part', id: given.part } };
+  if (named?.bought) return { code: 'boughtPart', params: { name: named.name } };
   if (!given.fileId)
     return named && !given.plateIndex ? { part: named, entry: undefined } : { code: 'noFile', params: {} };
   const file = draft.get('files', given.fileId);

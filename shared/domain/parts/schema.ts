@@ -5,6 +5,7 @@ import { Sha256 } from '../files/schema.ts';
 import { BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
+import { Bought } from './bought-schema.ts';
 
 export const MAX_PART_PLATES = 100;
 
@@ -121,6 +122,9 @@ export const partFields = {
   model: managed(PartModel.nullable().default(null)),
   stock: managed(z.array(StockEntry).default([]), {
     description: 'Good parts that no order has taken, by material and colour.',
+  }),
+  bought: managed(Bought.nullable().default(null), {
+    description: 'Null unless the shop buys the part. It then has no plates, and its stock is in here.',
   }),
   printed: managed(Count.default(0), {
     description: 'Good parts ever printed for orders or stock.',

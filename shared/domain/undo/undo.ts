@@ -258,7 +258,7 @@ function revertFields(
     case 'products':
       return refuse({ code: 'notUndoable', params: { activity } });
     case 'filaments':
-      return runHandler(editFilament);
+      return 'ordered' in before ? edit(draft, table, id, before) : runHandler(editFilament);
     case 'tasks':
     case 'parts':
       return edit(draft, table, id, before);

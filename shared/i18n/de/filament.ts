@@ -173,6 +173,7 @@ export const filament: Translation<typeof english> = {
     none: 'Keine Spule wurde gewogen.',
   },
   activityPhrases: {
+    'filament.markOrdered': 'Nachbestellung von Filament {{id}} geändert',
     'filament.retire': 'Filament {{id}} ausgemustert',
     'filament.restore': 'Filament {{id}} zurückgeholt',
     'spool.retire': 'Spule {{id}} ausgemustert',

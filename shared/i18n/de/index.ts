@@ -34,6 +34,7 @@ import { onboarding } from './onboarding.ts';
 import { orderScreens } from './order-screens.ts';
 import { membership } from './membership.ts';
 import { blockers } from './blockers.ts';
+import { buying } from './buying.ts';
 import { connect } from './connect.ts';
 import { checklist } from './checklist.ts';
 import { components } from './components.ts';
@@ -95,6 +96,7 @@ export const de = {
   orderScreens,
   membership,
   blockers,
+  buying,
   checklist,
   components,
   connect,

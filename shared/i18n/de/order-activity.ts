@@ -32,6 +32,7 @@ export const orderActivity: Translation<typeof english> = {
     'part.slice': 'geändert, wie „{{name}}“ geslict wird',
     'part.approve': 'das Slicing von „{{name}}“ freigegeben',
     'part.count': 'das Teil „{{name}}“ gezählt',
+    'part.receive': 'Lieferung von „{{name}}“ eingebucht',
     'part.import': 'das Teil „{{name}}“ importiert',
   },
 };

@@ -171,6 +171,7 @@ export const filament = {
     none: 'No spools weighed.',
   },
   activityPhrases: {
+    'filament.markOrdered': 'changed what is on order of filament {{id}}',
     'filament.retire': 'retired filament {{id}}',
     'filament.restore': 'restored filament {{id}}',
     'spool.retire': 'retired spool {{id}}',

@@ -30,6 +30,7 @@ export const orderActivity = {
     'part.slice': 'changed how “{{name}}” is sliced',
     'part.approve': 'approved the slice of “{{name}}”',
     'part.count': 'counted part “{{name}}”',
+    'part.receive': 'received “{{name}}” from the supplier',
     'part.import': 'imported part “{{name}}”',
   },
 } as const;

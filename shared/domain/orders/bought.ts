@@ -1,0 +1,83 @@
+/**
+ * The bought parts of products and orders. They are no items: they have no jobs, an order is ready without them, and they
+ * stay in stock until it is delivered.
+ */
+import { z } from 'zod';
+import { addTo } from '../../lib/maps.ts';
+import { edit } from '../handler.ts';
+import type { BoughtQuantity } from '../parts/bought-schema.ts';
+import type { Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id } from '../text.ts';
+import { unitMillicentsOf } from './cost.ts';
+import { isActive, MAX_PRODUCT_PARTS, type Order, type OrderLine, PartsPerProduct } from './schema.ts';
+
+export const BoughtParts = z
+  .array(z.object({ part: Id, quantity: PartsPerProduct.meta({ description: 'For one product.' }) }))
+  .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
+
+function totalsOf(entries: Iterable<BoughtQuantity>): BoughtQuantity[] {
+  const totals = new Map<Id, number>();
+  for (const { part, quantity } of entries) addTo(totals, part, quantity);
+  return [...totals].map(([part, quantity]) => ({ part, quantity }));
+}
+
+/** A part that is listed twice gets the sum of its quantities. */
+export function resolveBoughtParts(
+  draft: Draft,
+  given: readonly BoughtQuantity[],
+): BoughtQuantity[] | Refusal {
+  for (const { part: id } of given) {
+    const part = draft.get('parts', id);
+    if (part === undefined) return { code: 'notFound', params: { kind: 'part', id } };
+    if (part.bought === null) return { code: 'printedPart', params: { name: part.name } };
+  }
+  return totalsOf(given);
+}
+
+/** The bought parts that the lines take in all. */
+export const boughtPartsOf = (lines: readonly OrderLine[]): BoughtQuantity[] =>
+  totalsOf(
+    lines.flatMap(({ boughtParts = [], quantity: units }) =>
+      boughtParts.map(({ part, quantity }) => ({ part, quantity: quantity * units })),
+    ),
+  );
+
+const deliveredOf = ({ deliveredParts }: Order, id: Id) => deliveredParts.find(({ part }) => part === id);
+
+/** What the open and ready ones among the orders will still take from stock, by part. */
+export function boughtPartsNeeded(orders: Iterable<Order>): ReadonlyMap<Id, number> {
+  const needed = new Map<Id, number>();
+  for (const order of orders)
+    for (const { part, quantity } of isActive(order) ? boughtPartsOf(order.lines) : []) {
+      const rest = quantity - (deliveredOf(order, part)?.quantity ?? 0);
+      if (rest > 0) addTo(needed, part, rest);
+    }
+  return needed;
+}
+
+/**
+ * Takes a delivered order's bought parts from stock and fixes their price, or puts them back if its delivery was undone.
+ * The customer keeps them while printed parts are replaced.
+ */
+export function bookBoughtParts(draft: Draft, id: Id): void {
+  const order = draft.get('orders', id) as Order;
+  const isDelivered = order.state === 'delivered';
+  if (!isDelivered && order.deliveredAt !== null) return;
+  const deliveredParts = (isDelivered ? boughtPartsOf(order.lines) : []).map(({ part, quantity }) => ({
+    part,
+    quantity,
+    unitMillicents: deliveredOf(order, part)?.unitMillicents ?? unitMillicentsOf(draft.get('parts', part)),
+  }));
+  const taken = deliveredParts.map(({ part, quantity }) => ({ part, quantity: -quantity }));
+  for (const { part, quantity } of totalsOf([...order.deliveredParts, ...taken])) {
+    const bought = draft.get('parts', part)?.bought;
+    if (bought) edit(draft, 'parts', part, { bought: { ...bought, stock: bought.stock + quantity } });
+  }
+  edit(draft, 'orders', id, { deliveredParts });
+}
+
+export function retireIfBought(draft: Draft, id: Id): void {
+  const bought = draft.get('parts', id)?.bought;
+  if (bought) edit(draft, 'parts', id, { bought: { ...bought, retired: true } });
+}

@@ -1,0 +1,32 @@
+/** Parts that the shop buys instead of printing them, such as magnets and cartons. */
+import { z } from 'zod';
+import { createSchema, editSchema, input, storedShape } from '../fields.ts';
+import { Count, Parts, Price, StockCount } from '../quantities.ts';
+
+export const boughtFields = {
+  priceCents: input(Price.nullable().default(null), { unit: 'cents', description: 'For one pack.' }),
+  packSize: input(Parts.default(1), { description: 'How many come in a pack.' }),
+  stock: input(StockCount.default(0), {
+    description: 'Including those for undelivered orders. Negative if more were delivered than were counted.',
+  }),
+  reorderBelow: input(StockCount.default(0), { description: 'The least stock to keep beyond open orders.' }),
+  onOrder: input(StockCount.default(0), { description: 'Ordered from the supplier, and not received yet.' }),
+  retired: input(z.boolean().default(false), { description: 'It is no longer offered, or listed to buy.' }),
+};
+
+export const Bought = z.strictObject({ ...storedShape(boughtFields), stock: z.int() });
+export type Bought = Readonly<z.output<typeof Bought>>;
+export const NewBought = createSchema(boughtFields).omit({ id: true });
+export const EditedBought = editSchema(boughtFields).omit({ id: true });
+
+export const BoughtQuantity = z.strictObject({ part: z.string(), quantity: Count }).readonly();
+export type BoughtQuantity = z.output<typeof BoughtQuantity>;
+
+export const DeliveredPart = z
+  .strictObject({
+    part: z.string(),
+    quantity: Count,
+    unitMillicents: Count.nullable().meta({ description: "Null to follow the part's price." }),
+  })
+  .readonly();
+export type DeliveredPart = z.output<typeof DeliveredPart>;
