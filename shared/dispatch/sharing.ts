@@ -1,9 +1,8 @@
 /** Shares a booked plate's spares among the other jobs of its part, as `allocate` will once it has started. */
-import { normalizeColour } from '../domain/filaments/matching.ts';
 import { contentOf } from '../domain/machines/slot-states.ts';
 import type { Job } from '../domain/model.ts';
 import type { MadeOf } from '../domain/parts/schema.ts';
-import { madeOf, suiting } from '../domain/parts/stock.ts';
+import { madeOf, suiting, visibleFilaments } from '../domain/parts/stock.ts';
 import type { Id } from '../domain/text.ts';
 import { type Model, takeParts } from './model.ts';
 import type { Match } from './supply.ts';
@@ -18,13 +17,15 @@ function madeBy({ fit, supplies }: Match): MadeOf {
   );
 }
 
-function suits({ materials, anyColour }: Job, made: MadeOf): boolean {
+/** @param isWhole whether the spares are all that the job lacks */
+function suits({ materials, anyColour, order }: Job, made: MadeOf, isWhole: boolean): boolean {
   // An assigned spool lifts the colour of the job, but not that of its order.
   const wanted = materials.map((entry) =>
     entry.spool === null || anyColour ? entry : { ...entry, colourRequired: true },
   );
-  const isOther = (name: string) => materials.some(({ otherColours }) => otherColours?.includes(name));
-  return suiting(wanted)(made) && !made.colours.some(({ colour }) => isOther(normalizeColour(colour)));
+  const isUndecided =
+    order !== null && visibleFilaments(wanted).some(({ colourRequired }) => !colourRequired);
+  return (isWhole || !isUndecided || made.colours.length === 0) && suiting(wanted)(made);
 }
 
 /**
@@ -42,8 +43,8 @@ export function sharePlate(model: Model, match: Match, job: Job): Id[] {
   for (const other of work.peers) {
     if (spares === 0) break;
     const isBehind = job.stockKey !== null && other.job.stockKey !== null;
-    if (other === work || other.waiting === 0 || isBehind || !suits(other.job, (made ??= madeBy(match))))
-      continue;
+    if (other === work || other.waiting === 0 || isBehind) continue;
+    if (!suits(other.job, (made ??= madeBy(match)), spares >= other.waiting)) continue;
     const parts = Math.min(spares, other.waiting);
     takeParts(model, other, parts, other.job);
     served.push(other.job.id);

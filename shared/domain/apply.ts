@@ -27,7 +27,7 @@ import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { followParts } from './orders/choices.ts';
-import { checkOwnedEdit, followChoices, reviewOutput } from './orders/output.ts';
+import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
 import { adoptPlates, adoptUpload } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
@@ -35,12 +35,10 @@ import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
 import { trimJournals } from './journal/rows.ts';
 import { settle } from './orders/settle.ts';
-import { excludeOtherColours } from './orders/stock.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { withdrawSpareUploads } from './prints/correction.ts';
 import { reviewFailures } from './prints/trouble.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
-import { applyShopColours } from './jobs/colours.ts';
 import { followPrinterControl } from './dispatch/handlers.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
@@ -124,7 +122,6 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   reviewSlots(draft);
   postPrints(draft);
   reviewOutput(draft);
-  applyShopColours(draft);
   followPrinterControl(draft);
   carryOutResolutions(draft);
   reviewFailures(draft, isUndo);
@@ -139,10 +136,8 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   const parts = changedParts(draft);
   followParts(draft, parts);
   followPlates(draft, parts, meta, isUndo);
-  followChoices(draft, parts);
   resumeSlicing(draft);
   settle(draft, parts, meta, isUndo);
-  excludeOtherColours(draft);
   trimJournals(draft);
   return answer;
 }

@@ -77,7 +77,8 @@ import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
 import { recordEnergy } from './power/energy.ts';
 import { recordPower, savePlug, wakePrinter } from './power/handlers.ts';
-import { confirmClock, editSettings } from './settings/handlers.ts';
+import { editShopSettings } from './orders/shop-colours.ts';
+import { confirmClock } from './settings/handlers.ts';
 import {
   createToken,
   createUser,
@@ -188,7 +189,7 @@ export const COMMANDS = {
   'store.dismiss': dismissNotices,
   'store.ignore': ignoreSku,
   'activity.undo': undoActivity,
-  'settings.edit': editSettings,
+  'settings.edit': editShopSettings,
 } as const;
 
 export type CommandType = keyof typeof COMMANDS;

@@ -1,20 +1,30 @@
 /** The colours that an order or a product asks for, and those that its parts really have. */
-import type { Shop } from '#shared/domain/model.ts';
-import { wantedBy } from '#shared/domain/orders/choices.ts';
+import type { Product, Shop } from '#shared/domain/model.ts';
+import { usableBy, wantedBy } from '#shared/domain/orders/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
-import { usableBy } from '#shared/domain/orders/stock.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { getOrAdd } from '#shared/lib/maps.ts';
+import { weakMemo } from '#shared/lib/weak-memo.ts';
 
 export type Catalogue = Pick<Shop, 'parts' | 'files' | 'products' | 'settings'>;
 
 const wantedIn = (shop: Catalogue, choice: PartChoice) => wantedBy(shop, choice, settingsOf(shop).anyColour);
 
+const productsByPart = weakMemo((products: Shop['products']) => {
+  const byPart = new Map<string, Product[]>();
+  for (const product of products.values())
+    for (const part of distinct(product.parts.map((one) => one.part)))
+      getOrAdd(byPart, part, () => []).push(product);
+  return byPart;
+});
+
 /** Accepts the parts that a choice can use. */
 export const suitsChoice = (shop: Catalogue, choice: PartChoice) =>
-  usableBy(shop, choice, settingsOf(shop).anyColour, shop.products.values());
+  usableBy(shop, choice, settingsOf(shop).anyColour, productsByPart(shop.products).get(choice.part) ?? []);
 
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>
@@ -26,12 +36,14 @@ export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>
 
 /** What the customer gets: the colours that were asked for, except for the parts that really have others. */
 export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
-  const required = requiredBy(shop, item);
-  const suits = suitsChoice(shop, item);
+  const ordered = { ...item, held: [] };
+  const required = requiredBy(shop, ordered);
+  const suits = suitsChoice(shop, ordered);
+  const usual = requiredBy(shop, { ...ordered, fileId: null, plateIndex: null, material: null });
   const isAsAsked = (made: MadeOf) =>
     suits(made) && (required.colours.length > 0 || made.colours.length === 0);
   const others = item.held.filter((entry) => !isAsAsked(entry));
   return [{ ...required, quantity: item.wanted - countOf(others) }, ...others]
     .filter(({ quantity }) => quantity > 0)
-    .map((entry) => (item.material === null ? comparedWith(required, entry) : entry));
+    .map((entry) => (canBeSame(usual.material, item.material) ? comparedWith(required, entry) : entry));
 }

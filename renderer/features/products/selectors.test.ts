@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { inEachColour } from '#shared/domain/orders/choices.ts';
+import { inEachColour } from '#shared/domain/orders/colours.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { countsFor, findProducts, type ProductFilter } from './selectors.ts';

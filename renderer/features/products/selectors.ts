@@ -1,7 +1,7 @@
 /** The stock of products, and the rows of their list. */
 import { jobPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
-import { inColour, inEachColour } from '#shared/domain/orders/choices.ts';
+import { inColours, inEachColour } from '#shared/domain/orders/colours.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
@@ -71,7 +71,7 @@ function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product
     ...unitsOf(inEachColour(shop, product)),
     colours: product.colours.map((colour) => ({
       colour,
-      ...unitsOf([inColour(shop, product.parts, colour)]),
+      ...unitsOf([inColours(shop, product.parts, [colour])]),
     })),
   };
 }

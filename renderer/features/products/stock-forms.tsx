@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { z } from 'zod';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { inEachColour } from '#shared/domain/orders/choices.ts';
+import { inEachColour } from '#shared/domain/orders/colours.ts';
 import { Colour, type Product } from '#shared/domain/orders/schema.ts';
 import { defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import type { Part, PartChoice } from '#shared/domain/parts/schema.ts';

@@ -16,7 +16,7 @@ const ReviewedJob = z.object({
   file: z.string(),
   fileId: z.string().nullable(),
   plateIndex: Count.nullable(),
-  materials: z.array(z.object(JobMaterial.shape).omit({ otherColours: true })).max(MAX_TOOLS),
+  materials: z.array(z.object(JobMaterial.shape).omit({ otherColours: true, position: true })).max(MAX_TOOLS),
   copies: Count,
   printer: z.string().nullable(),
   otherPlates: z.array(z.object(FilePlate.shape)).max(MAX_PART_PLATES).default([]).meta({

@@ -7,11 +7,10 @@ import type { Content } from '../machines/slot-states.ts';
 import { hasColour } from './suitability.ts';
 import type { PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id, inIdOrder } from '../text.ts';
+import { byId, type Id } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
 import { isOwned, type Job, type JobMaterial } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
-import { hasSettingChanged } from '../settings/handlers.ts';
 
 type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
 
@@ -47,10 +46,17 @@ export function resolveColours(
   const current = job?.fileId === next.fileId && job.plateIndex === next.plateIndex ? job : undefined;
   const anyColour = job?.anyColour ?? draft.settings.anyColour;
   const overridden: number[] = [];
-  const materials = next.materials.map((resolved): JobMaterial => {
-    const { tool, spool } = resolved;
+  const materials = next.materials.map((edited): JobMaterial => {
+    const { tool, spool } = edited;
     const ofFile = { colour: stated.get(tool) ?? null, colourRequired: stated.has(tool) && !anyColour };
     const old = current?.materials.find((one) => one.tool === tool);
+    // No command gives these, so they outlive a new list.
+    const resolved = {
+      ...edited,
+      ...(old?.position !== undefined && { position: old.position }),
+      ...(old?.otherColours &&
+        (edited.colour ?? old.colour) === old.colour && { otherColours: old.otherColours }),
+    };
     const given = request.materials?.find((one, position) => (one.tool ?? position) === tool);
     const { colour, colourRequired } = old ?? ofFile;
     const entry =
@@ -106,10 +112,11 @@ const copiesOf = (draft: Draft, job: Id) =>
     ({ outcome, substitute }) => !substitute && (outcome === 'running' || outcome === 'done'),
   );
 
-/** Applies the shop's setting to the colours that come from the job's file. A job that has a copy keeps its colours. */
+/** Applies the shop's setting to the colours that come from the job's file. A job with a copy, an order or a minimum stock keeps its colours. */
 export function followShop(draft: Draft, job: Job): Job {
   const { anyColour } = draft.settings;
-  if (job.ownColourRule || job.anyColour === anyColour || copiesOf(draft, job.id).length > 0) return job;
+  if (job.ownColourRule || job.anyColour === anyColour || isOwned(job)) return job;
+  if (copiesOf(draft, job.id).length > 0) return job;
   const stated = fileColours(draft, job);
   const materials = job.materials.map((entry) =>
     entry.spool === null && entry.colour === stated.get(entry.tool)
@@ -117,15 +124,6 @@ export function followShop(draft: Draft, job: Job): Job {
       : entry,
   );
   return { ...job, anyColour, materials };
-}
-
-/** Call after each command. Open jobs follow the shop's setting. */
-export function applyShopColours(draft: Draft): void {
-  if (!hasSettingChanged(draft, 'anyColour')) return;
-  for (const job of [...draft.openJobs()].sort(inIdOrder)) {
-    const next = followShop(draft, job);
-    if (next !== job) draft.shift(next);
-  }
 }
 
 /**

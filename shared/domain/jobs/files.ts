@@ -252,7 +252,7 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
-  // The colours of an order or of stock follow what was asked for, in `followChoices`.
+  // The colours of an order or of stock are what was asked for.
   const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
   const variant = variantOf(job, inOwnMaterial(library, job, plate), keepsColour);
   return withPrintersPlate(

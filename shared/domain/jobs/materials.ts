@@ -46,21 +46,22 @@ const SHORTHAND = ['weightMg', 'material', 'colour', 'spool'] as const;
 type Shorthand = Pick<Job, (typeof SHORTHAND)[number]>;
 export type MaterialFields = Shorthand & Pick<Job, 'materials'>;
 export type GivenMaterials = readonly (z.output<typeof MaterialsInput>[number] &
-  Pick<JobMaterial, 'otherColours'>)[];
+  Pick<JobMaterial, 'otherColours' | 'position'>)[];
 
 /** Returns the normalised list, in tool order, with the job fields that summarise it. */
 export function withMaterials(given: GivenMaterials): MaterialFields {
   const materials = given
     .map(
       (
-        { tool, material, colour = null, colourRequired = true, otherColours, weightMg, spool },
-        position,
+        { tool, material, colour = null, colourRequired = true, otherColours, position, weightMg, spool },
+        index,
       ) => ({
-        tool: tool ?? position,
+        tool: tool ?? index,
         material,
         colour,
         colourRequired: colourRequired && colour !== null,
         ...(otherColours && { otherColours }),
+        ...(position !== undefined && { position }),
         weightMg,
         spool,
       }),

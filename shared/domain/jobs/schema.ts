@@ -29,6 +29,9 @@ export const JobMaterial = z.strictObject({
   otherColours: z.array(z.string()).readonly().optional().meta({
     description: 'Similar colours that will not do, because the part is also sold in them.',
   }),
+  position: Count.optional().meta({
+    description: 'For an order or for stock in several colours: which of them it prints, from 0.',
+  }),
   weightMg: Count.meta({ description: 'Needed for one copy.' }),
   spool: z.string().nullable().meta({ description: 'The assigned spool. Null accepts any that matches.' }),
 });

@@ -148,6 +148,14 @@ export const askedMaterials = ({
 
 type Chosen = Pick<Job, 'materials' | 'askedColours' | 'anyColour'>;
 
+/** The position of the filament that is used twice as much as any other, or -1. A closer lead may be due to purging. */
+function bodyOf(filaments: readonly (PlateFilament | PartialMaterial)[]): number {
+  const weights = filaments.map((one) => weightOf({ lengthMm: null, ...one }, 'PLA') ?? 0);
+  return weights.findIndex((weight, n) =>
+    weights.every((other, m) => m === n || (weight > 0 && weight >= 2 * other)),
+  );
+}
+
 /** Each filament's counterpart among the job's materials, since two files of one part may number their tools differently. */
 function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobMaterial | undefined)[] {
   const asked = askedMaterials(job);
@@ -157,6 +165,10 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
     (wanted, hex) => wanted !== null && hex !== null && colourMatches(wanted, { colour: hex, hex }),
     () => true,
   ];
+  // The body stays the body, even if the plate has it in the colour of the job's lettering.
+  const [body, jobBody] = [bodyOf(filaments), bodyOf(asked)];
+  if (body >= 0 && jobBody >= 0 && canBeSame(mainMaterial(filaments), mainMaterial(asked)))
+    pairs[body] = jobBody;
   for (const accepts of tests)
     filaments.forEach((filament, position) => {
       const found = asked.findIndex(
@@ -199,6 +211,7 @@ export function materialsOf(
       colour,
       colourRequired: kept?.colourRequired ?? (colour !== null && spool === null && !anyColour),
       ...(kept?.otherColours && { otherColours: kept.otherColours }),
+      ...(kept?.position !== undefined && { position: kept.position }),
       weightMg: weightOf(filament, material) ?? counterpart?.weightMg ?? null,
       spool,
     };

@@ -1,13 +1,15 @@
 /** Decides where the parts that are lacking of one kind come from: the shelf, a plate that has started, or a new plate. */
 import { addTo } from '../../lib/maps.ts';
 import type { MadeOf } from '../parts/schema.ts';
-import { countOf, type Filter, type Stock, take, withEntries } from '../parts/stock.ts';
+import { countOf, covering, type Filter, type Stock, take, withEntries } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 
 /** The parts that an order's item or a minimum stock is after. */
 export type Claim = Readonly<{
   lacks: number;
   suits: Filter;
+  /** It takes any colour, so an entry or a plate must cover all of it. */
+  isUndecided?: boolean;
   /** Where its parts may come from, besides its own plates. A `minimum` leaves them on the shelf. */
   takes: 'nothing' | 'shelf' | 'anything' | 'minimum';
 }>;
@@ -55,7 +57,7 @@ export function allocate(claims: readonly Claim[], shelf: Stock, plates: readonl
       if (claim.takes === 'nothing' || claim.takes === 'minimum' || !stock.some(claim.suits)) continue;
       const count = cover.lacks - (savesPlate ? (started.get(claim) ?? 0) : 0);
       if (count <= 0) continue;
-      const { taken, rest } = take(stock, count, claim.suits);
+      const { taken, rest } = take(stock, count, covering(claim.isUndecided ? cover.lacks : 0, claim.suits));
       stock = rest;
       cover.taken = withEntries(cover.taken, taken);
       cover.lacks -= countOf(taken);
@@ -75,8 +77,10 @@ export function allocate(claims: readonly Claim[], shelf: Stock, plates: readonl
   }
   for (const plate of plates) serve(plate.owner && covers.get(plate.owner), plate);
   for (const plate of plates.filter(({ isShared }) => isShared))
-    for (const [{ takes, suits }, cover] of covers) {
-      if (left.get(plate) === 0) break;
+    for (const [{ takes, suits, isUndecided }, cover] of covers) {
+      const spares = left.get(plate) ?? 0;
+      if (spares === 0) break;
+      if (isUndecided && spares < cover.toPrint && plate.made.colours.length > 0) continue;
       if ((takes === 'anything' || takes === 'minimum') && suits(plate.made)) serve(cover, plate);
     }
   return { covers, stock };

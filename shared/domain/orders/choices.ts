@@ -1,12 +1,12 @@
 /** The part, material and colour that a line or a product asks for. */
 import { z } from 'zod';
-import { distinct, lowestBy } from '../../lib/arrays.ts';
+import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { MaterialName } from '../filaments/schema.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import { missingFromPlate, resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
-import type { JobMaterial } from '../jobs/schema.ts';
 import { isComplete, materialsOf } from '../jobs/variants.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
@@ -19,18 +19,18 @@ import {
   type Library,
   libraryOf,
   lookUpPart,
-  mainFilament,
   mainMaterial,
   partOf,
   partOfModel,
 } from '../parts/plates.ts';
-import { choiceOf, type PartChoice, refOf } from '../parts/schema.ts';
-import { inMainMaterial, madeOf, sameAs, type Wanted } from '../parts/stock.ts';
+import { type Colours, coloursOf, type PartChoice, refOf } from '../parts/schema.ts';
+import { visibleFilaments, type Wanted } from '../parts/stock.ts';
 import { PlateIndex, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
+import { inColours, requiredColour, wantedBy, withColours, withFixedColours } from './colours.ts';
 import { Colour, type OrderItem, type OrderLine, type Product } from './schema.ts';
 import type { Part, Table } from '../model.ts';
 
@@ -41,30 +41,26 @@ export const ChoiceInput = z.object({
   }),
   plateIndex: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
   material: MaterialName.nullish().meta({ description: "By default, the plate's." }),
-  colour: Colour.nullish().meta({ description: "A name or #rrggbb. By default, the plate's." }),
+  colour: Colour.nullish().meta({
+    description:
+      "The main colour, as a name or #rrggbb. By default, the plate's. `Blue/Red` is short for `colours`.",
+  }),
+  colours: z.array(Colour.nullable()).max(MAX_TOOLS).optional().meta({
+    description:
+      "Instead of `colour`: one for each filament that shows, the main one first. Null keeps the plate's.",
+  }),
   weightMg: PositiveMg.nullish().meta({
     description: 'For one print, if neither the file nor the part states it.',
   }),
 });
 
-/** The fields of `job.create` that print a choice. */
+/** The fields of `job.create` that print a choice, apart from its colours. */
 export function jobInputsOf(draft: Draft, choice: PartChoice) {
-  const { part, material, colour } = choice;
+  const { part, material } = choice;
   const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
-  const inputs = { part, fileId, plateIndex, material };
-  const stated = materialsOf(filaments, draft.settings).filter(isComplete);
-  if (stated.length < 2) return { ...inputs, colour };
-  return {
-    ...inputs,
-    material: canBeSame(material, mainMaterial(stated)) ? null : material,
-    ...(colour !== null && { materials: withColour(stated, colour) }),
-  };
-}
-
-/** Gives the main filament a choice's colour, if it names one. */
-export function withColour(materials: readonly JobMaterial[], colour: string | null): JobMaterial[] {
-  const main = colour === null ? undefined : mainFilament(materials);
-  return materials.map((one) => (one === main ? { ...one, colour, colourRequired: true } : one));
+  const stated = materialsOf(filaments).filter(isComplete);
+  const isStated = stated.length > 1 && canBeSame(material, mainMaterial(stated));
+  return { part, fileId, plateIndex, material: isStated ? null : material };
 }
 
 /** Stores the weight of a choice's default plate, unless that is known already. */
@@ -83,49 +79,14 @@ export function resolveChoice(
   const found = lookUpPart(draft, given);
   if ('code' in found) return found;
   const { fileId = found.part.model?.fileId ?? null, plateIndex = null } = found.entry ?? {};
-  const { material = null, colour = null } = given;
-  const choice = { part: found.part.id, fileId, plateIndex, material, colour };
+  const plain = { part: found.part.id, fileId, plateIndex, material: given.material ?? null, colour: null };
+  const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(given));
   if (awaitsSlicing(libraryOf(draft), choice)) return { choice, name: found.part.name };
   fillInWeight(draft, choice, given.weightMg);
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);
   return 'code' in materials ? materials : { choice, name: found.part.name };
 }
-
-/**
- * The filaments that a choice asks for, without those of its supports. Its material and colour are for the main one, which
- * comes first.
- * @param anyColour whether the plate's colours are only preferences
- */
-export function wantedBy(library: Library, choice: PartChoice, anyColour: boolean): readonly Wanted[] {
-  const stated = inMainMaterial(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
-  const main = mainFilament(stated);
-  const chosen = {
-    material: choice.material ?? main?.material ?? null,
-    colour: choice.colour ?? main?.colour ?? null,
-    colourRequired: choice.colour !== null || main?.colourRequired === true,
-    weightMg: main?.weightMg ?? null,
-  };
-  return [chosen, ...stated.filter((one) => one !== main)];
-}
-
-/**
- * A product's parts in the colour in which it is sold. That colour goes to the parts without one of their own, or to all
- * if each has one. Beside plain parts, one in several colours keeps its plate's.
- */
-export function inColour<T extends PartChoice>(
-  library: Library,
-  parts: readonly T[],
-  colour: string | null,
-): T[] {
-  const plain = lowestBy(parts, (choice) => Number(wantedBy(library, choice, false).length > 1));
-  const coloured = colour === null ? [] : lowestBy(plain, (choice) => Number(choice.colour !== null));
-  return parts.map((choice) => (coloured.includes(choice) ? { ...choice, colour } : choice));
-}
-
-/** A product's parts, once for each colour in which it is sold. */
-export const inEachColour = (library: Library, { parts, colours }: Product): Product['parts'][] =>
-  colours.length > 0 ? colours.map((colour) => inColour(library, parts, colour)) : [parts];
 
 /** The library as it was before the current command. */
 export function libraryBefore(draft: Draft): Library {
@@ -161,41 +122,48 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
     : next;
 }
 
-/** Like `followPlate`. A material or colour that was left to the plate is written down if the plate now has another, or is to be sliced again. */
-function followChoice<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
+/** The colours of what a choice asked for, on the filaments of its plate now. */
+function carriedOver(draft: Draft, asked: readonly Wanted[], choice: PartChoice): Colours {
+  const materials = asked.map((one, tool) => ({ ...one, tool, weightMg: one.weightMg ?? 0, spool: null }));
+  const { filaments } = defaultPlate(libraryOf(draft), choice) ?? {};
   const { anyColour } = draft.settings;
-  const asked = wantedBy(before, choice, anyColour);
-  const { material = null, colour = null, colourRequired = false } = asked[0] ?? {};
-  const wantedNow = (one: PartChoice) => wantedBy(libraryOf(draft), one, anyColour);
+  return (filaments ? visibleFilaments(materialsOf(filaments, { materials, anyColour })) : asked).map(
+    requiredColour,
+  );
+}
+
+/** Like `followPlate`. A material or colour that a product left to the plate is written down if the plate now has another. */
+function followSold(draft: Draft, before: Library, choice: Product['parts'][number], isOpen: boolean) {
+  const library = libraryOf(draft);
+  const asked = wantedBy(before, choice, draft.settings.anyColour);
+  const material = asked[0]?.material ?? null;
   const moved = followPlate(draft, before, choice);
   // The material decides the plate, and so which colour that has.
   const keepsMaterial =
-    canBeSame(material, mainMaterial(wantedNow(moved))) && !awaitsSlicing(libraryOf(draft), moved);
+    canBeSame(material, mainMaterial(wantedBy(library, moved, false))) && !awaitsSlicing(library, moved);
   const next = keepsMaterial ? moved : { ...moved, material };
-  const current = wantedNow(next);
-  // Another of the same colours may be the main one on a plate that has about as much of each.
-  const isSame = current[0]?.colour === colour || sameAs(madeOf(asked))(madeOf(current));
-  return colourRequired && !isSame ? { ...next, colour } : next;
+  const colours = carriedOver(draft, asked, next);
+  const isSame = !colours[0] || colours[0] === wantedBy(library, next, false)[0]?.colour;
+  return isOpen || isSame ? next : withColours(next, colours);
 }
 
-/** Like `followChoice`. It also takes the part's new name, unless it has its own. */
+/** Like `followPlate`. It also takes the part's new name, unless it has its own. */
 function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
   if (record.part === null) return record;
-  const next = followChoice(draft, before, { ...record, part: record.part });
+  const next = followPlate(draft, before, { ...record, part: record.part });
   const hasOwnName = record.name !== before.parts.get(record.part)?.name;
-  return {
-    ...record,
-    ...choiceOf(next),
-    name: hasOwnName ? record.name : (draft.get('parts', next.part)?.name ?? record.name),
-  };
+  const name = hasOwnName ? undefined : draft.get('parts', next.part)?.name;
+  return { ...record, ...next, name: name ?? record.name };
 }
 
-/** A product that is sold in several colours leaves its parts' colours open, so that each line can choose. */
-const followSold = (draft: Draft, before: Library, { parts, colours }: Product) =>
-  parts.map((one) => ({
-    ...followChoice(draft, before, one),
-    ...(colours.length > 0 && { colour: one.colour }),
-  }));
+/** An item keeps its colours. Only a filament that its plate has gained, or a first plate, adds to them. */
+function followItem(draft: Draft, before: Library, given: OrderItem): OrderItem {
+  const { anyColour } = draft.settings;
+  const item = followOrdered(draft, before, withFixedColours(before, given, anyColour));
+  if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), item, anyColour);
+  const colours = carriedOver(draft, wantedBy(before, { ...given, held: [] }, anyColour), item);
+  return { ...item, colour: colours[0] ?? null, colours };
+}
 
 /**
  * Moves orders, their jobs and products along when parts are merged, split or renamed.
@@ -207,12 +175,15 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   // Each record is followed once, since `before` says nothing about the part that it has moved to.
   const findAll = <T extends 'products' | 'orders' | 'jobs'>(table: T) =>
     distinct([...parts].flatMap((part) => draft.find(table, byPart(part))));
-  for (const product of findAll('products'))
-    edit(draft, 'products', product.id, { parts: followSold(draft, before, product) });
+  // A product that is sold in several colours leaves its parts' colours open, so that each line can choose.
+  for (const { id, parts, colours } of findAll('products'))
+    edit(draft, 'products', id, {
+      parts: parts.map((one) => followSold(draft, before, one, colours.length > 0)),
+    });
   // A closed order's job may be printing still, or be reopened.
   const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);
   for (const order of distinct([...findAll('orders'), ...owners])) {
-    const items = order.items.map((item) => followOrdered(draft, before, item));
+    const items = order.items.map((item) => followItem(draft, before, item));
     if (isSameValue(items, order.items)) continue;
     edit(draft, 'orders', order.id, {
       items,

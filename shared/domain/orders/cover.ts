@@ -5,8 +5,9 @@ import { goodPartsOn, jobPartsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
-import type { MadeOf, PartChoice } from '../parts/schema.ts';
-import { type Filter, madeOf, suiting, withEntries } from '../parts/stock.ts';
+import { libraryOf } from '../parts/plates.ts';
+import type { MadeOf } from '../parts/schema.ts';
+import { type Filter, madeOf, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
@@ -14,6 +15,7 @@ import type { Draft } from '../state/draft.ts';
 import { byAwaitedPart, byPart, ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
+import { isUndecided } from './colours.ts';
 import { findOwnedJob } from './cost.ts';
 import { endJob, isLive, liveJobs, sizeJob } from './jobs.ts';
 import { neededParts, type Order, type OrderItem } from './schema.ts';
@@ -38,14 +40,20 @@ export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
 }
 
 /** A best seller has many items, but few colours, so each verdict is reached only once. */
-function filtersIn(draft: Draft): (choice: PartChoice) => Filter {
-  const filters = new Map<string, Filter>();
-  return (choice) =>
-    getOrAdd(filters, `${choice.fileId}/${choice.plateIndex}/${choice.material}/${choice.colour}`, () => {
+function filtersIn(draft: Draft) {
+  const filters = new Map<string, Pick<Claim, 'suits' | 'isUndecided'>>();
+  return (item: OrderItem) => {
+    const { fileId, plateIndex, material, colour, colours, held } = item;
+    const decided = colour === null || colours?.includes(null) ? held[0] && stockKey(held[0]) : '';
+    return getOrAdd(filters, `${fileId}/${plateIndex}/${material}/${colours ?? colour}/${decided}`, () => {
       const verdicts = new Map<MadeOf, boolean>();
       let usable: Filter | undefined;
-      return (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, choice)));
+      return {
+        suits: (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, item))),
+        isUndecided: isUndecided(libraryOf(draft), item, draft.settings.anyColour),
+      };
     });
+  };
 }
 
 /** The items that have a job, a plate or a model to slice, in queue order. */
@@ -54,11 +62,11 @@ function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: reado
   const claims = new Map<OrderItem, ItemClaim>();
   function claimOf(order: Order, item: OrderItem, job: Job | undefined, takes: Claim['takes']): ItemClaim {
     return getOrAdd(claims, item, () => {
-      const usable = filterFor(item);
+      const asked = filterFor(item);
       // A first copy has decided the colours of the rest.
       const kept = job?.askedColours.length ? suiting(job.materials) : undefined;
-      const suits: Filter = kept ? (made) => usable(made) && kept(made) : usable;
-      return { order, item, job, takes, suits, lacks: Math.max(0, neededParts(order, item)) };
+      const filter = kept ? { suits: (made: MadeOf) => asked.suits(made) && kept(made) } : asked;
+      return { order, item, job, takes, ...filter, lacks: Math.max(0, neededParts(order, item)) };
     });
   }
   const byJob = new Map<Id, ItemClaim>();

@@ -19,7 +19,7 @@ import { entryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import { isSamePlate, Name, partFields, type Part, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from './bought.ts';
-import { withCurrentPart } from './choices.ts';
+import { ChoiceInput, withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
@@ -52,6 +52,7 @@ const Choice = z.object({
   fileId: Sha256.nullable(),
   plateIndex: PlateIndex.nullable(),
   colour: Colour.nullable(),
+  colours: ChoiceInput.shape.colours,
   material: MaterialName.nullable(),
 });
 const Entry = MadeOfInput.extend({ quantity: Amount.min(1) });

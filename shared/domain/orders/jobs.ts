@@ -12,6 +12,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { jobInputsOf } from './choices.ts';
+import { colouredAs } from './job-colours.ts';
 
 /** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
 export const asShop = (meta: Meta): Meta => ({
@@ -39,7 +40,8 @@ export function addJob(
   const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs }).data;
   if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: inputs.parts } });
   const created = createJob.handle(draft, body, meta);
-  return created.ok ? edit(draft, 'jobs', created.id, owner) : created;
+  const job = created.ok ? draft.get('jobs', created.id) : undefined;
+  return job ? edit(draft, 'jobs', job.id, { ...owner, ...colouredAs(draft, job, choice) }) : created;
 }
 
 /** What a job has left to do. Its own finished parts that are still on a printer are `uncollected`. */

@@ -6,9 +6,19 @@ import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { findPart, libraryOf, lookUpPart } from '../parts/plates.ts';
-import { choiceOf, type FilePlate, Name, type PartChoice, refOf } from '../parts/schema.ts';
+import {
+  choiceOf,
+  colourFields,
+  coloursOf,
+  colourText,
+  type FilePlate,
+  Name,
+  type PartChoice,
+  refOf,
+} from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
-import { ChoiceInput, fillInWeight, inColour, resolveChoice, wantedBy } from './choices.ts';
+import { ChoiceInput, fillInWeight, resolveChoice } from './choices.ts';
+import { inColours, splitFor, wantedBy, withFixedColours } from './colours.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
@@ -65,41 +75,59 @@ export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine
   })),
 });
 
+const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line' | 'name' | 'perUnit'>) =>
+  withFixedColours(
+    libraryOf(draft),
+    { ...NO_PROGRESS, ...choiceOf(choice), ...fields },
+    draft.settings.anyColour,
+  );
+
 /** Gives a line that waits for its SKU the product that has it, if there is one. */
 export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
   const name = line.name === line.sku ? product.name : line.name;
-  const colour =
-    line.colour ?? product.aliasColours.find(({ sku }) => sameText(sku, line.sku ?? ''))?.colour ?? null;
+  const alias = product.aliasColours.find(({ sku }) => sameText(sku, line.sku ?? ''));
+  const given = coloursOf(line).length > 0 ? coloursOf(line) : coloursOf(alias ?? {});
+  const colours = splitFor(library, product.parts, given);
+  const priceCents = line.priceCents ?? product.priceCents;
   return {
     line: {
       ...line,
+      ...colourFields(colours),
       product: product.id,
       name,
-      colour,
-      priceCents: line.priceCents ?? product.priceCents,
+      priceCents,
       ...(product.boughtParts.length > 0 && { boughtParts: product.boughtParts }),
     },
-    items: inColour(library, product.parts, colour).map((choice) => ({
-      ...NO_PROGRESS,
-      ...choiceOf(choice),
-      line: line.id,
-      name: findPart(library, choice.part)?.name ?? product.name,
-      perUnit: choice.quantity,
-    })),
+    items: inColours(library, product.parts, colours).map((choice) =>
+      newItem(draft, choice, {
+        line: line.id,
+        name: findPart(library, choice.part)?.name ?? product.name,
+        perUnit: choice.quantity,
+      }),
+    ),
   };
 }
 
 function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
-  const { sku = null, colour = null, quantity, priceCents = null } = given;
+  const { sku = null, quantity, priceCents = null } = given;
   const line = { id, quantity, priceCents, sku, product: null };
-  if (sku !== null) return expandSku(draft, { ...line, ...NO_PART, colour, name: given.name ?? sku });
+  if (sku !== null)
+    return expandSku(draft, {
+      ...line,
+      ...NO_PART,
+      ...colourFields(coloursOf(given)),
+      name: given.name ?? sku,
+    });
   const resolved = resolveChoice(draft, given);
   if ('code' in resolved) return resolved;
   const named = { ...resolved.choice, name: given.name ?? resolved.name };
-  return { line: { ...line, ...named }, items: [{ ...NO_PROGRESS, ...named, line: id, perUnit: 1 }] };
+  return {
+    line: { ...line, ...named },
+    items: [newItem(draft, named, { line: id, name: named.name, perUnit: 1 })],
+  };
 }
 
 const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineInput & keyof OrderLine)[]) =>
@@ -129,12 +157,16 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
       ? !changes(old, given, ['part', 'fileId', 'plateIndex'])
       : found.part.id === old.part && !changesFilament(draft, { ...old, part: old.part }, found.entry);
   const isSameThing = keepsPart && !changes(old, given, ['sku']);
-  if (isSameThing && !changes(old, given, ['material', 'colour'])) {
+  const keepsColours =
+    (given.colours === undefined && given.colour === undefined) ||
+    sameText(colourText(given).replace(/ *\/ */g, '/'), colourText(old));
+  if (isSameThing && keepsColours && !changes(old, given, ['material'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
     return { line: { ...old, quantity, name, priceCents }, items: [] };
   }
-  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null, colour: old.colour };
-  return newLine(draft, nextId, { ...base, ...omitUndefined(given), quantity });
+  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
+  const colours = [...coloursOf(keepsColours ? old : given)];
+  return newLine(draft, nextId, { ...base, ...omitUndefined(given), colours, quantity });
 }
 
 /** Returns the order's lines and items after a create or edit command. */

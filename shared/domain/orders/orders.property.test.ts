@@ -19,7 +19,8 @@ import { Draft } from '../state/draft.ts';
 import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
-import { minimumsOf, usableBy } from './stock.ts';
+import { minimumsOf } from './stock.ts';
+import { usableBy } from './colours.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
@@ -174,7 +175,9 @@ function checkHeld(shop: OrderShop, before: readonly Order[], action: string, ha
     if (!action.endsWith('.reject'))
       expect(heldBy(shop.orders.get(order.id) as Order)).toEqual(heldBy(order));
   for (const item of hasAccepted ? [] : [...shop.orders.values()].flatMap(({ items }) => items))
-    expect(item.held.map(colourOf).filter((colour) => colour !== (item.colour ?? 'Black'))).toEqual([]);
+    expect(
+      item.held.map(colourOf).filter((colour) => colour !== (item.colour === 'Pink' ? 'Pink' : 'Black')),
+    ).toEqual([]);
 }
 
 /** Prints whatever can start without a question, as automatic dispatch would. That must come to an end. */

@@ -6,24 +6,21 @@ import { distinct } from '../../lib/arrays.ts';
 import { actorCan } from '../access/actor.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit, forbidden, refuse } from '../handler.ts';
-import { withVariant } from '../jobs/files.ts';
 import { isOwned, type JobMaterial } from '../jobs/schema.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
-import { variantOf, variantWithFile } from '../jobs/variants.ts';
+import { variantWithFile } from '../jobs/variants.ts';
 import { type Content, contentOf, type SpoolWithFilament } from '../machines/slot-states.ts';
 import type { Job, Print, Printer, PrintMaterial } from '../model.ts';
-import { canBeSame, defaultPlate, entryOf, libraryOf } from '../parts/plates.ts';
+import { canBeSame, entryOf, libraryOf } from '../parts/plates.ts';
 import { isSamePlate, type MadeOf, type PartChoice } from '../parts/schema.ts';
 import { madeOf, sameAs, suiting } from '../parts/stock.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { recountJobs } from '../prints/assignment.ts';
-import { changePlate } from '../prints/follow-plates.ts';
 import { isDelivered, otherPartOf } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { wantedBy, withColour } from './choices.ts';
+import { wantedBy } from './colours.ts';
 import { findOwnedJob } from './cost.ts';
 import { minimumsIn, usableIn } from './stock.ts';
 
@@ -47,9 +44,10 @@ const filamentOf = (draft: Draft, spool: Id | null) =>
   draft.get('filaments', draft.get('spools', spool)?.filament);
 
 /** What a material is sure to be printed in, with a filament that may be only partly known. */
-function printedIn({ material, colour, colourRequired, weightMg }: JobMaterial, content?: Content | null) {
+function printedIn(entry: JobMaterial, content?: Content | null) {
+  const { material, colour, colourRequired } = entry;
   const colours = content?.colour ? content : { colour: colourRequired ? colour : null, hex: null };
-  return { ...colours, material: content?.material ?? material, weightMg };
+  return { ...entry, ...colours, material: content?.material ?? material };
 }
 
 const spoolsOf = ({ earlier, spool }: PrintMaterial) =>
@@ -122,21 +120,6 @@ export function reviewOutput(draft: Draft): void {
     // A printer that feeds from another slot than it was told to would do so again and again.
     const isUnattended = print.decision !== null && before.outcome === 'running' && print.outcome === 'done';
     if (job && isUnattended && next.substitute) edit(draft, 'jobs', job.id, { held: true });
-  }
-}
-
-/**
- * Call once jobs have followed their plates. One that no longer makes what was asked for, as after a revision with other
- * lettering, gets the plate and the colours of a new job. Colours that a first copy has decided stay.
- */
-export function followChoices(draft: Draft, parts: ReadonlySet<Id>): void {
-  for (const job of [...parts].flatMap((part) => draft.find('jobs', byPart(part)))) {
-    const choice = job.completedAt === null && job.askedColours.length === 0 && choiceFor(draft, job);
-    const plate = choice && defaultPlate(libraryOf(draft), choice);
-    if (!choice || !plate || isWanted(draft, job, madeOf(job.materials))) continue;
-    const variant = variantOf(job, plate, () => false);
-    const materials = withColour(variant.materials, choice.colour);
-    changePlate(draft, job, withVariant(draft, job, { ...variant, materials }));
   }
 }
 

@@ -20,6 +20,7 @@ import { Name } from '../parts/schema.ts';
 import { BoughtParts, resolveBoughtParts } from './bought.ts';
 import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
+import { keepApart } from './job-colours.ts';
 import { byPart, bySku } from '../state/keys.ts';
 import { AliasColours, MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields } from './schema.ts';
 import { restock } from './stock.ts';
@@ -107,7 +108,9 @@ export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandRe
   };
   const refusal = product.retired ? null : (checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;
+  const old = draft.get('products', product.id);
   draft.put('products', product);
+  for (const { part } of [...(old?.parts ?? []), ...product.parts]) keepApart(draft, part);
   if (product.retired) return accept(product.id);
   resolveSkus(draft, [product.sku, ...product.aliases], meta);
   for (const { part } of product.parts) restock(draft, part, meta);

@@ -46,6 +46,12 @@ export const NO_FIXED_COST = { millicents: 0, gaps: 0, parts: 0 };
 
 /** One kind of part of one line. */
 export const OrderItem = PartChoice.extend({
+  material: z.string().nullable().meta({ description: 'Null until its part has a plate that states one.' }),
+  colour: z.string().nullable().meta({ description: 'The first of `colours`.' }),
+  colours: PartChoice.shape.colours.meta({
+    description:
+      'One for each filament that shows, the main one first, as fixed when it was ordered. Null accepts any. Absent until its part has a plate.',
+  }),
   line: Count,
   name: z.string(),
   perUnit: Count.meta({ description: "Parts for each unit of the line's quantity." }),

@@ -5,17 +5,15 @@
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import { isOwned } from '../jobs/schema.ts';
 import type { Part, Print } from '../model.ts';
 import { getPart, hasOtherPlates } from '../parts/plates.ts';
 import { countOf, sameAs, take } from '../parts/stock.ts';
 import { collectPrints } from '../prints/collection.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
-import { hasSettingChanged } from '../settings/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
-import { byId, type Id, inIdOrder } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { bookBoughtParts } from './bought.ts';
 import { libraryBefore, withCurrentPart } from './choices.ts';
@@ -153,10 +151,6 @@ function affectedParts(draft: Draft): Map<Id, Part | undefined> {
       add(job.part);
       add(partMadeBy(draft, print, job));
     }
-  }
-  if (hasSettingChanged(draft, 'anyColour')) {
-    const owned = [...draft.openJobs()].filter(isOwned);
-    for (const { part } of owned.sort((a, b) => byId(a.id, b.id))) add(part);
   }
   return parts;
 }

@@ -1,14 +1,12 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
 import { z } from 'zod';
-import { distinct } from '../../lib/arrays.ts';
-import { isSameValue } from '../canonical.ts';
-import { colourHex, colourMatches, isHex, normalizeColour } from '../filaments/matching.ts';
+import { isHex } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import { isOwned, type Job } from '../jobs/schema.ts';
+import type { Job } from '../jobs/schema.ts';
 import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
-import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
+import { coloursOf, type MadeOf, type Part, type PartChoice, type StockEntry } from '../parts/schema.ts';
 import {
   countOf,
   type Filter,
@@ -16,7 +14,6 @@ import {
   sameAs,
   type Stock,
   stockKey,
-  suiting,
   take,
   withEntries,
 } from '../parts/stock.ts';
@@ -25,7 +22,8 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { ChoiceInput, inEachColour, wantedBy } from './choices.ts';
+import { ChoiceInput } from './choices.ts';
+import { inColours, inEachColour, usableBy, wantedBy } from './colours.ts';
 import { addJob, asShop, isLive } from './jobs.ts';
 import { Colour, type Product } from './schema.ts';
 
@@ -49,54 +47,6 @@ export function minimumsOf(library: Library, part: Id, products: Iterable<Produc
     }
   }
   return minimums;
-}
-
-/**
- * The normalised names of the colours that would pass for `colour`, but in which the part is sold separately. Galaxy Black
- * will do for Black, unless the part is sold in both.
- */
-function otherColoursOf(part: Id, colour: string | null, products: Iterable<Product>): string[] {
-  if (colour === null) return [];
-  const sold = [...products].flatMap(({ retired, parts, colours }) =>
-    parts.flatMap((one) => (retired || one.part !== part ? [] : [...colours, one.colour ?? []].flat())),
-  );
-  const names = distinct(sold.map(normalizeColour)).sort();
-  const own = normalizeColour(colour);
-  const isSimilar = (name: string) =>
-    name !== own && colourMatches(colour, { colour: name, hex: colourHex(name) });
-  return names.includes(own) ? names.filter(isSimilar) : [];
-}
-
-/** Accepts the parts that a choice can use. */
-export function usableBy(
-  library: Library,
-  choice: PartChoice,
-  anyColour: boolean,
-  products: Iterable<Product>,
-): Filter {
-  const suits = suiting(wantedBy(library, choice, anyColour));
-  const others = otherColoursOf(choice.part, choice.colour, products);
-  return (made) =>
-    suits(made) && !made.colours.some(({ colour }) => others.includes(normalizeColour(colour)));
-}
-
-/** Call after `settle`. It keeps the jobs of orders and stock off the spools of a similar colour that is sold separately. */
-export function excludeOtherColours(draft: Draft): void {
-  const changed = draft.touched().flatMap(({ table, id, before }) => {
-    if (table === 'jobs') return draft.get(table, id) ?? [];
-    const parts =
-      table === 'products' ? [before, draft.get(table, id)].flatMap((one) => one?.parts ?? []) : [];
-    return parts.flatMap(({ part }) => draft.find('jobs', byPart(part)));
-  });
-  for (const job of distinct(changed)) {
-    if (job.part === null || !isOwned(job) || job.completedAt !== null) continue;
-    const { part } = job;
-    const materials = job.materials.map(({ otherColours: _, ...entry }) => {
-      const otherColours = otherColoursOf(part, entry.colour, draft.find('products', byPart(part)));
-      return otherColours.length > 0 ? { ...entry, otherColours } : entry;
-    });
-    if (!isSameValue(materials, job.materials)) edit(draft, 'jobs', job.id, { materials });
-  }
 }
 
 export const usableIn = (draft: Draft, choice: PartChoice, anyColour = draft.settings.anyColour): Filter =>
@@ -130,7 +80,12 @@ export function addStock(draft: Draft, id: Id | null, added: Stock): void {
 }
 
 /** Takes up to `count` of the parts that the filter accepts, and returns them. */
-export function takeStock(draft: Draft, id: Id | null, count: number, filter: Filter): Stock {
+export function takeStock(
+  draft: Draft,
+  id: Id | null,
+  count: number,
+  filter: (entry: StockEntry) => boolean,
+): Stock {
   const part = getPart(draft, id);
   const { taken, rest } = take(part?.stock ?? [], count, filter);
   if (part === undefined || taken.length === 0) return [];
@@ -145,7 +100,7 @@ export const MadeOfInput = z.object({
 
 const Count = ById.extend({
   stock: StockCount,
-  ...ChoiceInput.pick({ material: true, colour: true }).shape,
+  ...ChoiceInput.pick({ material: true, colour: true, colours: true }).shape,
   madeOf: MadeOfInput.optional().meta({
     description: "Instead of `material` and `colour`: exactly one entry of the part's stock.",
   }),
@@ -154,8 +109,14 @@ const Count = ById.extend({
 /** Returns which parts are counted, and what any further ones are made of. */
 function countedIn(draft: Draft, part: Part, body: z.output<typeof Count>): [Filter, MadeOf] {
   if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
-  const { material = null, colour = null } = body;
-  const choice = { part: part.id, fileId: null, plateIndex: null, material, colour };
+  const plain = {
+    part: part.id,
+    fileId: null,
+    plateIndex: null,
+    material: body.material ?? null,
+    colour: null,
+  };
+  const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(body));
   const made = madeOf(wantedBy(libraryOf(draft), choice, false));
   const filter = usableIn(draft, choice, false);
   // A name says more than a plate's value does.

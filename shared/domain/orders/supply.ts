@@ -1,15 +1,14 @@
 /** Gives an order's item or a minimum stock a job. `cover.ts` then decides how much that job prints. */
 import { needsApproval } from '../access/actor.ts';
 import { isResult, refuse } from '../handler.ts';
-import { matchColours } from '../jobs/colours.ts';
 import { resolveCopies } from '../jobs/parts.ts';
 import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
-import { withEntries } from '../parts/stock.ts';
+import { covering, withEntries } from '../parts/stock.ts';
 import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
-import { findOwnedJob } from './cost.ts';
+import { isUndecided } from './colours.ts';
+import { colouredAs } from './job-colours.ts';
 import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
 import { restock, takeStock, usableIn } from './stock.ts';
 import { addJob, asShop, liveJobs } from './jobs.ts';
@@ -40,7 +39,9 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
 
 /** No job that is waiting could use these parts, or they would not be on the shelf. */
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
-  const taken = takeStock(draft, item.part, neededParts(order, item), usableIn(draft, item));
+  const count = neededParts(order, item);
+  const atLeast = isUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
+  const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));
   if (taken.length === 0) return item;
   restock(draft, item.part, meta);
   return { ...item, held: withEntries(item.held, taken) };
@@ -59,19 +60,10 @@ function withJob(draft: Draft, order: Order, item: OrderItem, meta: Meta, isPend
   const inputs = { customer, dueAt, priority, parts, ...(isPending && PENDING) };
   const result = addJob(draft, item, inputs, { order: id, submittedBy }, meta);
   if (!result.ok) return result;
-  keepColours(draft, item, result.id);
   return { ...item, jobs: [...item.jobs, result.id] };
 }
 
 const PENDING = { approval: 'pending', orderDueAt: null } as const;
-
-/** Gives a new job the colours in which the item's earlier parts were printed. */
-function keepColours(draft: Draft, item: OrderItem, job: Id): void {
-  const original = item.jobs
-    .map((id) => findOwnedJob(draft, id))
-    .findLast((one) => one !== undefined && one.goodParts > 0);
-  if (original?.askedColours.length && item.held.length > 0) matchColours(draft, job, original);
-}
 
 /** Replaces the parts that a full item has lost. Its last job is reopened if it can be, and so keeps its place. */
 export function replaceLoss(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
@@ -81,7 +73,9 @@ export function replaceLoss(draft: Draft, order: Order, item: OrderItem, meta: M
   const { dueAt } = order;
   const parts = job.goodParts + neededParts(order, item);
   const dates = dueAt !== job.dueAt && { dueAt, orderDueAt: dueAt };
-  replan(draft, job, { ...job, ...dates, parts, coveredParts: 0 }, meta.at);
+  // Parts from another job's plate may have decided its colours.
+  const colours = job.goodParts === 0 && !job.ownColourRule && colouredAs(draft, job, item);
+  replan(draft, job, { ...job, ...dates, ...colours, parts, coveredParts: 0 }, meta.at);
   return item;
 }
 

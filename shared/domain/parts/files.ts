@@ -33,7 +33,7 @@ import {
   platesFor,
 } from './plates.ts';
 import { AS_DRAWN, isPrintable, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
-import { inMainMaterial } from './stock.ts';
+import { visibleFilaments } from './stock.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
@@ -194,7 +194,7 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
 }
 
 /** Supports in another material do not count. */
-const colourCount = (filaments: readonly PlateFilament[] = []) => inMainMaterial(filaments).length;
+const colourCount = (filaments: readonly PlateFilament[] = []) => visibleFilaments(filaments).length;
 
 /** The records that may need a file. A `Shop` qualifies. */
 type Work = {

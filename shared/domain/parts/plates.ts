@@ -160,7 +160,12 @@ export function defaultPlate(library: Library, choice: Partial<PartChoice>): Lib
   const statesEnough = ({ filaments }: LibraryPlate) =>
     filaments.every((one) => weightOf(one, 'PLA') && (one.material ?? material));
   const own = plates.filter((plate) => isSamePlate(plate, named));
-  const candidates = [...own, ...plates.filter(statesEnough), ...plates];
+  const complete = plates.filter(statesEnough);
+  const best = complete.filter(
+    ({ filaments }) =>
+      filaments.length >= (choice.colours?.length ?? 0) && filaments.every((one) => one.material),
+  );
+  const candidates = [...own, ...best, ...complete, ...plates];
   return candidates.find((plate) => isInMaterial(plate, material)) ?? (part?.model ? own : candidates)[0];
 }
 

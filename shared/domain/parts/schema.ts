@@ -102,7 +102,7 @@ export const MadeOf = z.strictObject({
   colours: z
     .array(z.strictObject({ colour: z.string(), hex: z.string().nullable() }).readonly())
     .readonly()
-    .meta({ description: 'Empty if they are not known.' }),
+    .meta({ description: 'The main one first. Empty if they are not known.' }),
 });
 export type MadeOf = Readonly<z.output<typeof MadeOf>>;
 
@@ -180,14 +180,42 @@ export const PartChoice = z.strictObject({
   }),
   plateIndex: Count.nullable(),
   material: z.string().nullable().meta({ description: "Null for the plate's." }),
-  colour: z.string().nullable().meta({ description: "Null for the plate's." }),
+  colour: z.string().nullable().meta({ description: "The main colour. Null for the plate's." }),
+  colours: z.array(z.string().nullable()).readonly().optional().meta({
+    description: "Present if several filaments have a colour, the main one first. Null for the plate's.",
+  }),
 });
 export type PartChoice = Readonly<z.output<typeof PartChoice>>;
 
-export const choiceOf = ({ part, fileId, plateIndex, material, colour }: PartChoice): PartChoice => ({
+export const choiceOf = ({
   part,
   fileId,
   plateIndex,
   material,
   colour,
+  colours,
+}: PartChoice): PartChoice => ({
+  part,
+  fileId,
+  plateIndex,
+  material,
+  colour,
+  ...(colours && { colours }),
 });
+
+/** A colour for each visible filament, the main one first. */
+export type Colours = readonly (string | null)[];
+type Coloured = Pick<PartChoice, 'colour' | 'colours'>;
+
+export const coloursOf = ({ colour = null, colours }: Partial<Coloured>): Colours =>
+  colours ?? (colour === null ? [] : [colour]);
+
+export const colourFields = (colours: Colours): Coloured => ({
+  colour: colours[0] ?? null,
+  ...(colours.length > 1 && { colours }),
+});
+
+/** As a person types them: `Blue/Red`, or `/Red` for the second filament only. */
+export const colourText = (choice: Partial<Coloured>): string => coloursOf(choice).join('/');
+
+export const parseColours = (text: string): Colours => text.split('/').map((one) => one.trim() || null);

@@ -2,35 +2,43 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { colourHex, colourMatches, isHex, materialFamily, normalizeColour } from '../filaments/matching.ts';
 import type { JobMaterial } from '../jobs/schema.ts';
-import { canBeSame, mainMaterial } from './plates.ts';
+import { canBeSame, mainFilament, mainMaterial } from './plates.ts';
 import type { MadeOf, StockEntry } from './schema.ts';
 
 export type Stock = readonly StockEntry[];
 /** A filament that is asked for, as in a job's `materials`. */
-export type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'> &
+export type Wanted = Pick<
+  JobMaterial,
+  'material' | 'colour' | 'colourRequired' | 'otherColours' | 'position'
+> &
   Readonly<{ weightMg: number | null }>;
-type Used = Omit<Wanted, 'colourRequired'> & Readonly<{ hex?: string | null }>;
+type Used = Omit<Wanted, 'colourRequired'> & Readonly<{ hex?: string | null; tool?: number }>;
 
-/** Leaves out the filaments of supports and inlays. */
-export function inMainMaterial<T extends Pick<Used, 'material' | 'weightMg'>>(filaments: readonly T[]): T[] {
-  const main = mainMaterial(filaments);
-  return filaments.filter(({ material }) => canBeSame(material, main));
+/** Leaves out the filaments of supports and inlays. The main one comes first, unless an order has given them positions. */
+export function visibleFilaments<T extends Pick<Used, 'material' | 'weightMg' | 'position' | 'tool'>>(
+  filaments: readonly T[],
+): T[] {
+  const main = mainFilament(filaments);
+  const isMain = (one: T) => one === main || (one.tool !== undefined && one.tool === main?.tool);
+  const rank = (one: T) => one.position ?? (isMain(one) ? -1 : filaments.length);
+  return filaments
+    .filter(({ material }) => canBeSame(material, main?.material ?? null))
+    .sort((a, b) => rank(a) - rank(b));
 }
 
-/** What parts from these filaments are made of. */
+/** What parts from these filaments are made of. A tool that changed spools is listed once for each. */
 export function madeOf(filaments: readonly Used[]): MadeOf {
   const material = mainMaterial(filaments);
   const colours = new Map<string, MadeOf['colours'][number]>();
-  for (const { colour, hex } of inMainMaterial(filaments))
+  const visible = visibleFilaments(filaments);
+  const isPlain = new Set(visible.flatMap(({ colour }) => (colour ? normalizeColour(colour) : []))).size < 2;
+  for (const [position, { colour, hex, tool = position }] of visible.entries())
     if (colour !== null)
-      colours.set(normalizeColour(colour), {
+      colours.set(isPlain ? '' : `${tool}/${normalizeColour(colour)}`, {
         colour,
         hex: hex ?? (isHex(colour) ? colourHex(colour) : null),
       });
-  return {
-    material: material && materialFamily(material),
-    colours: [...colours].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, colour]) => colour),
-  };
+  return { material: material && materialFamily(material), colours: [...colours.values()] };
 }
 
 /** Equal for parts that are kept together, such as those in Grey and in Gray. */
@@ -44,19 +52,39 @@ export const sameAs = (made: MadeOf): Filter => {
   return (other) => stockKey(other) === key;
 };
 
-/** Accepts parts in the wanted material that have every required colour, and no other. */
-export const suiting =
-  (filaments: readonly Wanted[]): Filter =>
-  ({ material, colours }) => {
-    const wanted = inMainMaterial(filaments).map(({ colour, colourRequired }) =>
-      colourRequired ? colour : null,
-    );
+type Colour = MadeOf['colours'][number];
+
+const isOpen = ({ colour, colourRequired }: Wanted) => colour === null || !colourRequired;
+
+const accepts = (wanted: Wanted, has: Colour | undefined) =>
+  isOpen(wanted) ||
+  (has !== undefined &&
+    colourMatches(wanted.colour ?? '', has) &&
+    !wanted.otherColours?.includes(normalizeColour(has.colour)));
+
+/**
+ * Accepts parts in the wanted material that have each required colour in its place, and no other. A change of spools, or
+ * a colour that is not known, leaves only the place of the main one certain.
+ */
+export function suiting(filaments: readonly Wanted[]): Filter {
+  const wanted = visibleFilaments(filaments);
+  const main = mainMaterial(filaments);
+  return ({ material, colours }) => {
+    if (!canBeSame(main, material)) return false;
+    if (colours.length === wanted.length) return wanted.every((one, n) => accepts(one, colours[n]));
     return (
-      canBeSame(mainMaterial(filaments), material) &&
-      wanted.every((name) => name === null || colours.some((has) => colourMatches(name, has))) &&
-      colours.every((has) => wanted.some((name) => name === null || colourMatches(name, has)))
+      wanted.every((one, n) =>
+        n === 0 || isOpen(one) ? accepts(one, colours[0]) : colours.some((has) => accepts(one, has)),
+      ) && colours.every((has) => wanted.some((one) => accepts(one, has)))
     );
   };
+}
+
+/** Narrows a filter to the entries that have `count` parts. Those of unknown colour cannot clash, so any number will do. */
+export const covering =
+  (count: number, filter: Filter) =>
+  (entry: StockEntry): boolean =>
+    (entry.quantity >= count || entry.colours.length === 0) && filter(entry);
 
 export const countOf = (stock: Stock, filter: Filter = () => true) => sumBy(stock.filter(filter), 'quantity');
 
@@ -73,7 +101,7 @@ export function withEntries(stock: Stock, added: Stock): Stock {
 export function take(
   stock: Stock,
   count: number,
-  filter: Filter = () => true,
+  filter: (entry: StockEntry) => boolean = () => true,
 ): { taken: Stock; rest: Stock } {
   const taken: StockEntry[] = [];
   let left = count;

@@ -2,6 +2,7 @@
  * Carries a store's changes over to the lines of an order. Only what the store has changed since it was last read is
  * touched, so a person's own edits and answers stay.
  */
+import { colourText } from '../parts/schema.ts';
 import { isSameValue } from '../canonical.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { LineInput } from '../orders/lines.ts';
@@ -39,7 +40,7 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
     sameText(line.sku ?? '', sku) || draft.find('products', bySku(sku)).some(({ id }) => id === line.product);
   // A person may have given a line another SKU since, or replaced a personalised one.
   const likenesses: ((line: OrderLine, wanted: Wanted, from: StoreLine) => boolean)[] = [
-    (line, wanted) => hasItem(line, wanted) && sameText(line.colour ?? '', wanted.colour ?? ''),
+    (line, wanted) => hasItem(line, wanted) && sameText(colourText(line), colourText(wanted)),
     (line, { name }) => line.name === name,
     (line, wanted, { sku }) => hasItem(line, wanted) || sameText(line.sku ?? '', sku ?? wanted.sku),
     (line, _, { personalised }) => personalised || line.sku === null,

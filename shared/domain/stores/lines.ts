@@ -4,7 +4,7 @@
  */
 import { colourMatches, isPlainColour, normalizeColour } from '../filaments/matching.ts';
 import { lowerCase } from '../letter-case.ts';
-import { wantedBy } from '../orders/choices.ts';
+import { wantedBy } from '../orders/colours.ts';
 import { personalisedSku } from '../orders/personalised.ts';
 import { MAX_SKU, type Product } from '../orders/schema.ts';
 import { libraryOf } from '../parts/plates.ts';

@@ -65,7 +65,7 @@ it.each(['Colour', 'Color', 'Farbe'])(
     const shop = newShop();
     const csv = `Order,Name,SKU,Quantity,${header}\n7,Ada,LID,1,Red\n7,Ada,LID,2,\n`;
     shop.do(...drain(planFileSteps('orders', csv, shop)).commands);
-    expect(shop.order('O-0001').items).toMatchObject([{ colour: 'Red' }, { colour: null }]);
+    expect(shop.order('O-0001').items).toMatchObject([{ colour: 'Red' }, { colour: '#000000' }]);
     expect(exportOf(shop).join()).toMatch(/,Item,Colour,Quantity,.*,Lid,Red,1,.*,Lid,,2,/);
   },
 );

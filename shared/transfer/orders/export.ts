@@ -1,4 +1,5 @@
 /** Exports orders as CSV, in the plain format that `plan.ts` reads. */
+import { colourText } from '../../domain/parts/schema.ts';
 import type { Order, State } from '../../domain/model.ts';
 import { type Amount, type LineSummary, summariseOrder } from '../../domain/orders/summary.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
@@ -29,7 +30,7 @@ function columnsOf(currency: string): Cells {
     ...cellsOf(LEADING_FIELDS.flatMap((name) => FIELD_COLUMNS.filter(({ field }) => field === name))),
     SKU: ({ part }) => part.line.sku,
     Item: ({ part }) => part.line.name,
-    Colour: ({ part }) => part.line.colour,
+    Colour: ({ part }) => colourText(part.line),
     Quantity: ({ part }) => part.line.quantity,
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),

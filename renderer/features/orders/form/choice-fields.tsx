@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
-import { inColour } from '#shared/domain/orders/choices.ts';
+import { inColours } from '#shared/domain/orders/colours.ts';
 import {
   canBeSame,
   defaultPlate,
@@ -45,14 +45,14 @@ type ColourFieldProps = PartsProps &
     placeholder?: string | undefined;
   }>;
 
-/** Renders nothing if none of the parts can take a colour, because each has several filaments. */
+/** Renders nothing if none of the parts can take a colour. */
 export function ColourField({ name, parts, offered = [], placeholder }: ColourFieldProps) {
   const translator = useTranslator();
   const { t } = translator;
   const shop = useCatalogue();
   const value = useWatch<Partial<Values>>({ name }) ?? '';
   const [initial] = useState(value);
-  const recoloured = inColour(shop, parts, value);
+  const recoloured = inColours(shop, parts, [value]);
   const open = parts.filter((part, position) => part !== recoloured[position]);
   const suggestions = useShopColours(open);
   if (open.length === 0) return null;

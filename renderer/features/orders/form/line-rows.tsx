@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useEffectEvent } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { inColour } from '#shared/domain/orders/choices.ts';
+import { inColours } from '#shared/domain/orders/colours.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
@@ -108,7 +108,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   );
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
-  const parts = inColour(shop, uncoloured, texts.colour.trim() || null);
+  const parts = inColours(shop, uncoloured, texts.colour.trim() ? [texts.colour.trim()] : []);
   const part = findPart(shop, choice?.part);
   const name = stored?.name ?? product?.name ?? part?.name ?? t('jobFiles.deleted');
   const plates = hasNamesake && choice ? platesFor(shop, choice) : [];

@@ -8,7 +8,7 @@ import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
 import { defaultPlate, findPart } from '#shared/domain/parts/plates.ts';
-import type { PartChoice } from '#shared/domain/parts/schema.ts';
+import { colourText, type PartChoice } from '#shared/domain/parts/schema.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { hasModel, usualMaterial } from '#shared/domain/slicing/tasks.ts';
 import { formatPriceInput } from '../../../components/forms/format-input.ts';
@@ -63,7 +63,7 @@ export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalS
       plate: line.fileId === null ? '' : formatPlateRef(line),
       quantity: String(line.quantity),
       priceCents: formatPriceInput(line.priceCents, decimal),
-      colour: line.colour ?? '',
+      colour: colourText(line),
       material: line.material ?? '',
     }),
   );

@@ -1,0 +1,115 @@
+/** The material and colours that a line or a product asks for, and that an item fixes when it is ordered. */
+import { distinct, lowestBy } from '../../lib/arrays.ts';
+import { colourHex, colourMatches, normalizeColour, sharedColour } from '../filaments/matching.ts';
+import { materialsOf } from '../jobs/variants.ts';
+import { defaultPlate, type Library } from '../parts/plates.ts';
+import { type Colours, colourFields, coloursOf, type PartChoice, parseColours } from '../parts/schema.ts';
+import { type Filter, suiting, visibleFilaments, type Wanted } from '../parts/stock.ts';
+import type { Id } from '../text.ts';
+import type { OrderItem, Product } from './schema.ts';
+
+type Choice = PartChoice | OrderItem;
+
+/**
+ * The filaments that a choice asks for, main one first and without those of its supports. Where an item allows any
+ * colour, the parts that it holds decide.
+ * @param anyColour whether the plate's colours are only preferences
+ */
+export function wantedBy(library: Library, choice: Choice, anyColour: boolean): readonly Wanted[] {
+  const stated = visibleFilaments(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
+  const colours = coloursOf(choice);
+  const item = 'held' in choice && choice.colours ? choice : undefined;
+  const held = item?.held[0]?.colours ?? [];
+  const count = stated.length || Math.max(1, colours.length);
+  return Array.from({ length: count }, (_, position) => {
+    const {
+      material = null,
+      colour = null,
+      colourRequired = false,
+      weightMg = null,
+    } = stated[position] ?? {};
+    const decided = held.length === count ? held[position] : undefined;
+    const chosen = colours[position] ?? (decided ? sharedColour(decided) : null);
+    const isOpen = item !== undefined && position < colours.length;
+    return {
+      material: choice.material ?? material,
+      colour: chosen ?? colour,
+      colourRequired: chosen !== null || (colourRequired && !isOpen),
+      weightMg,
+    };
+  });
+}
+
+export const requiredColour = ({ colour, colourRequired }: Wanted) => (colourRequired ? colour : null);
+
+/** Writes down what an item has left to its plate. One that waits for its first plate stays as it is. */
+export function withFixedColours(library: Library, item: OrderItem, anyColour: boolean): OrderItem {
+  if (defaultPlate(library, item) === undefined) return item;
+  const wanted = wantedBy(library, { ...item, held: [] }, anyColour);
+  const colours = wanted.map(requiredColour);
+  return { ...item, material: wanted[0]?.material ?? null, colour: colours[0] ?? null, colours };
+}
+
+/** Gives the visible filaments of a part these colours, from the main one on. Null leaves one as it is. */
+export function withColours<T extends PartChoice>(choice: T, colours: Colours): T {
+  const own = coloursOf(choice);
+  const length = Math.max(own.length, colours.length);
+  return { ...choice, ...colourFields(Array.from({ length }, (_, n) => colours[n] ?? own[n] ?? null)) };
+}
+
+const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library, choice, false).length;
+
+/** Blue/Red is two colours if one of the parts shows as many filaments. Otherwise it is the name of a two-tone filament. */
+export function splitFor(library: Library, parts: readonly PartChoice[], colours: Colours): Colours {
+  const split = colours.length === 1 ? parseColours(colours[0] ?? '') : [];
+  const fits = (choice: PartChoice) => filamentCount(library, withColours(choice, split)) >= split.length;
+  return split.length > 1 && parts.some((one) => defaultPlate(library, one) && fits(one)) ? split : colours;
+}
+
+/** A product's parts in the colours of a line. They go to the parts without any of their own, or to all if each has some. */
+export function inColours<T extends PartChoice>(library: Library, parts: readonly T[], given: Colours): T[] {
+  const open = given.length === 0 ? [] : lowestBy(parts, ({ colour }) => Number(colour !== null));
+  const colours = splitFor(library, open, given);
+  return parts.map((choice) => (open.includes(choice) ? withColours(choice, colours) : choice));
+}
+
+/** A product's parts, once for each colour in which it is sold. */
+export const inEachColour = (library: Library, { parts, colours }: Product): Product['parts'][] =>
+  colours.length > 0 ? colours.map((colour) => inColours(library, parts, [colour])) : [parts];
+
+/**
+ * Returns a function that keeps a filament off the colours that would pass for its own, but in which the part is sold
+ * separately. Galaxy Black will do for Black, unless the part is sold in both.
+ * @param products those that have the part, or more
+ */
+export function keptApart(part: Id, products: Iterable<Product>) {
+  const sold = [...products].flatMap(({ retired, parts, colours }) =>
+    parts.flatMap((one) =>
+      retired || one.part !== part ? [] : [...colours.flatMap(parseColours), ...coloursOf(one)],
+    ),
+  );
+  const names = distinct(sold.flatMap((colour) => (colour === null ? [] : normalizeColour(colour)))).sort();
+  return <T extends Wanted>({ otherColours: _, ...entry }: T) => {
+    const { colour } = entry;
+    if (colour === null || !names.includes(normalizeColour(colour))) return entry;
+    const otherColours = names.filter(
+      (name) =>
+        name !== normalizeColour(colour) && colourMatches(colour, { colour: name, hex: colourHex(name) }),
+    );
+    return otherColours.length > 0 ? { ...entry, otherColours } : entry;
+  };
+}
+
+/** Accepts the parts that a choice can use. */
+export const usableBy = (
+  library: Library,
+  choice: Choice,
+  anyColour: boolean,
+  products: Iterable<Product>,
+): Filter => suiting(wantedBy(library, choice, anyColour).map(keptApart(choice.part, products)));
+
+/** Whether an item takes any colour, and so must get all its parts from one place to have them alike. */
+export const isUndecided = (library: Library, item: OrderItem, anyColour: boolean): boolean =>
+  item.held.length === 0 &&
+  !(item.colours?.length && item.colours.every(Boolean)) &&
+  wantedBy(library, item, anyColour).some(({ colourRequired }) => !colourRequired);

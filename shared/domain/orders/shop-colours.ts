@@ -1,0 +1,24 @@
+/** Adds to `settings.edit` what its `anyColour` means for the queue. Orders keep the colours that they have fixed. */
+import { edit } from '../handler.ts';
+import { followShop } from '../jobs/colours.ts';
+import { editSettings } from '../settings/handlers.ts';
+import { inIdOrder } from '../text.ts';
+import { colouredAs } from './job-colours.ts';
+import { minimumsIn } from './stock.ts';
+
+export const editShopSettings: typeof editSettings = {
+  ...editSettings,
+  handle(draft, fields, meta) {
+    const { anyColour = draft.settings.anyColour } = fields;
+    const jobs = anyColour === draft.settings.anyColour ? [] : [...draft.openJobs()].sort(inIdOrder);
+    const result = editSettings.handle(draft, fields, meta);
+    for (const job of jobs) {
+      const next = followShop(draft, job);
+      if (next !== job) draft.shift(next);
+      if (job.stockKey === null || job.ownColourRule || job.askedColours.length > 0) continue;
+      const choice = minimumsIn(draft, job.part ?? '').get(job.stockKey)?.choice;
+      if (choice) edit(draft, 'jobs', job.id, { ...colouredAs(draft, job, choice), anyColour });
+    }
+    return result;
+  },
+};
