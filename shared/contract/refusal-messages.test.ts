@@ -102,6 +102,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   fileInUse: { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } },
   fileNeeded: { code: 'fileNeeded', params: { name: 'lid.gcode', by: 'order', user: 'Ada' } },
   orderState: { code: 'orderState', params: { order: 'O-1', state: 'delivered' } },
+  notQuote: { code: 'notQuote', params: { order: 'O-1' } },
+  quoteExpired: { code: 'quoteExpired', params: { order: 'O-1' } },
   noSuchLine: { code: 'noSuchLine', params: { line: 3 } },
   duplicateExternalId: { code: 'duplicateExternalId', params: { order: 'O-1' } },
   duplicateSku: { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } },

@@ -124,6 +124,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   fileInUse: ({ t }, { name, job }) => t('refusals.fileInUse', { name, job }),
   fileNeeded: ({ t }, { name, by, user }) => t(`refusals.fileNeeded.${by}`, { name, user }),
   orderState: ({ t }, { order, state }) => t(`refusals.orderState.${state}`, { order }),
+  notQuote: ({ t }, params) => t('refusals.notQuote', params),
+  quoteExpired: ({ t }, params) => t('refusals.quoteExpired', params),
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),

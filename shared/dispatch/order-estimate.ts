@@ -58,12 +58,17 @@ export type Estimated = OrderEstimate | Readonly<{ ok: false; refusal: Refusal }
 /** The log index for the trial command. The index orders the queue, so this is greater than any real one. */
 const NEXT_INDEX = 2 ** 40;
 
-/** Changes nothing, and yields often so that the caller can run it in time slices. */
+/** A quote is estimated as if it were accepted now. Changes nothing, and yields often so that the caller can run it in time slices. */
 export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Estimated> {
   const shop = new ShopOverlay(input.shop);
   const answer = run(shop, change, input);
   if (!answer.ok) return answer;
-  // A quote is for the slices that wait for a person's approval.
+  if (shop.orders.get(answer.id)?.state === 'quote') {
+    run(shop, { type: 'order.edit', id: answer.id, expiresAt: null }, input);
+    const accepted = run(shop, { type: 'order.accept', id: answer.id }, input);
+    if (!accepted.ok) return accepted;
+  }
+  // An estimate is for the slices that wait for a person's approval.
   for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
     if (toSlice) run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
   const order = shop.orders.get(answer.id);

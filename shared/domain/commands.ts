@@ -36,7 +36,14 @@ import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { recordCommands, refillPrinter } from './ejection/handlers.ts';
-import { cancelOrder, createOrder, deliverOrder, editOrder, requeueOrder } from './orders/handlers.ts';
+import {
+  acceptQuote,
+  cancelOrder,
+  createOrder,
+  deliverOrder,
+  editOrder,
+  requeueOrder,
+} from './orders/handlers.ts';
 import { createProduct, editProduct, restoreProduct, retireProduct } from './orders/product-handlers.ts';
 import { importOrder, importPart, importProduct } from './orders/imports.ts';
 import { moveJob } from './jobs/queue.ts';
@@ -160,6 +167,7 @@ export const COMMANDS = {
   'print.accept': acceptPrint,
   'order.create': createOrder,
   'order.edit': editOrder,
+  'order.accept': acceptQuote,
   'order.requeue': requeueOrder,
   'order.reject': rejectOrderParts,
   'order.deliver': deliverOrder,

@@ -133,6 +133,8 @@ export type Refusal =
   /** `user` is the customer of an order, or the name of a product. */
   | RefusalOf<'fileNeeded', { name: string; by: 'order' | 'product'; user: string }>
   /** The command is not possible while the order is in this state. */
+  | RefusalOf<'notQuote', { order: Id }>
+  | RefusalOf<'quoteExpired', { order: Id }>
   | RefusalOf<'orderState', { order: Id; state: OrderState }>
   | RefusalOf<'noSuchLine', { line: number }>
   | RefusalOf<'duplicateExternalId', { order: Id }>

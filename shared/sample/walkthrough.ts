@@ -286,9 +286,15 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('order.reject', ORDER, { parts: 1, reason: 'Cracked' }, 'Take back a part that was returned.'),
   create(
     'order.create',
-    { customer: 'Ada Lovelace', dueAt: 1_800_000_000_000, lines: [{ ...clip, colour: 'Red', quantity: 8 }] },
-    'Order eight of a part in red.',
+    {
+      customer: 'Ada Lovelace',
+      dueAt: 1_800_000_000_000,
+      lines: [{ ...clip, colour: 'Red', quantity: 8 }],
+      quote: true,
+    },
+    'Quote for eight of a part in red.',
   ),
+  step('order.accept', 'O-0002', {}, 'Accept the quote.'),
   step('print.accept', 'P-0001', {}, 'Rejected: only a print for an order can be accepted for it.'),
   step('order.cancel', 'O-0002', {}, 'Cancel that order.'),
   create(

@@ -4,7 +4,7 @@ import { fileIdsIn } from '../domain/parts/schema.ts';
 import type { Order, Part, Product, State } from '../domain/model.ts';
 import { leadsToCurrent } from '../domain/orders/imports.ts';
 import type { Id } from '../domain/text.ts';
-import { isActive } from '../domain/orders/schema.ts';
+import { isClosed } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 export type OrderRecord = Readonly<{
@@ -16,7 +16,7 @@ export type OrderRecord = Readonly<{
 
 /** `withoutHistory` drops them before the upload, so the only sign is a count that is exactly at its limit. */
 export const mayLackOldOrders = (file: State) =>
-  [...file.orders.values()].filter((order) => !isActive(order)).length === MAX_CLOSED_ORDERS;
+  [...file.orders.values()].filter(isClosed).length === MAX_CLOSED_ORDERS;
 
 /** Far more merges than one part goes through. A file may have a cycle of them. */
 const MAX_MERGES = 100;

@@ -58,6 +58,10 @@ export function addOrderCommands(program: Command, context: CliContext): void {
   }).addHelpText('after', EXAMPLES);
 
   const action = actionsOn(orders, context, byId(StoredOrder));
+  action('order.accept', {
+    description: 'Turn a quote into an order.',
+    message: ({ id }) => `Quote ${id} is accepted.`,
+  });
   action('order.deliver', { message: ({ id }) => `Order ${id} is delivered.` });
   action('order.reject', {
     description: "Write off an order's bad parts, and replace them.",

@@ -162,7 +162,7 @@ export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
   app.post('/api/v2/orders/:id/estimate', {
     config: { permission: 'jobs.manage' },
     schema: {
-      summary: 'Estimate a change to an order.',
+      summary: 'Estimate a change to an order, or a quote as if it were accepted now.',
       description,
       params: IdParams,
       querystring: ReadQuery,

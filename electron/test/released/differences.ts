@@ -145,14 +145,24 @@ const ROWS = [
 
 const AREA_EDGES = ['FromX', 'ToX', 'FromY', 'ToY'].map((edge) => `clears${edge}Mm`);
 
+const ADJUSTMENTS = ['setupCents', 'discountCents', 'refundedCents'];
+const TERMS = ['currency', 'feeCents', 'taxPercent', 'leadDays', 'expiresAt'];
+const SALES_FIELDS = [...ADJUSTMENTS, ...TERMS, 'labourMinutes', 'labourRateCents', 'storeFees'];
+
 const AFTER_12: Differences = {
   counters: [newPositions],
   // The fixtures have sign-in on, and their tokens are the owner's.
-  settings: [set('v1Enabled', false), set('approvalWaived', false)],
+  settings: [
+    set('labourRateCents', null),
+    set('storeFees', []),
+    set('taxPercent', 0),
+    set('v1Enabled', false),
+    set('approvalWaived', false),
+  ],
   tokens: [set('person', null)],
   // `migrate-owners.test.ts` checks whose they become.
   filaments: [set('ordered', null)],
-  products: [set('boughtParts', [])],
+  products: [set('boughtParts', []), set('labourMinutes', 0)],
   parts: [set('bought', null), unchecked('submittedBy')],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
@@ -166,6 +176,7 @@ const AFTER_12: Differences = {
     'bought',
     'boughtParts',
     'ordered',
+    ...SALES_FIELDS,
   ].map((field) => unchecked(`changes.after.${field}`)),
   journals: ROWS,
   ledgers: [...ROWS, set('openingDoubts', []), unchecked('openingWeighing.includes'), andMore],
@@ -201,6 +212,9 @@ const AFTER_12: Differences = {
     ...['fixedCost', 'toSlice'].map((field) => unchecked(`items.${field}`)),
     set('rejects', []),
     set('deliveredParts', []),
+    ...ADJUSTMENTS.map((field) => set(field, 0)),
+    ...TERMS.map((field) => set(field, null)),
+    set('fixedCharges', { labour: [], feeCents: null }),
   ],
   jobs: [set('coveredParts', 0), set('coveredBy', [])],
 };

@@ -168,6 +168,8 @@ const CASES: {
   fileInUse: [[job, { code: 'fileInUse', params: { name: 'lid.gcode', job: 'J-1' } }, null]],
   fileNeeded: [[job, { code: 'fileNeeded', params: { name: 'lid.gcode', by: 'order', user: 'Ada' } }, null]],
   orderState: [[job, { code: 'orderState', params: { order: 'O-1', state: 'delivered' } }, null]],
+  notQuote: [[job, { code: 'notQuote', params: { order: 'O-1' } }, null]],
+  quoteExpired: [[job, { code: 'quoteExpired', params: { order: 'O-1' } }, null]],
   noSuchLine: [[job, { code: 'noSuchLine', params: { line: 3 } }, null]],
   duplicateExternalId: [
     [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],

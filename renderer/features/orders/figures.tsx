@@ -1,5 +1,5 @@
 /** An order's figures, as the list and the page show them. */
-import { CircleCheck, CircleSlash, Clock, PackageCheck } from 'lucide-react';
+import { CircleCheck, CircleSlash, Clock, FileText, PackageCheck } from 'lucide-react';
 import type { OrderState } from '#shared/domain/orders/schema.ts';
 import type { Amount, PartCounts } from '#shared/domain/orders/summary.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -31,7 +31,13 @@ export function Money({ amount: { cents, complete }, bound = '≥' }: MoneyProps
   );
 }
 
-const ICONS = { open: Clock, ready: PackageCheck, delivered: CircleCheck, cancelled: CircleSlash } as const;
+const ICONS = {
+  quote: FileText,
+  open: Clock,
+  ready: PackageCheck,
+  delivered: CircleCheck,
+  cancelled: CircleSlash,
+} as const;
 
 export function OrderBadge({ state }: Readonly<{ state: OrderState }>) {
   const { t } = useTranslator();

@@ -22,10 +22,17 @@ export const countOrders = (orders: Shop['orders'], state: OrderState) =>
 /** Returns a function that summarises each order once for this state of the shop. */
 export const summariesOf = weakMemo((shop: Shop) => weakMemo((order: Order) => summariseOrder(shop, order)));
 
-const RANKS: Readonly<Record<OrderState, number>> = { ready: 0, open: 1, delivered: 2, cancelled: 2 };
+const RANKS: Readonly<Record<OrderState, number>> = {
+  ready: 0,
+  open: 1,
+  quote: 2,
+  delivered: 3,
+  cancelled: 3,
+};
 const NEVER = Number.MAX_SAFE_INTEGER;
 
-function placeOf({ state, dueAt, deliveredAt, cancelledAt }: Order): number {
+function placeOf({ state, dueAt, deliveredAt, cancelledAt, createdAt }: Order): number {
+  if (state === 'quote') return -createdAt;
   if (state === 'delivered') return -(deliveredAt ?? 0);
   return state === 'cancelled' ? -(cancelledAt ?? 0) : (dueAt ?? NEVER);
 }

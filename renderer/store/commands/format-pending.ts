@@ -65,6 +65,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
       return t('maintenance.pending');
     case 'order.create':
     case 'order.edit':
+    case 'order.accept':
     case 'order.requeue':
     case 'order.deliver':
     case 'order.cancel':

@@ -18,7 +18,7 @@ import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
 import { isUndecided } from './colours.ts';
 import { findOwnedJob } from './cost.ts';
 import { endJob, isLive, liveJobs, sizeJob } from './jobs.ts';
-import { neededParts, type Order, type OrderItem } from './schema.ts';
+import { isOrdered, neededParts, type Order, type OrderItem } from './schema.ts';
 import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
@@ -149,7 +149,7 @@ export function coverPart(
 function filledBy({ parts, goodParts, coveredParts }: Job, claim: ItemClaim | undefined): number {
   if (claim === undefined)
     return goodParts + coveredParts > 0 ? Math.min(parts ?? 0, goodParts + coveredParts) : 0;
-  return claim.order.state === 'cancelled' ? 0 : claim.item.wanted;
+  return isOrdered(claim.order) ? claim.item.wanted : 0;
 }
 
 function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {

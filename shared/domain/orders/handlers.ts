@@ -1,5 +1,6 @@
 /** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
 import { z } from 'zod';
+import { DAY_MS } from '../../lib/time.ts';
 import { actorCan, needsApproval } from '../access/actor.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import {
@@ -19,12 +20,22 @@ import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, Note } from '../text.ts';
+import { withCurrentPart } from './choices.ts';
 import { supplyItem, trySupplyItem } from './supply.ts';
 import { liveJobs } from './jobs.ts';
 import { byPart, bySku } from '../state/keys.ts';
 import { findByExternalId } from './lookup.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
-import { isActive, neededParts, type Order, orderFields, type OrderItem } from './schema.ts';
+import {
+  isActive,
+  isClosed,
+  isExpired,
+  neededParts,
+  type Order,
+  orderFields,
+  type OrderItem,
+  QUOTE_DAYS,
+} from './schema.ts';
 
 const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
 
@@ -42,7 +53,7 @@ export function supplyOrder(
 ): CommandResult {
   const items: OrderItem[] = [];
   for (const [position, item] of order.items.entries()) {
-    const isRaised = item.wanted > (before[position]?.wanted ?? 0);
+    const isRaised = order.state !== 'quote' && item.wanted > (before[position]?.wanted ?? 0);
     const supplied = isRaised ? supplyItem(draft, order, item, meta) : item;
     if (isResult(supplied)) return supplied;
     items.push(supplied);
@@ -57,9 +68,17 @@ export const createOrder = command(
     summary:
       'Add an order, take its parts from stock and queue jobs for the rest. If an order has its `externalId`, answer with that one and change nothing.',
   },
-  createSchema(orderFields).extend({ lines: NewLines }),
-  (draft, { id: requestedId, lines, ...fields }, meta) => {
-    if (fields.externalId !== null && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+  createSchema(orderFields).extend({
+    lines: NewLines,
+    quote: z
+      .boolean()
+      .optional()
+      .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
+  }),
+  (draft, { id: requestedId, lines, quote, ...fields }, meta) => {
+    const { externalId, discountCents, refundedCents, feeCents } = fields;
+    const isShops = externalId !== null || Boolean(quote || discountCents || refundedCents || feeCents);
+    if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);
     if (requestedId !== undefined && draft.isTaken('orders', requestedId))
@@ -71,6 +90,11 @@ export const createOrder = command(
     const order = newRecord(orderFields, {
       ...fields,
       ...contents,
+      ...(quote && {
+        state: 'quote' as const,
+        expiresAt: fields.expiresAt ?? meta.at + QUOTE_DAYS * DAY_MS,
+        taxPercent: fields.taxPercent ?? draft.settings.taxPercent,
+      }),
       id: requestedId ?? draft.newId('orders'),
       submittedBy: principal && 'id' in principal ? principal.id : null,
       needsApproval: needsApproval(draft, meta),
@@ -100,7 +124,7 @@ const quantitiesOf = ({ lines }: Order) => lines.map(({ id, quantity }) => [id, 
 
 /** Replaces an order with its edited version, and passes the changes on to its jobs. */
 export function updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): CommandResult {
-  if (!isActive(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
+  if (isClosed(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
   const { id, customer, dueAt, priority, externalId } = edited;
   const other = findByExternalId(draft, externalId);
   if (other !== undefined && other.id !== id)
@@ -157,8 +181,9 @@ export const cancelOrder = command(
     declineReason: Note.optional().meta({ description: "Declines a submitter's order. It may be empty." }),
   }),
   (draft, { id, stopPrints, declineReason = null }, meta) => {
-    const order = activeOrder(draft, id);
-    if (isResult(order)) return order;
+    const order = draft.get('orders', id);
+    if (order === undefined) return notFound('orders', id);
+    if (isClosed(order)) return wrongState(order);
     const jobs = order.items.flatMap((item) =>
       item.jobs.flatMap((job) => draft.getLiveOrArchived('jobs', job) ?? []),
     );
@@ -170,6 +195,30 @@ export const cancelOrder = command(
       if (!result.ok) return result;
     }
     return accept(id);
+  },
+);
+
+export const acceptQuote = command(
+  {
+    permission: 'jobs.manage',
+    summary:
+      'Turn a quote into an order at the quoted prices. For one that has expired, edit `expiresAt` first.',
+    sets: ['orders.state'],
+  },
+  ById,
+  (draft, { id }, meta) => {
+    const quote = draft.get('orders', id);
+    if (quote === undefined) return notFound('orders', id);
+    if (quote.state !== 'quote') return refuse({ code: 'notQuote', params: { order: id } });
+    if (isExpired(quote, meta.at)) return refuse({ code: 'quoteExpired', params: { order: id } });
+    const dueAt = quote.dueAt ?? (quote.leadDays === null ? null : meta.at + quote.leadDays * DAY_MS);
+    // Parts may have been merged, and products added, since it was made.
+    const items = quote.items.map((item) => withCurrentPart(draft, item));
+    const order: Order = { ...quote, state: 'open', dueAt, items };
+    draft.put('orders', order);
+    const result = supplyOrder(draft, order, meta);
+    if (result.ok) resolveSkusOf(draft, draft.get('orders', id) ?? order, meta);
+    return result;
   },
 );
 

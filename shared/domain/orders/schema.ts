@@ -4,13 +4,15 @@ import { input, managed, type RecordOf } from '../fields.ts';
 import { BoughtQuantity, DeliveredPart } from '../parts/bought-schema.ts';
 import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
-import { Count, Parts, Price, Priority, StockCount, Timestamp } from '../quantities.ts';
+import { Count, Currency, Parts, Percent, Price, Priority, StockCount, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
 
-export const ORDER_STATES = ['open', 'ready', 'delivered', 'cancelled'] as const;
+export const ORDER_STATES = ['quote', 'open', 'ready', 'delivered', 'cancelled'] as const;
 export type OrderState = (typeof ORDER_STATES)[number];
 
 export const MAX_ORDER_LINES = 1_000;
+/** How long a quote is valid, unless it says otherwise. */
+export const QUOTE_DAYS = 30;
 export const MAX_PRODUCT_PARTS = 20;
 export const MAX_SKU = 80;
 
@@ -84,11 +86,18 @@ const OrderSource = z.object({
   paidAt: z.number(),
   customer: z.string(),
   lines: z.array(SeenLine),
+  paymentChecksum: z.string().optional(),
   readyWrittenBack: z
     .boolean()
     .meta({ description: 'Whether the store has been told that the parts are ready.' }),
 });
 export type OrderSource = z.output<typeof OrderSource>;
+
+export const FixedCharges = z.object({
+  labour: z.array(z.object({ line: Count, cents: Count })).max(MAX_ORDER_LINES),
+  feeCents: Count.nullable(),
+});
+export const NO_FIXED_CHARGES: z.output<typeof FixedCharges> = { labour: [], feeCents: null };
 
 const Moment = z.number().nullable().default(null);
 
@@ -105,6 +114,41 @@ export const orderFields = {
   }),
   priority: input(Priority.default(0), { csv: ['Priority'] }),
   note: input(Note.default(''), { csv: ['Note'] }),
+  currency: input(Currency.nullable().default(null), {
+    description: "Of its prices and fees. Null for the shop's.",
+  }),
+  setupCents: input(Price.default(0), {
+    unit: 'cents',
+    description: 'A set-up fee, which the customer pays on top of the lines.',
+    csv: ['Set-up fee'],
+  }),
+  discountCents: input(z.int().min(-1e9).max(1e9, 'is too high').default(0), {
+    unit: 'cents',
+    description:
+      'Off the whole order. It is negative if more was paid than the rounded unit prices add up to.',
+    csv: ['Discount'],
+  }),
+  refundedCents: input(Price.default(0), {
+    unit: 'cents',
+    description: 'Paid back, apart from units that were taken off the lines.',
+    csv: ['Refunded'],
+  }),
+  feeCents: input(Price.nullable().default(null), {
+    unit: 'cents',
+    description: 'What the store kept. If null, it follows the setting `storeFees`.',
+    csv: ['Store fees'],
+  }),
+  taxPercent: input(Percent.nullable().default(null), {
+    description: "Added on a printed quote, and no part of the price. A quote starts with the shop's.",
+  }),
+  leadDays: input(Count.max(365, 'must be at most 365').nullable().default(null), {
+    description: 'Of a quote: without `dueAt`, it is due this many days after it is accepted.',
+  }),
+  expiresAt: input(Timestamp.nullable().default(null), {
+    unit: 'epochMs',
+    deadline: true,
+    description: 'Of a quote, in epoch milliseconds. By default, 30 days after it is made.',
+  }),
   /** Commands set this through `resolveLines`. */
   lines: managed(z.array(OrderLine)),
   items: managed(z.array(OrderItem).default([]), {
@@ -144,6 +188,10 @@ export const orderFields = {
     csv: ['Delivered (UTC)'],
     exportOnly: true,
   }),
+  fixedCharges: managed(FixedCharges.default(NO_FIXED_CHARGES), {
+    description: 'The labour and fees that were known at delivery, and so no longer follow the settings.',
+    derived: true,
+  }),
   cancelledAt: managed(Moment, { unit: 'epochMs', description: 'In epoch milliseconds.' }),
   declineReason: managed(z.string().nullable().default(null), {
     description: 'Null unless it was cancelled by declining it. Its submitter can see it.',
@@ -163,6 +211,10 @@ export const productFields = {
   minimumStock: input(StockCount.default(0), {
     description: 'Jobs of the lowest priority keep parts for this many in stock, in each of its colours.',
     csv: ['Minimum stock'],
+  }),
+  labourMinutes: input(Count.max(100_000, 'must be at most 100000').default(0), {
+    description: 'The work by hand that one takes, such as cleaning, assembly and packing.',
+    csv: ['Labour (minutes)', 'labor (minutes)'],
   }),
   aliases: input(z.array(Sku).max(100, 'must be at most 100').default([]), {
     description: 'Other SKUs that mean this product.',
@@ -192,6 +244,16 @@ export type Product = RecordOf<typeof productFields>;
 /** Whether the order is still in the shop: open or ready. */
 export const isActive = ({ state }: Pick<Order, 'state'>) => state === 'open' || state === 'ready';
 
+/** Whether it is delivered or cancelled. A quote is neither active nor closed. */
+export const isClosed = ({ state }: Pick<Order, 'state'>) => state === 'delivered' || state === 'cancelled';
+
+/** Whether the shop owes or owed its parts. */
+export const isOrdered = ({ state }: Pick<Order, 'state'>) => state !== 'quote' && state !== 'cancelled';
+
+/** @param now epoch milliseconds */
+export const isExpired = ({ state, expiresAt }: Pick<Order, 'state' | 'expiresAt'>, now: number) =>
+  state === 'quote' && expiresAt !== null && expiresAt < now;
+
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>
   line.sku !== null && line.product === null;
 
@@ -199,7 +261,7 @@ export const goodPartsOf = ({ held }: OrderItem) => sumBy(held, 'quantity');
 
 /** The parts that the order still lacks. Negative if it has too many. */
 export const neededParts = ({ state }: Pick<Order, 'state'>, item: OrderItem) =>
-  (state === 'cancelled' ? 0 : item.wanted) - goodPartsOf(item);
+  (isOrdered({ state }) ? item.wanted : 0) - goodPartsOf(item);
 
 type Jobs = Readonly<{ jobs: ReadonlyMap<string, Readonly<{ completedAt: number | null }>> }>;
 

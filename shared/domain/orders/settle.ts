@@ -22,6 +22,7 @@ import { coverPart, type ItemEdits, startedPlates } from './cover.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
+  isOrdered,
   neededParts,
   NO_FIXED_COST,
   type Order,
@@ -165,7 +166,7 @@ const lacksParts = (order: Order) =>
 function updateState(draft: Draft, id: Id, before: Order | undefined, at: number, isUndo: boolean): void {
   const order = draft.get('orders', id) as Order;
   const { state, items, readyAt, deliveredAt } = order;
-  if (state === 'cancelled') edit(draft, 'orders', id, { readyAt: null });
+  if (!isOrdered(order)) edit(draft, 'orders', id, { readyAt: null });
   else if (lacksParts(order)) edit(draft, 'orders', id, { state: 'open', readyAt: null });
   else if (state === 'delivered')
     edit(draft, 'orders', id, {

@@ -98,6 +98,8 @@ const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
 function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] {
   const needed = neededParts(order, item);
   const [job] = openJobsOf(shop, item);
+  // Only an estimate knows what a quote would take.
+  if (order.state === 'quote') return [UNKNOWN];
   if (needed <= 0) return [costSoFar(shop, item)];
   if (job === undefined) return [costSoFar(shop, item), UNKNOWN];
   const { printed = 0, printCost = NO_COST } = findPart(shop, item.part) ?? {};

@@ -16,7 +16,7 @@ import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers
 import { bySku } from '../state/keys.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
-import { hasUnknownSku, isActive, type Order, type Product } from './schema.ts';
+import { hasUnknownSku, isActive, isOrdered, type Order, type Product } from './schema.ts';
 import { withdrawStock } from './booking.ts';
 import { retireIfBought } from './bought.ts';
 import { setRejects } from './rejects.ts';
@@ -66,7 +66,7 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   if (before.state === 'delivered' && order.state !== 'ready')
     return refuse({ code: 'orderState', params: { order: id, state: order.state } });
   const restored = { ...order, ...before, ...withLines(order.items, before.lines ?? order.lines) };
-  const isReopened = order.state === 'cancelled' && isActive(restored);
+  const isReopened = !isOrdered(order) && isActive(restored);
   const result = isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, order, restored, meta);
   const stored = draft.get('orders', id);
   // A product may have been added in the meantime.

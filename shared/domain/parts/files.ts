@@ -12,11 +12,11 @@ import {
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Entities } from '../model.ts';
-import { isActive } from '../orders/schema.ts';
+import { isClosed } from '../orders/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byFile, byPart } from '../state/keys.ts';
+import { byFile, byPart, byQuotedPart } from '../state/keys.ts';
 import { Id, inIdOrder } from '../text.ts';
 import { putPlate, withoutSlice } from './handlers.ts';
 import { partName, platePartName } from './name.ts';
@@ -152,7 +152,9 @@ export const deleteFile = command(
       {
         jobs,
         prints: jobs.flatMap((job) => [...draft.printsOf(job.id)]),
-        orders: keys.flatMap((key) => draft.find('orders', key)),
+        orders: [...keys, ...parts.map((part) => byQuotedPart(part.id))].flatMap((key) =>
+          draft.find('orders', key),
+        ),
         products: keys.flatMap((key) => draft.find('products', key)),
         printers: [...draft.all('printers')],
       },
@@ -244,7 +246,7 @@ export function checkDeletable(
       return { code: 'fileInUse', params: { name, job: job.id } };
   }
   for (const order of orders.values())
-    if (isActive(order) && order.items.some((item) => item.wanted > 0 && needsFile(item)))
+    if (!isClosed(order) && order.items.some((item) => item.wanted > 0 && needsFile(item)))
       return { code: 'fileNeeded', params: { name, by: 'order', user: order.customer } };
   for (const product of products.values())
     if (!product.retired && product.parts.some((choice) => needsFile(choice)))

@@ -1,13 +1,17 @@
 import { z } from 'zod';
 import { WeeklyHours } from '../dispatch/schema.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
-import { Price, Watts } from '../quantities.ts';
+import { Currency, Percent, Price, Watts } from '../quantities.ts';
 
 /**
  * An IANA time zone name. Only its syntax is checked, because every workstation must accept the same commands and
  * their runtimes may know different zones.
  */
 export const TimeZone = z.string().regex(/^[\w+:/-]{1,64}$/, 'must be a time zone like America/Chicago');
+
+/** An order from one of these has the name and a colon at the start of its external id. */
+export const FEE_STORES = ['shopify', 'etsy', 'woocommerce'] as const;
+const StoreFee = z.object({ store: z.enum(FEE_STORES), percent: Percent, perOrderCents: Price });
 
 /** Every setting needs a default. */
 export const settingsFields = {
@@ -45,15 +49,9 @@ export const settingsFields = {
   failureLimit: input(z.int().min(0).max(100).default(2), {
     description: 'A printer gets no automatic starts after this many failures in a row. 0 means no limit.',
   }),
-  currency: input(
-    z
-      .string()
-      .regex(/^[A-Z]{3}$/, 'must be a currency code like USD')
-      .default('EUR'),
-    {
-      description: 'ISO 4217 code for all prices. Changing it converts nothing.',
-    },
-  ),
+  currency: input(Currency.default('EUR'), {
+    description: 'ISO 4217 code for all prices. Changing it converts nothing.',
+  }),
   hourlyRateCents: input(Price.nullable().default(null), {
     description: 'Cost of one hour of printing, for printers without their own. Null if unknown.',
   }),
@@ -66,6 +64,13 @@ export const settingsFields = {
   markupPercent: input(z.int().min(0).max(100_000).default(100), {
     description: 'What a suggested price adds to the cost. 100 doubles it.',
   }),
+  labourRateCents: input(Price.nullable().default(null), {
+    description: 'Cost of one hour of the work that products take. Null if unknown.',
+  }),
+  storeFees: input(z.array(StoreFee).max(FEE_STORES.length).default([]), {
+    description: 'What each kind of store keeps of an order. The fees of one that is not listed are unknown.',
+  }),
+  taxPercent: input(Percent.default(0), { description: 'What a new quote adds to its price.' }),
   v1Enabled: input(z.boolean().default(true), {
     description:
       'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential. Turning on sign-in turns it off.',

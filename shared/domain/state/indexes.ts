@@ -18,7 +18,7 @@ import type {
   Print,
   TableName,
 } from '../model.ts';
-import { isActive } from '../orders/schema.ts';
+import { isClosed } from '../orders/schema.ts';
 import { reservationsOf } from '../prints/schema.ts';
 import type { Id } from '../text.ts';
 
@@ -34,7 +34,7 @@ export function completionOf(record: Job | Order | null | undefined): Completion
   const { id } = record;
   if ('status' in record) return isFinished(record) ? { id, at: record.completedAt ?? 0 } : null;
   const at = record.state === 'cancelled' ? record.cancelledAt : record.deliveredAt;
-  return isActive(record) ? null : { id, at: at ?? 0 };
+  return isClosed(record) ? { id, at: at ?? 0 } : null;
 }
 
 /** The ids of those records that are finished, oldest first. */

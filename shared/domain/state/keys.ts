@@ -15,6 +15,8 @@ export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 export const byPart = (part: Id) => `part/${part}`;
 /** Finds the open and ready orders that wait for a part to be sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
+/** Finds the quotes for a part. */
+export const byQuotedPart = (part: Id) => `quoted/${part}`;
 /** Finds the parts that have a plate in a file, or have it as their model. */
 export const byFile = (file: Id) => `file/${file}`;
 
@@ -26,6 +28,7 @@ const NONE: readonly string[] = [];
 function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
   if (order.source) keys.push(bySource(order.source.store, order.source.ref));
+  if (order.state === 'quote') keys.push(...order.items.map(({ part }) => byQuotedPart(part)));
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
   for (const { part, toSlice } of order.items.filter(({ wanted }) => wanted > 0)) {

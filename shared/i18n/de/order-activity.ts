@@ -15,6 +15,7 @@ export const orderActivity: Translation<typeof english> = {
   phrases: {
     'order.create': 'eine Bestellung für {{name}} angelegt',
     'order.edit': 'die Bestellung für {{name}} bearbeitet',
+    'order.accept': 'das Angebot für {{name}} angenommen',
     'order.requeue': 'die fehlenden Teile der Bestellung für {{name}} eingereiht',
     'order.reject': 'Teile der Bestellung für {{name}} aussortiert',
     'order.deliver': 'die Bestellung für {{name}} ausgeliefert',

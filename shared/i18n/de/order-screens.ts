@@ -34,7 +34,13 @@ export const orderScreens: Translation<typeof english> = {
     filament: 'Filament fehlt',
     blocked: 'Nicht druckbar',
   },
-  states: { open: 'Offen', ready: 'Bereit', delivered: 'Geliefert', cancelled: 'Storniert' },
+  states: {
+    quote: 'Angebot',
+    open: 'Offen',
+    ready: 'Bereit',
+    delivered: 'Geliefert',
+    cancelled: 'Storniert',
+  },
   columns: {
     order: 'Bestellung',
     state: 'Status',

@@ -110,7 +110,10 @@ export const refusals: Translation<typeof english> = {
     order: 'Die Datei {{name}} wird noch für eine Bestellung von {{user}} gebraucht.',
     product: 'Die Datei {{name}} wird noch für das Produkt {{user}} gebraucht.',
   },
+  notQuote: '{{order}} ist kein Angebot mehr.',
+  quoteExpired: 'Das Angebot {{order}} ist abgelaufen und muss zuerst verlängert werden.',
   orderState: {
+    quote: '{{order}} ist ein Angebot und noch nicht angenommen.',
     open: 'Der Bestellung {{order}} fehlen noch Teile.',
     ready: 'Die Bestellung {{order}} ist bereit.',
     delivered: 'Die Bestellung {{order}} wurde bereits ausgeliefert.',

@@ -13,6 +13,7 @@ export const orderActivity = {
   phrases: {
     'order.create': 'added an order for {{name}}',
     'order.edit': 'edited the order for {{name}}',
+    'order.accept': 'accepted the quote for {{name}}',
     'order.requeue': 'queued the missing parts of the order for {{name}}',
     'order.reject': 'rejected parts of the order for {{name}}',
     'order.deliver': 'delivered the order for {{name}}',

@@ -32,7 +32,7 @@ export const orderScreens = {
     filament: 'Short of filament',
     blocked: 'Cannot print',
   },
-  states: { open: 'Open', ready: 'Ready', delivered: 'Delivered', cancelled: 'Cancelled' },
+  states: { quote: 'Quote', open: 'Open', ready: 'Ready', delivered: 'Delivered', cancelled: 'Cancelled' },
   columns: {
     order: 'Order',
     state: 'Status',

@@ -97,7 +97,10 @@ export const refusals = {
     order: 'The file {{name}} cannot be deleted because an order for {{user}} needs it.',
     product: 'The file {{name}} cannot be deleted because the product {{user}} needs it.',
   },
+  notQuote: '{{order}} is no longer a quote.',
+  quoteExpired: 'Quote {{order}} has expired. Renew it first.',
   orderState: {
+    quote: '{{order}} is a quote, and has not been accepted.',
     open: 'Order {{order}} is still waiting for parts.',
     ready: 'Order {{order}} is ready.',
     delivered: 'Order {{order}} has been delivered.',

@@ -19,6 +19,10 @@ vi.mock('../../domain/orders/schema.ts', async (importOriginal) => {
 const WITHOUT_OWN_COLUMN = [
   'externalId',
   'priority',
+  'currency',
+  'taxPercent',
+  'leadDays',
+  'expiresAt',
   'lines',
   'items',
   'rejects',
@@ -26,6 +30,7 @@ const WITHOUT_OWN_COLUMN = [
   'submittedBy',
   'needsApproval',
   'readyAt',
+  'fixedCharges',
   'cancelledAt',
   'declineReason',
 ];

@@ -34,7 +34,7 @@ function columnsOf(currency: string): Cells {
     Quantity: ({ part }) => part.line.quantity,
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),
-    Currency: () => currency,
+    Currency: ({ order }) => order.currency ?? currency,
     // The number of parts is unknown while the SKU is.
     Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
     'Good parts': ({ part }) => part.good,

@@ -21,7 +21,7 @@ const STATUS_WORDS = {
     'partially fulfilled, in progress, scheduled, offen, bezahlt, in bearbeitung',
   pending: 'pending',
   unpaid:
-    'unpaid, due, overdue, expired, failed, pending payment, draft, checkout draft, unbezahlt, zahlung ausstehend, ' +
+    'unpaid, quote, due, overdue, expired, failed, pending payment, draft, checkout draft, unbezahlt, zahlung ausstehend, ' +
     'fehlgeschlagen, entwurf',
   held: 'on hold, wartestellung, in wartestellung',
   partlyRefunded: 'partially refunded',
@@ -139,8 +139,10 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   physical: ['Requires shipping', yesNo],
 };
 
-/** The columns of an order's own fields. `externalId` is in the column Order, and order files have no priority. */
-export const FIELD_COLUMNS = columnsFor(omitFields(orderFields, 'externalId', 'priority'));
+/** The columns of an order's own fields. `externalId` is in the column Order, and order files have no priority and no terms of a quote. */
+export const FIELD_COLUMNS = columnsFor(
+  omitFields(orderFields, 'externalId', 'priority', 'currency', 'taxPercent', 'leadDays', 'expiresAt'),
+);
 
 /** The columns of the inputs that `OrderRow` does not name. Their values go to the order as they are. */
 export const OTHER_INPUTS = FIELD_COLUMNS.filter(({ field, computed }) => !computed && !(field in COLUMNS));

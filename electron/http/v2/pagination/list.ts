@@ -93,5 +93,5 @@ function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
 /** Spares a client the empty pages of a scan that cannot find anything, or that the index can replace. */
 function orderSource(shop: State, { externalId, state }: Readonly<Record<string, string | undefined>>) {
   if (externalId !== undefined) return { rows: [findByExternalId(shop, externalId) ?? []].flat() };
-  return state === 'open' || state === 'ready' ? {} : { archive: shop.archive.orders };
+  return state === 'quote' || state === 'open' || state === 'ready' ? {} : { archive: shop.archive.orders };
 }

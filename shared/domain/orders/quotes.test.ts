@@ -1,0 +1,85 @@
+import { expect, it } from 'vitest';
+import { DAY_MS } from '../../lib/time.ts';
+import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
+import { PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
+
+const ACCEPT = { type: 'order.accept', id: 'Q' } as const;
+const quote = (fields: object = {}) => order('Q', [{ sku: 'LID', quantity: 6 }], { quote: true, ...fields });
+
+/** Has three lids in stock. */
+const stocked = () =>
+  new OrderShop().do(product(), order('A', [{ sku: 'LID', quantity: 1 }])).printPlates('J-0001');
+
+it('takes and queues nothing, even when it is edited', () => {
+  const shop = stocked().do(quote());
+  shop.do({
+    type: 'order.edit',
+    id: 'Q',
+    lines: [
+      { id: 1, quantity: 9 },
+      { fileId: BOX, quantity: 2 },
+    ],
+  });
+  expect([shop.stock(), shop.openJobs()]).toEqual([3, []]);
+  expect(shop.order('Q')).toMatchObject({
+    state: 'quote',
+    good: 0,
+    missing: 0,
+    expectedCost: { cents: null },
+  });
+  expect(shop.refusal({ type: 'order.requeue', id: 'Q' })).toMatchObject({ code: 'orderState' });
+});
+
+it('becomes an order at the quoted prices, due after its lead time', () => {
+  const shop = stocked().do(quote({ leadDays: 5 }), { type: 'product.edit', id: 'PD', priceCents: 900 });
+  shop.advance(10 * DAY_MS).do(ACCEPT);
+  expect(shop.order('Q')).toMatchObject({ state: 'open', good: 3, price: { cents: 3_000 } });
+  expect(Math.round(((shop.order('Q').dueAt ?? 0) - shop.now) / DAY_MS)).toBe(5);
+  expect(shop.openJobs()).toMatchObject([{ order: 'Q', parts: 3 }]);
+  expect(shop.refusal(ACCEPT)).toMatchObject({ code: 'notQuote' });
+});
+
+it('gives everything back when the acceptance is undone', () => {
+  const shop = stocked()
+    .do(quote({ leadDays: 5 }), ACCEPT)
+    .undo();
+  expect([shop.stock(), shop.openJobs()]).toEqual([3, []]);
+  expect(shop.order('Q')).toMatchObject({ state: 'quote', dueAt: null });
+  expect(shop.undo().order('Q')).toMatchObject({ state: 'open', good: 3, missing: 0 });
+});
+
+it('cannot be accepted after 30 days, until it is renewed', () => {
+  const shop = stocked()
+    .do(quote())
+    .advance(31 * DAY_MS);
+  expect(shop.refusal(ACCEPT)).toMatchObject({ code: 'quoteExpired' });
+  shop.do({ type: 'order.edit', id: 'Q', expiresAt: shop.now + DAY_MS }, ACCEPT);
+  expect(shop.order('Q').state).toBe('open');
+});
+
+it('is a quote again when its cancellation is undone, and is never archived', () => {
+  const shop = stocked().do(quote(), { type: 'order.cancel', id: 'Q' }).undo().archiveOrders();
+  expect([shop.orders.get('Q')?.state, shop.stock(), shop.openJobs()]).toEqual(['quote', 3, []]);
+});
+
+it('finds a product that was added after it', () => {
+  const shop = new OrderShop().do(quote(), product());
+  expect(shop.openJobs()).toEqual([]);
+  expect(shop.do(ACCEPT).openJobs()).toMatchObject([{ parts: 6 }]);
+});
+
+it('keeps its files in the library', () => {
+  const shop = new OrderShop().do(order('Q', [{ fileId: LID, quantity: 1 }], { quote: true }));
+  expect(shop.refusal({ type: 'file.delete', id: LID })).toMatchObject({ code: 'fileNeeded' });
+});
+
+it("keeps the shop's tax of its day", () => {
+  const shop = stocked().do({ type: 'settings.edit', taxPercent: 8.875 }, quote());
+  expect(shop.do({ type: 'settings.edit', taxPercent: 9 }).order('Q').taxPercent).toBe(8.875);
+});
+
+it.each([{ quote: true }, { refundedCents: 100 }])('refuses %o from a submitter', (fields) => {
+  const shop = sentBy(SUBMITTER, new OrderShop().do(...PEOPLE)).as(SUBMITTER);
+  const command = order('Q', [{ fileId: LID, quantity: 1 }], { id: undefined, ...fields });
+  expect(shop.refusal(command)).toMatchObject({ code: 'forbidden' });
+});
