@@ -159,9 +159,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ...(await both('temperatures', { printer })),
     await rest('GET', '/api/v2/printer-statuses'),
   ]);
+  check('profit', 'viewer', [...(await both('profit', {})), await rest('GET', '/api/v2/reports/profit')]);
   check('report', 'viewer', [...(await both('report', {})), await rest('GET', '/api/v2/reports')]);
   check('export', 'operator', [
     await rest('GET', '/api/v2/reports/csv'),
+    await rest('GET', '/api/v2/reports/profit/csv'),
     await rest('GET', '/api/v2/export'),
     await rest('GET', '/api/v2/export/jobs'),
   ]);

@@ -1,6 +1,7 @@
 /** What the connectors have in common. A connector only translates; `shared/domain/stores/` decides. */
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { StoreConnection } from '#shared/contract/stores.ts';
+import { Price } from '#shared/domain/quantities.ts';
 import { MAX_TEXT, type StoreOrder } from '#shared/domain/stores/schema.ts';
 import { MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
@@ -80,3 +81,11 @@ export const clean = (text: string, max = MAX_TEXT): string =>
     .trim();
 
 export const toCents = (amount: number): number | null => (amount >= 0 ? Math.round(amount * 100) : null);
+
+/** Of either sign, since stores give refunds as negative amounts. Undefined if it is absent or unreadable. */
+export const Cents = z
+  .union([z.number(), z.string().min(1)])
+  .transform((amount) => Math.round(Math.abs(Number(amount)) * 100))
+  .pipe(Price)
+  .optional()
+  .catch(undefined);

@@ -170,3 +170,28 @@ it('takes over a pending order only if it is paid on delivery', async () => {
   await connect(connection);
   expect(orders().map((order) => /#\d+/.exec(order)?.[0])).toEqual(['#1001', '#1003', '#1005']);
 });
+
+it("makes an order's price what was paid, also after it has been delivered", async () => {
+  const { connect, connection, place, poll, shop } = await start();
+  const money = (amount: string) => ({ shopMoney: { amount } });
+  const lids = item('a', { quantity: 4, discountAllocations: [{ allocatedAmountSet: money('2.0') }] });
+  const totals = { totalPriceSet: money('21.0'), currentTotalPriceSet: money('21.0') };
+  const order = place([lids], { currencyCode: 'EUR', ...totals, totalRefundedSet: money('0.0') });
+  await connect(connection);
+  expect(shop.order('O-0001')).toMatchObject({
+    currency: 'EUR',
+    discountCents: 200,
+    price: { cents: 1_600 },
+  });
+  shop.printPlates('J-0001').do({ type: 'order.deliver', id: 'O-0001' });
+  // One lid is returned for 4.00, and another 1.00 is paid back.
+  Object.assign(order, {
+    displayFinancialStatus: 'PARTIALLY_REFUNDED',
+    displayFulfillmentStatus: 'FULFILLED',
+    currentTotalPriceSet: money('17.0'),
+    totalRefundedSet: money('5.0'),
+    items: [{ ...lids, currentQuantity: 3, unfulfilledQuantity: 0 }],
+  });
+  await poll();
+  expect(shop.order('O-0001').price.cents).toBe(1_100);
+});

@@ -3,11 +3,13 @@ import { z } from 'zod';
 import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName, parseValues, withoutBuyersText } from '#shared/domain/stores/options.ts';
 import { isCashOnDelivery } from '#shared/domain/stores/payment.ts';
-import type { StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
+import type { Payment, StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
+import { Currency } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
-import { clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
+import { Cents, clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 
 const API_PATH = '/admin/api/2026-10/graphql.json';
@@ -15,28 +17,31 @@ const THROTTLE_MS = 5 * SECOND_MS;
 
 const LINES_PER_PAGE = 100;
 
+const MONEY = '{ shopMoney { amount } }';
+
 const orderFields = (lines: string) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
-  paymentGatewayNames
+  paymentGatewayNames currencyCode
+  totalPriceSet ${MONEY} currentTotalPriceSet ${MONEY} totalRefundedSet ${MONEY}
   billingAddress { name }
   lineItems(${lines}) {
     pageInfo { hasNextPage endCursor }
     nodes {
       id sku title variantTitle currentQuantity unfulfilledQuantity requiresShipping
       customAttributes { key value }
-      originalUnitPriceSet { shopMoney { amount } }
+      quantity originalUnitPriceSet ${MONEY} discountAllocations { allocatedAmountSet ${MONEY} }
     }
   }`;
 
 /**
- * A query may cost 1,000 points, and a line costs four. A longer order is therefore read on its own.
+ * A query may cost 1,000 points, and a line costs seven. A longer order is therefore read on its own.
  *
  * After a change, check the operations with `validate` from `graphql`, against `dist/data/admin_2026-10.json.gz` in
  * Shopify's `@shopify/dev-mcp`.
  */
 const OPERATIONS = {
   list: `query ($query: String!, $after: String) {
-    result: orders(first: 15, after: $after, query: $query, sortKey: UPDATED_AT) {
+    result: orders(first: 10, after: $after, query: $query, sortKey: UPDATED_AT) {
       pageInfo { hasNextPage endCursor }
       nodes { ${orderFields('first: 10')} }
     }
@@ -48,11 +53,18 @@ const OPERATIONS = {
 const Text = z.string().transform((text) => clean(text));
 const Time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 
+const Money = z
+  .object({ shopMoney: z.object({ amount: Cents }) })
+  .optional()
+  .transform((set) => set?.shopMoney.amount ?? 0);
+
 const Item = z.object({
   id: z.string(),
   sku: Text.nullable(),
   title: Text,
   variantTitle: Text.nullable(),
+  quantity: z.int().optional(),
+  discountAllocations: z.array(z.object({ allocatedAmountSet: Money })).catch([]),
   currentQuantity: z.int(),
   unfulfilledQuantity: z.int(),
   requiresShipping: z.boolean(),
@@ -72,6 +84,10 @@ const Order = z.object({
   displayFinancialStatus: z.string().nullable(),
   displayFulfillmentStatus: z.string(),
   paymentGatewayNames: z.array(z.string()).catch([]),
+  currencyCode: Currency.nullable().catch(null),
+  totalPriceSet: Money,
+  currentTotalPriceSet: Money,
+  totalRefundedSet: Money,
   // Shopify withholds names from some apps.
   billingAddress: z.object({ name: Text }).nullable().catch(null),
   lineItems: z
@@ -127,6 +143,22 @@ function toLine(item: z.output<typeof Item>): StoreLine {
   };
 }
 
+/** The current total lacks what was returned, so whatever else was refunded is a plain amount. */
+function paymentOf(order: Order): Payment | undefined {
+  if (order.lineItems === null || order.lineItems.pageInfo.hasNextPage) return undefined;
+  const { currencyCode: currency, totalPriceSet, currentTotalPriceSet, totalRefundedSet } = order;
+  if (order.displayFinancialStatus === 'REFUNDED') return { currency, lines: [], refundedCents: 0 };
+  const lines = order.lineItems.nodes.map((item) => {
+    const ordered = item.quantity ?? item.currentQuantity;
+    const price = ordered * (toCents(item.originalUnitPriceSet.shopMoney.amount) ?? 0);
+    const paid = Math.max(0, price - sumBy(item.discountAllocations, 'allocatedAmountSet'));
+    const quantity = item.currentQuantity;
+    return { key: item.id, quantity, cents: Math.round((paid * quantity) / Math.max(1, ordered)) };
+  });
+  const returned = Math.max(0, totalPriceSet - currentTotalPriceSet);
+  return { currency, lines, refundedCents: Math.max(0, totalRefundedSet - returned) };
+}
+
 function toOrder(order: Order): StoreOrder {
   const status = statusOf(order);
   const items = status === 'paid' ? (order.lineItems?.nodes ?? []) : [];
@@ -139,6 +171,7 @@ function toOrder(order: Order): StoreOrder {
     placedAt: order.processedAt,
     customer: clean(customerName(order.billingAddress?.name), 80),
     lines: items.filter(({ requiresShipping }) => requiresShipping).map(toLine),
+    payment: paymentOf(order),
   };
 }
 
@@ -215,7 +248,7 @@ export const connect: Connect = (request, connection) => {
       const { pageInfo, nodes }: z.output<typeof Page> = await run('list', { query, after }, Page);
       const orders: StoreOrder[] = [];
       for (const order of nodes.map(toOrder)) {
-        const whole = order.status === 'unreadable' ? await find(order.ref) : null;
+        const whole = order.payment === undefined && order.status !== 'unpaid' ? await find(order.ref) : null;
         orders.push({ ...(whole ?? order), modifiedAt: order.modifiedAt });
       }
       yield orders;

@@ -414,3 +414,21 @@ it.each([
 ])('reads the address %s', (url, expected) => {
   expect(StoreConnection.safeParse({ kind: 'woocommerce', url, secret: 's' }).data?.url).toBe(expected);
 });
+
+it("makes an order's price what was paid, also after it has been delivered", async () => {
+  const { shop, store, poll, id } = await withOrder([lid(3, { price: 10 / 3 })]);
+  async function priceAfter(change: Parameters<WooStore['edit']>[1]) {
+    store.edit(id, change);
+    await poll();
+    return shop.order('O-0001').price.cents;
+  }
+  expect(shop.order('O-0001').price.cents).toBe(1_000);
+  shop.printPlates('J-0001');
+  expect(await priceAfter((one) => (one.status = 'completed'))).toBe(1_000);
+  expect(await priceAfter(({ refunds }) => refunds.push({ quantity: 0, amount: 1.5 }))).toBe(850);
+  expect(
+    await priceAfter(({ refunds, lines }) => refunds.push({ line: lines[0]!.id, quantity: 1, amount: 3.33 })),
+  ).toBe(517);
+  expect(await priceAfter((one) => (one.status = 'refunded'))).toBe(0);
+  expect(shop.order('O-0001').state).toBe('delivered');
+});

@@ -12,18 +12,19 @@
  */
 import { z } from 'zod';
 import { customerName, parseValues, splitName, withoutBuyersText } from '#shared/domain/stores/options.ts';
-import { hostOf, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
+import { hostOf, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
+import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import type { HttpResponse } from '../printers/drivers/http.ts';
-import { clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
+import { Cents, clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 
 const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses, the buyer's note and a payment link. */
 const HEADER_FIELDS =
-  'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,refunds,' +
+  'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,currency,refunds,' +
   'billing.first_name,billing.last_name,billing.company';
 const FIELDS = `${HEADER_FIELDS},line_items`;
 
@@ -62,6 +63,7 @@ const Header = z.object({
   date_modified_gmt: Time,
   date_paid_gmt: Time,
   billing: z.record(z.string(), Text.catch('')).catch({}),
+  currency: Currency.nullable().catch(null),
   refunds: z.array(z.unknown()).catch([]),
   line_items: z.unknown().optional(),
 });
@@ -81,11 +83,51 @@ const Item = z.object({
   quantity: z.int().nonnegative(),
   sku: Text.nullish(),
   price: z.coerce.number().catch(-1),
+  total: Cents,
   meta_data: z.array(Meta).default([]),
 });
-const Refunds = z
-  .array(z.object({ line_items: z.array(z.object({ quantity: z.number(), meta_data: z.array(Meta) })) }))
-  .transform((refunds) => refunds.flatMap((refund) => refund.line_items));
+const Charge = z.object({ total: Cents, total_tax: Cents });
+const Refunds = z.array(
+  z.object({
+    amount: Cents,
+    line_items: z.array(Charge.extend({ quantity: z.number(), meta_data: z.array(Meta) })),
+    shipping_lines: z.array(Charge).catch([]),
+  }),
+);
+
+const refundsOf = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds>) =>
+  refunds
+    .flatMap((refund) => refund.line_items)
+    .filter(({ meta_data }) =>
+      meta_data.some(({ key, value }) => key === '_refunded_item_id' && value === String(item.id)),
+    );
+
+const keptUnits = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds>) =>
+  Math.max(0, item.quantity - sumBy(refundsOf(item, refunds), ({ quantity }) => Math.abs(quantity)));
+
+/** A line's `total` is after discounts. A refund can have units, an amount for a line, or just an amount. */
+function paymentOf(
+  { currency, status }: z.output<typeof Header>,
+  items: readonly z.output<typeof Item>[],
+  refunds: z.output<typeof Refunds>,
+): Payment {
+  if (status === 'refunded') return { currency, lines: [], refundedCents: 0 };
+  let refundedCents = sumBy(refunds, ({ amount = 0, line_items, shipping_lines }) => {
+    const itemised = sumBy(
+      [...line_items, ...shipping_lines],
+      (one) => (one.total ?? 0) + (one.total_tax ?? 0),
+    );
+    return Math.max(0, amount - itemised);
+  });
+  const lines = items.map((item) => {
+    const total = item.total ?? toCents(item.price * item.quantity) ?? 0;
+    const quantity = keptUnits(item, refunds);
+    const cents = Math.round((total * quantity) / Math.max(1, item.quantity));
+    refundedCents += Math.max(0, sumBy(refundsOf(item, refunds), (one) => one.total ?? 0) - (total - cents));
+    return { key: String(item.id), quantity, cents };
+  });
+  return { currency, lines, refundedCents };
+}
 
 /** Keys that start with `_` are internal. WooCommerce itself notes a backorder, in the store's language. */
 const INTERNAL_KEY = /^_|^(?:backordered|nachbestellt|lieferrückstand)$/i;
@@ -103,9 +145,6 @@ function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typ
   const optionsIf = (wanted: boolean) =>
     fields.flatMap((one) => (one.isAttribute === wanted ? one.option : []));
   const { options, personalised } = withoutBuyersText(optionsIf(true), optionsIf(false));
-  const refunded = refunds.filter(({ meta_data }) =>
-    meta_data.some(({ key, value }) => key === '_refunded_item_id' && value === String(item.id)),
-  );
   return {
     key: String(item.id),
     sku: item.sku || null,
@@ -113,7 +152,7 @@ function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typ
     title: options.some(({ value }) => inName.includes(value)) ? title : item.name,
     options,
     personalised,
-    quantity: Math.max(0, item.quantity - sumBy(refunded, ({ quantity }) => Math.abs(quantity))),
+    quantity: keptUnits(item, refunds),
     shipped: 0,
     priceCents: toCents(item.price),
   };
@@ -142,14 +181,12 @@ export const connect: Connect = (sendRequest, connection) => {
     parse(await request(path, query), schema);
 
   /** Reads the lines of an order or of its refunds. Null if that fails although the store still works. */
-  const readLines = <T>(path: string, schema: z.ZodType<T>) =>
-    read(path, { per_page: String(PAGE_SIZE), _fields: 'line_items' }, schema).catch(
-      async (cause: unknown) => {
-        orderFault(cause);
-        await read('', { per_page: '1', _fields: 'id' }, Page);
-        return null;
-      },
-    );
+  const readLines = <T>(path: string, schema: z.ZodType<T>, _fields = 'line_items') =>
+    read(path, { per_page: String(PAGE_SIZE), _fields }, schema).catch(async (cause: unknown) => {
+      orderFault(cause);
+      await read('', { per_page: '1', _fields: 'id' }, Page);
+      return null;
+    });
 
   async function toOrder(header: z.output<typeof Header>): Promise<StoreOrder> {
     const { id, billing, date_modified_gmt: modifiedAt } = header;
@@ -164,15 +201,22 @@ export const connect: Connect = (sendRequest, connection) => {
       customer: clean(customerName([billing.first_name, billing.last_name].join(' '), billing.company), 80),
       lines: [],
     };
-    if (order.status !== 'paid') return order;
+    if (header.status === 'refunded') return { ...order, payment: paymentOf(header, [], []) };
+    const isPaid = order.status === 'paid';
+    if (!isPaid && (order.status !== 'shipped' || !(header.line_items || header.refunds.length > 0)))
+      return order;
     const { line_items } = header.line_items
       ? header
       : ((await readLines(`/${id}`, Header.pick({ line_items: true }))) ?? {});
     const items = z.array(Item).safeParse(line_items).data;
     // A line's quantity includes refunded units, which only the refunds list.
-    const refunds = header.refunds.length > 0 ? await readLines(`/${id}/refunds`, Refunds) : [];
-    if (items === undefined || refunds === null) return { ...order, status: 'unreadable' };
-    return { ...order, lines: items.map((item) => toLine(hostOf(connection), item, refunds)) };
+    const refunds =
+      header.refunds.length > 0
+        ? await readLines(`/${id}/refunds`, Refunds, 'line_items,shipping_lines,amount')
+        : [];
+    if (items === undefined || refunds === null) return isPaid ? { ...order, status: 'unreadable' } : order;
+    const lines = isPaid ? items.map((item) => toLine(hostOf(connection), item, refunds)) : [];
+    return { ...order, lines, payment: paymentOf(header, items, refunds) };
   }
 
   /**

@@ -7,6 +7,7 @@ import { MAX_FILE_BYTES } from './limits.ts';
 import { Sha256 } from '../domain/files/schema.ts';
 import { Placement } from '../domain/parts/schema.ts';
 import { Id } from '../domain/text.ts';
+import { ProfitScope } from './profit.ts';
 import { ReportScope } from './reports.ts';
 
 /** CSV tables. */
@@ -185,6 +186,7 @@ export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(EXPORTS) }),
   z.object({ kind: z.literal('activity'), rows }),
   z.object({ kind: z.literal('order'), id: Id }),
+  z.object({ kind: z.literal('profit'), scope: ProfitScope }),
   z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */
   z.object({ kind: z.literal('file'), id: Sha256, placement: Placement.optional() }),

@@ -43,9 +43,14 @@ export const OrderFigures = z.object({
   goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
   missingParts: z.int().meta({ description: 'Neither good nor in a job. `requeue` queues them.' }),
   unknownSkus: z.array(z.string()).readonly(),
-  cost: Cost.meta({ description: 'Ended prints, including failed ones, and parts from stock.' }),
+  cost: Cost.meta({
+    description:
+      'Ended prints, including failed ones, parts from stock, bought parts, labour and store fees.',
+  }),
   expectedCost: Cost.meta({ description: "`cost`, and the remaining plates at today's prices." }),
-  price: Cost,
+  price: Cost.meta({
+    description: "The lines and the set-up fee, less discount and refunds, in the order's currency.",
+  }),
   suggestedPrice: Cost.meta({ description: "`expectedCost` with the shop's markup." }),
   margin: Cost.meta({ description: '`price` less `expectedCost`. If not `complete`, an upper bound.' }),
 });

@@ -39,6 +39,7 @@ import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
 import type { OwnWork } from './own-work.ts';
 import type { PrinterStatus } from './printer-status.ts';
+import { ProfitQuery, type ProfitReport } from './profit.ts';
 import { type Report, ReportQuery } from './reports.ts';
 import { connectionRequest, returns } from './request-row.ts';
 import { SERVICE_REQUESTS } from './requests.ts';
@@ -185,6 +186,12 @@ export const CONNECTION_REQUESTS = {
   report: connectionRequest({
     params: ReportQuery,
     result: returns<Report>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
+  profit: connectionRequest({
+    params: ProfitQuery,
+    result: returns<ProfitReport>(),
     permission: 'shop.view',
     isLarge: true,
   }),

@@ -10,20 +10,23 @@ const Day = z.iso
   .date('must be a date like 2031-03-18')
   .refine((day) => day >= '1970' && day < '2200', 'must be from 1970 to 2199');
 
-/** Which prints a report covers, and how it groups them. */
-export const ReportScope = z
+export const Period = z
   .strictObject({
     from: Day.optional().meta({
       description: "First day, in the shop's time zone. Defaults to 29 days before `to`.",
     }),
     to: Day.optional().meta({ description: 'Last day, inclusive. Defaults to today.' }),
-    by: z.enum(GROUPINGS).default('printer'),
-    job: z.string().max(200).optional().meta({ description: 'Counts only the prints of this job.' }),
   })
   .refine(({ from, to }) => from === undefined || to === undefined || from <= to, {
     path: ['to'],
     error: 'must not be before from',
   });
+
+/** Which prints a report covers, and how it groups them. */
+export const ReportScope = Period.safeExtend({
+  by: z.enum(GROUPINGS).default('printer'),
+  job: z.string().max(200).optional().meta({ description: 'Counts only the prints of this job.' }),
+});
 export type ReportScope = z.output<typeof ReportScope>;
 
 export const ReportQuery = ReportScope.safeExtend({

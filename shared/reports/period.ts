@@ -36,7 +36,7 @@ export function presetDays(preset: Preset, today: string): Pick<Report, 'from' |
 const MAX_DAYS = 92;
 
 /** Fills in the default days, and divides the period into days or months. */
-export function* resolvePeriod(scope: ReportScope, timeZone: string, now: number) {
+export function* resolvePeriod(scope: Pick<ReportScope, 'from' | 'to'>, timeZone: string, now: number) {
   const zone = knownZone(timeZone);
   const today = dayOf(now, zone);
   const from = scope.from ?? presetDays('last30', scope.to ?? today).from;

@@ -19,6 +19,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
 import { orderCosts } from './customers.ts';
+import { allPrints } from './history.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
 import { Tally } from './tally.ts';
@@ -70,19 +71,6 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
 function reasonsOf({ outcome, rejects, failureReason }: Print): Iterable<string> {
   if (rejects.length > 0) return new Set(rejects.map(({ reason }) => reason));
   return outcome === 'failed' ? [failureReason] : [];
-}
-
-/** A corrected print is archived again, so the archive is read newest first. */
-function* allPrints({ archive, prints }: State): Generator<Print> {
-  const live = [...prints.values()];
-  const seen = new Set<string>();
-  for (let position = archive.prints.length - 1; position >= 0; position--) {
-    const print = archive.prints.at(position);
-    if (print === undefined || seen.has(print.id)) continue;
-    seen.add(print.id);
-    yield print;
-  }
-  yield* live;
 }
 
 /** When each printer was in service. The time of retirement is not stored, so the last print stands for it. */

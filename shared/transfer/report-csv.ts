@@ -1,3 +1,4 @@
+import { PROFIT_FIGURES, type ProfitReport } from '../contract/profit.ts';
 import type { Cost, Figures, ReportRow } from '../contract/reports.ts';
 import type { FullReport } from '../reports/report.ts';
 import { BYTE_ORDER_MARK, writeCsv } from './csv.ts';
@@ -39,4 +40,35 @@ export function* reportCsv({ by, currency, rows }: FullReport): Generator<string
   yield BYTE_ORDER_MARK;
   yield* writeCsv([Object.keys(columns)]);
   for (const row of rows) yield* writeCsv([cells.map((cell) => String(cell(row) ?? ''))]);
+}
+
+const PROFIT_HEADERS = { product: 'Product', customer: 'Customer', month: 'Month' };
+const FIGURE_NAMES = { income: 'Income', cost: 'Cost', profit: 'Profit', profitPerHour: 'Profit per hour' };
+
+/** Unknown values are empty. Another currency gets a row with only its number of orders, so that columns can be added up. */
+export function* profitCsv({
+  by,
+  currency,
+  rows,
+  otherCurrencies,
+}: ProfitReport): Generator<string, undefined> {
+  const figures = PROFIT_FIGURES.map((name) => `${FIGURE_NAMES[name]} (${currency})`);
+  const header = [PROFIT_HEADERS[by], 'Orders', 'Units', ...figures, 'Print time (h)', 'Incomplete'];
+  yield BYTE_ORDER_MARK;
+  yield* writeCsv([header]);
+  for (const row of rows) {
+    const cells = [
+      ...[row.name, row.orders, row.units],
+      ...PROFIT_FIGURES.map((name) => money(row[name])),
+      row.printSeconds === null ? null : (row.printSeconds / 3_600).toFixed(2),
+      PROFIT_FIGURES.flatMap((name) => (row[name].complete ? [] : FIGURE_NAMES[name].toLowerCase())).join(
+        '; ',
+      ),
+    ];
+    yield* writeCsv([cells.map((cell) => String(cell ?? ''))]);
+  }
+  for (const other of otherCurrencies) {
+    const cells = [`Left out: in ${other.currency}`, String(other.orders)];
+    yield* writeCsv([header.map((_, n) => cells[n] ?? '')]);
+  }
 }

@@ -32,7 +32,7 @@ import { toFailure } from './failures.ts';
 import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
 import { chooseWatchedFolder } from './folder.ts';
 import { readPage } from './pages.ts';
-import { readReport } from './reports.ts';
+import { readProfit, readReport } from './reports.ts';
 import { searchJobs, searchOrders } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
 import { type PathChooser, runBackupAction } from './backups.ts';
@@ -170,6 +170,7 @@ export function createClientConnection(
     searchOrders: (params) => (workstation) => searchOrders(workstation, params),
     ledger: (params) => (workstation) => Promise.resolve(workstation.ledger(params.id)),
     journal: (params) => (workstation) => Promise.resolve(workstation.journal(params.id, params.limit)),
+    profit: (query) => (workstation) => readProfit(workstation, query, closing.signal),
     report: (query) => (workstation) => readReport(workstation, query, closing.signal),
     session(params) {
       const { switchUser } = session;

@@ -25,8 +25,9 @@ import { downloadName, geometryName } from '#shared/contract/uploads.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { type Library, LibraryError } from '../library-interface.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
+import { profitFileName } from '#shared/contract/profit.ts';
 import { reportFileName } from '#shared/contract/reports.ts';
-import { exportReport } from './reports.ts';
+import { exportProfit, exportReport } from './reports.ts';
 
 /** A default file name and the file's content: text, or bytes that are opened when they are first read. */
 export type FileToSave = Readonly<{ name: string; parts: Iterable<string> | AsyncIterable<Uint8Array> }>;
@@ -87,6 +88,8 @@ export function fileToSave(
       parts: readContent(library, file.id, placement),
     };
   }
+  if (params.kind === 'profit')
+    return { name: profitFileName(params.scope), parts: exportProfit({ shop }, params.scope) };
   if (params.kind === 'report')
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
   if (params.kind === 'activity')

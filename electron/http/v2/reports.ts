@@ -1,7 +1,8 @@
-/** `GET /api/v2/reports`, as JSON and as CSV. */
+/** `GET /api/v2/reports` and `/api/v2/reports/profit`, as JSON and as CSV. */
 import type { FastifyReply } from 'fastify';
+import { profitFileName, ProfitQuery, ProfitReport, ProfitScope } from '#shared/contract/profit.ts';
 import { Report, reportFileName, ReportQuery, ReportScope } from '#shared/contract/reports.ts';
-import { exportReport, readReport } from '../../api/clients/reports.ts';
+import { exportProfit, exportReport, readProfit, readReport } from '../../api/clients/reports.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -9,6 +10,12 @@ import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed, streamBody } from '../responses.ts';
 import { EXPORTS } from './exports.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
+
+const sendCsv = (reply: FastifyReply, name: string, chunks: AsyncGenerator<Uint8Array>) =>
+  reply
+    .type('text/csv; charset=utf-8')
+    .header('content-disposition', `attachment; filename="${name}"`)
+    .send(streamBody(reply.raw, chunks));
 
 export function registerReports(app: ZodApp): void {
   const limit = createConcurrencyLimit({ ...EXPORTS, of: 'reports' });
@@ -45,10 +52,32 @@ export function registerReports(app: ZodApp): void {
     async handler({ workstation, query }, reply: FastifyReply) {
       const signal = admit(reply);
       await awaitConsistency(workstation, query.consistency);
-      return reply
-        .type('text/csv; charset=utf-8')
-        .header('content-disposition', `attachment; filename="${reportFileName(query)}"`)
-        .send(streamBody(reply.raw, exportReport(workstation, query, signal)));
+      return sendCsv(reply, reportFileName(query), exportReport(workstation, query, signal));
+    },
+  });
+  app.get('/api/v2/reports/profit', {
+    schema: {
+      summary: 'Report the income, cost and profit of the orders that were delivered in a period.',
+      querystring: ProfitQuery.safeExtend(ReadQuery.shape),
+      response: { 200: ProfitReport, ...problems() },
+    },
+    async handler({ workstation, query }, reply) {
+      const signal = admit(reply);
+      await awaitConsistency(workstation, query.consistency);
+      return readProfit(workstation, query, signal);
+    },
+  });
+  app.get('/api/v2/reports/profit/csv', {
+    config: { permission: 'data.export' },
+    schema: {
+      summary: 'Export every row of a profit report as CSV.',
+      querystring: ProfitScope.safeExtend(ReadQuery.shape),
+      response: { 200: mediaResponse('text/csv'), ...problems() },
+    },
+    async handler({ workstation, query }, reply: FastifyReply) {
+      const signal = admit(reply);
+      await awaitConsistency(workstation, query.consistency);
+      return sendCsv(reply, profitFileName(query), exportProfit(workstation, query, signal));
     },
   });
 }

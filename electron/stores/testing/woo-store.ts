@@ -77,7 +77,8 @@ type WooOrder = {
   /** Reading its lines or its notes ends in a PHP error. */
   isBroken?: boolean;
   lines: (WooLine & { id: number })[];
-  refunds: { line: number; quantity: number }[];
+  /** Without a line, it is just an amount. */
+  refunds: { line?: number; quantity: number; amount?: number }[];
   notes: string[];
 };
 
@@ -223,8 +224,18 @@ export class WooStore {
     if (method !== 'GET') return [405, { code: 'not_in_the_stand_in' }];
     if (part === 'notes') return [200, order.notes.map((note) => ({ note }))];
     if (part === undefined) return [200, orderJson(order, query.get('_fields'))];
-    const refunds = order.refunds.map(({ line, quantity }) => ({
-      line_items: [{ quantity: -quantity, meta_data: [meta('_refunded_item_id', String(line))] }],
+    const refunds = order.refunds.map(({ line, quantity, amount }) => ({
+      amount: amount?.toFixed(2),
+      line_items:
+        line === undefined
+          ? []
+          : [
+              {
+                quantity: -quantity,
+                total: amount && (-amount).toFixed(2),
+                meta_data: [meta('_refunded_item_id', String(line))],
+              },
+            ],
     }));
     return [200, refunds];
   }

@@ -2,6 +2,7 @@
 import { type Page, type Params, MAX_PAGE } from '#shared/contract/protocol.ts';
 import type { Activity, ArchivedTable, ArchiveName, Entities } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
+import type { ProfitQuery, ProfitReport } from '#shared/contract/profit.ts';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 
 export type ArchiveReader = Readonly<{
@@ -27,6 +28,8 @@ export type ArchiveSearcher = Readonly<{
   record: <T extends ArchivedTable>(table: T, id: string) => Promise<Entities[T] | null>;
   /** Aggregates live and archived prints. Rejects with `RequestFailure`. */
   report: (query: ReportQuery) => Promise<Report>;
+  /** Aggregates delivered orders. Rejects with `RequestFailure`. */
+  profit: (query: ProfitQuery) => Promise<ProfitReport>;
 }>;
 
 const DEFAULT_PAGE_SIZE = 100;
@@ -51,6 +54,7 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     searchOrders: (query, before, limit) => transport.request('searchOrders', { ...query, before, limit }),
     record: async <T extends ArchivedTable>(table: T, id: string) =>
       (await transport.request('read', { table, id, consistency: 'local' })).record as Entities[T] | null,
+    profit: (query) => transport.request('profit', query),
     report: (query) => transport.request('report', query),
   };
 }

@@ -15,6 +15,7 @@ import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';
 import type { SaveFile } from '../../lib/save-file.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
+import { profitFileName, type ProfitScope } from '#shared/contract/profit.ts';
 import { reportFileName, type ReportScope } from '#shared/contract/reports.ts';
 
 /** Why a file could not be previewed. `failed` carries the workstation's message. */
@@ -41,6 +42,7 @@ export type FileClient = Readonly<{
   preview: (file: Blob, kind: FileKind | null, options?: ImportOptions) => Promise<PreviewResult>;
   /** Exports records. Resolves with the error, or null on success. */
   save: (target: ExportTarget) => Promise<ExportError | null>;
+  saveProfit: (scope: ProfitScope) => Promise<ExportError | null>;
   saveReport: (scope: ReportScope) => Promise<ExportError | null>;
   saveRecording: (printer: string) => Promise<ExportError | null>;
   /**
@@ -104,6 +106,10 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
     async save(target) {
       if (browser !== null) return download(browser, exportFileName(target), exportPath(target));
       return saveByApp(typeof target === 'object' ? { kind: 'order', id: target.order } : { kind: target });
+    },
+    async saveProfit(scope) {
+      if (browser === null) return saveByApp({ kind: 'profit', scope });
+      return download(browser, profitFileName(scope), 'reports/profit/csv', scope);
     },
     async saveReport(scope) {
       if (browser === null) return saveByApp({ kind: 'report', scope });

@@ -16,6 +16,7 @@ import { byPart } from '../state/keys.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { bookBoughtParts } from './bought.ts';
+import { fixCharges } from './charges.ts';
 import { libraryBefore, withCurrentPart } from './choices.ts';
 import { bookCost, findOwnedJob, withFixedCost, withHeld } from './cost.ts';
 import { coverPart, type ItemEdits, startedPlates } from './cover.ts';
@@ -60,7 +61,10 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
     draft.put('orders', { ...order, items: order.items.map((item) => edited.get(item) ?? item) });
   }
   for (const [id, before] of orders) updateState(draft, id, before, meta.at, isUndo);
-  for (const id of orders.keys()) bookBoughtParts(draft, id);
+  for (const id of orders.keys()) {
+    bookBoughtParts(draft, id);
+    fixCharges(draft, id);
+  }
 }
 
 /** The orders that the command has changed, each as it was before. */

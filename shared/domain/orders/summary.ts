@@ -6,6 +6,7 @@ import type { Job, Shop } from '../model.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { findPart } from '../parts/plates.ts';
 import { settingsOf } from '../settings/schema.ts';
+import { feeOf, isForeign, labourOf, priceOf } from './charges.ts';
 import { costOfBoughtParts, costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
 import {
   goodPartsOf,
@@ -17,7 +18,7 @@ import {
   type OrderLine,
 } from './schema.ts';
 
-type Records = Pick<Shop, 'jobs' | 'parts' | 'spools' | 'filaments' | 'printers' | 'settings'>;
+type Records = Pick<Shop, 'jobs' | 'parts' | 'spools' | 'filaments' | 'printers' | 'products' | 'settings'>;
 
 /** An amount in whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if none is. */
 export type Amount = Readonly<{ cents: number | null; complete: boolean }>;
@@ -52,6 +53,7 @@ export type OrderSummary = PartCounts &
     cost: Amount;
     /** What `cost` will be once the remaining plates have been printed at today's prices. */
     expectedCost: Amount;
+    /** What was paid, after discounts and refunds, in the order's currency. */
     price: Amount;
     /** The lines' suggested prices. If not `complete`, it is a lower bound. */
     suggestedPrice: Amount;
@@ -81,16 +83,37 @@ const toAmount = ({ millicents, gaps }: BookedCost): Amount => ({
 const costSoFar = (shop: Pick<Shop, 'parts'>, item: OrderItem) =>
   toAmount(costOfItem(item, findPart(shop, item.part)));
 
-const boughtCostOf = (shop: Pick<Shop, 'parts'>, order: Order, lines = order.lines) =>
-  lines.map((line) => toAmount(costOfBoughtParts(shop, order, line)));
+const orUnknown = (cents: number | null): Amount => ({ cents, complete: cents !== null });
+
+type Prices = Pick<Shop, 'parts' | 'products' | 'settings'>;
+
+/** A line's bought parts and labour. */
+const otherCostsOf = (shop: Prices, order: Order, line: OrderLine) => [
+  toAmount(costOfBoughtParts(shop, order, line)),
+  orUnknown(labourOf(settingsOf(shop), order, line, shop.products.get(line.product ?? ''))),
+];
+
+/** Everything but the printed parts. */
+const allOtherCosts = (shop: Prices, order: Order) => [
+  ...order.lines.flatMap((line) => otherCostsOf(shop, order, line)),
+  orUnknown(feeOf(settingsOf(shop), order)),
+];
+
+/** What a line with these items has cost, in fractional cents. With the store's fees, the lines add up to `costOfOrder`. */
+export const costsOfLine = (
+  shop: Prices,
+  order: Order,
+  line: OrderLine,
+  items: readonly OrderItem[],
+): Amount[] => [...items.map((item) => costSoFar(shop, item)), ...otherCostsOf(shop, order, line)];
 
 /** The share of `costOfOrder` that came from the printers. */
 export const costOfPrintedParts = (shop: Pick<Shop, 'parts'>, { items }: Order): Amount =>
   addAmounts(items.map((item) => costSoFar(shop, item)));
 
-/** What an order's good parts and bought parts cost. Its page and exports show this figure. */
-export const costOfOrder = (shop: Pick<Shop, 'parts'>, order: Order): Amount =>
-  addAmounts([...order.items.map((item) => costSoFar(shop, item)), ...boughtCostOf(shop, order)]);
+/** What an order's good parts, bought parts, labour and fees cost. Its page, exports and profit show this figure. */
+export const costOfOrder = (shop: Prices, order: Order): Amount =>
+  addAmounts([...order.items.map((item) => costSoFar(shop, item)), ...allOtherCosts(shop, order)]);
 
 const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
@@ -124,7 +147,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     const totalCents = line.priceCents === null ? null : line.priceCents * line.quantity;
     const { cents } = addAmounts([
       ...items.flatMap((item) => costs.get(item) ?? []),
-      ...boughtCostOf(shop, order, [line]),
+      ...otherCostsOf(shop, order, line),
     ]);
     const percent = 100 + settingsOf(shop).markupPercent;
     const suggestedCents = cents ? Math.ceil((cents * percent) / (100 * line.quantity)) : null;
@@ -133,7 +156,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
   const expectedCost = addAmounts([
     ...[...costs.values()].flat(),
-    ...boughtCostOf(shop, order),
+    ...allOtherCosts(shop, order),
     ...waiting.map(() => UNKNOWN),
   ]);
   const suggestedPrice = addAmounts(
@@ -142,10 +165,12 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
       complete: suggestedCents !== null && expectedCost.complete,
     })),
   );
-  const price = addAmounts(
-    lines.map(({ totalCents }) => ({ cents: totalCents, complete: totalCents !== null })),
-  );
-  const hasMargin = price.complete && expectedCost.cents !== null && order.state !== 'cancelled';
+  const price = priceOf(order);
+  const hasMargin =
+    price.complete &&
+    expectedCost.cents !== null &&
+    order.state !== 'cancelled' &&
+    !isForeign(settingsOf(shop), order);
   return {
     ...countsOf(shop, order, order.items),
     lines,

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
 import { MAX_ORDER_LINES, Sku } from '../orders/schema.ts';
-import { Count, Price, Timestamp } from '../quantities.ts';
+import { Count, Currency, Price, Timestamp } from '../quantities.ts';
 import { Id, line } from '../text.ts';
 
 export const MAX_TEXT = 1_000;
@@ -32,6 +32,16 @@ export const StoreLine = z.object({
 });
 export type StoreLine = z.output<typeof StoreLine>;
 
+/** What the buyer has paid for the items, without shipping and added tax. */
+const Payment = z.object({
+  currency: Currency.nullable(),
+  /** For each line, the units that have not been refunded, and their price after discounts. */
+  lines: z.array(z.object({ key: Text, quantity: Count, cents: Price })).max(MAX_ORDER_LINES),
+  /** Paid back beyond the price of the refunded units. */
+  refundedCents: Price,
+});
+export type Payment = z.output<typeof Payment>;
+
 /** An order as its store has it now. It never holds an address, an e-mail address or a phone number. */
 export const StoreOrder = z.object({
   /** The store's own id for it. */
@@ -47,6 +57,8 @@ export const StoreOrder = z.object({
   customer: line(80),
   /** Empty unless it is `paid`. */
   lines: z.array(StoreLine).max(MAX_ORDER_LINES),
+  /** Also for one that has been shipped or refunded. Absent if it could not be read. */
+  payment: Payment.optional(),
 });
 export type StoreOrder = z.output<typeof StoreOrder>;
 

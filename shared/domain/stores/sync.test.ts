@@ -124,3 +124,23 @@ it("leaves alone a submitter's order that has the number from an earlier version
   sync('paid', [line('LID', 8)]);
   expect([...shop.orders.values()]).toMatchObject([theirs, { submittedBy: null, lines: [{ quantity: 8 }] }]);
 });
+
+it('follows what was paid, also after delivery, and keeps what a person enters until that changes', () => {
+  const { shop, sync } = connected();
+  const paid = (quantity: number, cents: number, refundedCents = 0) => ({
+    payment: { currency: 'EUR', lines: [{ key: 'LID', quantity, cents }], refundedCents },
+  });
+  const price = () => shop.order('O-0001').price.cents;
+  sync('paid', [line('LID', 4)], paid(4, 1_600));
+  expect(price()).toBe(1_600);
+  sync('paid', [line('LID', 3)], paid(3, 1_200));
+  expect(price()).toBe(1_200);
+  shop.printPlates('J-0001').do({ type: 'order.edit', id: 'O-0001', refundedCents: 50 });
+  sync('shipped', [], paid(3, 1_200));
+  expect([shop.order('O-0001').state, price()]).toEqual(['delivered', 1_150]);
+  shop.advance(DAY_MS).archiveOrders();
+  sync('shipped', [], paid(2, 800, 100));
+  expect(price()).toBe(700);
+  sync('cancelled', [], { payment: { currency: 'EUR', lines: [], refundedCents: 0 } });
+  expect([shop.order('O-0001').state, price()]).toEqual(['delivered', 0]);
+});

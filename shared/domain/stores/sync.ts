@@ -19,6 +19,7 @@ import { bySource } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { adoptLines, followLines } from './changes.ts';
 import { noSuchStore } from './handlers.ts';
+import { followPayment } from './price.ts';
 import { isLasting, type NoticeReason, type Store, StoreOrder } from './schema.ts';
 
 /** What a person should know about the order, if anything, or why the store's version cannot be applied. */
@@ -191,6 +192,9 @@ export const syncOrder = command(
     const outcome = follow(draft, store, order, meta);
     if (outcome !== null && typeof outcome === 'object') return refuse(outcome);
     notify(draft, store, order, outcome);
+    const own = findOrder(draft, store, order).order;
+    if (own && order.payment && order.modifiedAt >= (own.source?.modifiedAt ?? 0))
+      followPayment(draft, own, order.payment, order.modifiedAt);
     return accept(id);
   },
 );

@@ -347,7 +347,7 @@ export const imports: Translation<typeof english> = {
     lineSkipped: 'übersprungen: diese Position von {{number}} {{state}}',
     partlyRefunded: '{{number}} ist teilweise erstattet: Mengen prüfen',
     buyerMessage: '{{number}} hat eine Notiz, die nicht importiert wird: im Onlineshop nachlesen',
-    otherCurrency: 'die Preise sind in {{currency}} und werden nicht umgerechnet',
+    otherCurrency: 'die Preise sind in {{currency}}: sie werden nicht umgerechnet und fehlen in Berichten',
     unknownSku: '„{{sku}}“ ist kein bekanntes Produkt und wartet unter „Heute“',
     personalised: 'diese Position von {{number}} ist personalisiert und wartet unter „Heute“',
     initialWeightMissing: 'das Anfangsgewicht der Spule fehlt: in Spoolman angeben',

@@ -344,7 +344,7 @@ export const imports = {
     lineSkipped: 'skipped: this line of {{number}} {{state}}',
     partlyRefunded: '{{number}} is partly refunded: check its quantities',
     buyerMessage: '{{number}} has a note that is not imported: read it in your online shop',
-    otherCurrency: 'prices are in {{currency}} and are not converted',
+    otherCurrency: 'prices are in {{currency}}: they are not converted, and reports leave them out',
     unknownSku: '“{{sku}}” is not a known product: it will wait in Today',
     personalised: 'this line of {{number}} is personalised: it will wait in Today',
     initialWeightMissing: 'the spool’s initial weight is missing: set it in Spoolman',

@@ -55,6 +55,10 @@ export type OrderRow = Readonly<
     lineColour: string;
     quantity: number;
     priceCents: number;
+    lineDiscount: number;
+    discountCents: number;
+    refundedCents: number;
+    subtotal: number;
     currency: string;
     status: Status;
     payment: Status;
@@ -126,6 +130,10 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   lineColour: ['Colour', nonEmptyText],
   quantity: ['Quantity', number('whole')],
   priceCents: ['Unit price', number('cents')],
+  lineDiscount: ['Line discount', number('cents')],
+  discountCents: ['Discount', number('cents')],
+  refundedCents: ['Refunded', number('cents')],
+  subtotal: ['Store subtotal', number('cents')],
   currency: ['Currency', nonEmptyText],
   status: ['Status', status],
   payment: ['Payment status', status],
@@ -180,6 +188,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     item: 'Lineitem name',
     quantity: 'Lineitem quantity',
     priceCents: 'Lineitem price',
+    subtotal: 'Subtotal',
     status: 'Fulfillment Status',
     payment: 'Financial Status',
     lineStatus: 'Lineitem fulfillment status',
@@ -193,6 +202,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     recipient: 'Ship Name',
     item: 'Item Name',
     priceCents: 'Price',
+    lineDiscount: 'InPerson Discount',
     paid: 'Date Paid',
     shipped: 'Date Shipped',
   }),
@@ -206,6 +216,9 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
       variations: 'Product Variation',
       quantity: 'Quantity (- Refund)',
       priceCents: 'Item Cost',
+      subtotal: 'Order Subtotal Amount',
+      discountCents: 'Cart Discount Amount',
+      refundedCents: 'Order Refund Amount',
       status: 'Order Status',
       message: 'Customer Note',
     },

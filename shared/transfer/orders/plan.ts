@@ -1,6 +1,6 @@
 /**
- * Plans the import of a file of orders. Rows with the same order number make one order, which is created once and never
- * changed by a later import. If any row has an error, there are no commands.
+ * Plans the import of a file of orders. Rows with the same order number make one order, which is created once. A later
+ * import changes only what was refunded. If any row has an error, there are no commands.
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
@@ -9,7 +9,7 @@ import type { Order, State } from '../../domain/model.ts';
 import { findByExternalId, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
-import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
+import { hasUnknownSku, isActive, isOrdered } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { toOrderLine } from '../../domain/stores/lines.ts';
@@ -37,6 +37,7 @@ import type { LineError } from '../sheets/read.ts';
 import type { Fields, TableLayout } from '../sheets/sheet.ts';
 import { type FileContent, headerOf } from '../table.ts';
 import { detectPreset, orderLayout, type OrderRow, OTHER_INPUTS } from './layouts.ts';
+import { laterRefund, priceInputs } from './price.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
 
@@ -121,6 +122,7 @@ class OrderPlanner {
   readonly #preset: OrderPreset | undefined;
   readonly #dryRun: DryRun;
   readonly #creates: CreatedRow[] = [];
+  readonly #changes: PlannedRow[] = [];
   readonly #same: PlannedRow[] = [];
   readonly #errors: LineError[] = [];
   readonly #warnings: LineError[] = [];
@@ -141,14 +143,13 @@ class OrderPlanner {
 
   plan(order: FileOrder): void {
     const { number, rows } = order;
-    const [first] = rows;
     const reasonOf = skipReasons(
       rows.map(({ given }) => given),
       this.#preset,
     );
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const existing = this.#find(order);
-    if (existing !== undefined) this.#same.push({ line: first.line, id: existing.id });
+    if (existing !== undefined) this.#followRefund(order, existing);
     if (wanted.length === 0) {
       const reasons = rows.flatMap(({ given }) => reasonOf(given) ?? []);
       this.#skip(order, reasons.find((reason) => reason !== 'notPhysical') ?? 'notPhysical', existing);
@@ -160,6 +161,19 @@ class OrderPlanner {
       }
       this.#create(order, wanted);
     }
+  }
+
+  /** A connected store is more up to date than a file. */
+  #followRefund({ rows }: FileOrder, existing: Order): void {
+    const { id, source, state } = existing;
+    const refundedCents = laterRefund(
+      rows.map(({ given }) => given),
+      existing,
+      this.#preset,
+    );
+    const isNew = source === null && isOrdered({ state }) && refundedCents !== existing.refundedCents;
+    const isChanged = isNew && this.#dryRun.try({ type: 'order.edit', id, refundedCents }).ok;
+    (isChanged ? this.#changes : this.#same).push({ line: rows[0].line, id });
   }
 
   /** A plain file shares its numbers with the REST API and with our own export. */
@@ -214,6 +228,11 @@ class OrderPlanner {
     const externalId = this.#externalId(order);
     const result = this.#dryRun.try({
       ...otherInputsOf(values),
+      ...priceInputs(
+        values,
+        wanted.map(({ given }) => given),
+        this.#preset,
+      ),
       type: 'order.create',
       externalId,
       customer: this.#customerOf(order),
@@ -269,7 +288,7 @@ class OrderPlanner {
     const errors = inLineOrder([...readErrors, ...this.#errors]);
     return {
       creates: this.#creates,
-      changes: [],
+      changes: this.#changes,
       same: this.#same,
       errors,
       columns,

@@ -58,6 +58,12 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   variations: 'variation, variant, lineitem variant, options, variante, varianten, variationen',
   lineColour: 'item colour, filament colour, farbe',
   quantity: 'qty, lineitem quantity, count, anzahl, stückzahl, menge',
+  lineDiscount: 'lineitem discount, item discount, positionsrabatt',
+  discountCents:
+    'discount amount, order discount, total discount, discount total, discounts, coupon amount, rabatt',
+  refundedCents:
+    'refunded amount, refund amount, amount refunded, total refunded, refund, erstattung, erstattet',
+  feeCents: 'fees, fee, gebühren',
   personalised: 'personalization, personalisierung',
   cancelled: 'canceled at, cancelled at',
   shipped: 'shipped at, shipped on, versanddatum',
