@@ -1,6 +1,6 @@
 /** Access to the contents of library files. Their records are in the `files` table. */
 import type { Readable } from 'node:stream';
-import { formatLibraryError, type LibraryErrorCode } from '#shared/contract/library.ts';
+import { formatLibraryError, type LibraryErrorCode, type ZipContents } from '#shared/contract/library.ts';
 import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import type { FileMetadata, Plate, Thumbnail } from '#shared/domain/files/schema.ts';
@@ -26,10 +26,12 @@ export type AddOptions = Author &
     tags?: readonly string[];
     /** The expected size, if known. A file that cannot fit is then refused at once, and a shorter one is an error. */
     sizeBytes?: number;
+    /** If it is a ZIP file of models or sliced files, adds those. */
+    unpack?: boolean;
   }>;
 
-/** `created` is false if the library already had these contents. The file then keeps its name and tags. */
-export type AddedFile = Readonly<{ file: LibraryFile; created: boolean }>;
+/** `created` is false if the library already had these contents. The file then keeps its name and tags. For a ZIP file, it is the first one in it. */
+export type AddedFile = Readonly<{ file: LibraryFile; created: boolean; zip?: ZipContents }>;
 
 /** What a file that is not being added to the library holds. */
 export type InspectedFile = Readonly<{

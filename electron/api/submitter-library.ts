@@ -19,8 +19,11 @@ export function submitterLibrary(
   return {
     async add(name, source, options) {
       const earlier = [...view().parts.values()].flatMap(fileIdsIn);
-      const { id } = (await workstation.library.add(name, source, options)).file;
-      return { file: await find(id), created: !earlier.includes(id) };
+      const {
+        file: { id },
+        zip,
+      } = await workstation.library.add(name, source, options);
+      return { file: await find(id), created: !earlier.includes(id), ...(zip && { zip }) };
     },
     async openContent(id) {
       const file = await find(id);

@@ -1,9 +1,15 @@
 /** Limits and errors of the file library. */
+import { z } from 'zod';
 import { libraryErrors } from '../i18n/en/library-errors.ts';
 import type { Translator } from '../i18n/translator.ts';
 
 /** Maximum size of a sliced file. The `fileTooLarge` message states it. */
 export const MAX_LIBRARY_FILE_BYTES = 2_000_000_000;
+
+/** The `tooManyInZip` message states it. */
+export const MAX_ZIP_FILES = 200;
+
+export const PRINTABLE_EXTENSIONS = '.gcode .gco .g .bgcode .3mf .ufp .stl .obj .step .stp'.split(' ');
 
 /** Why a file could not be added or read. Over HTTP, this is the `code` of the problem details. */
 export type LibraryErrorCode = keyof typeof libraryErrors;
@@ -14,3 +20,11 @@ export const isLibraryErrorCode = (code: unknown): code is LibraryErrorCode =>
 /** Returns a message that says what went wrong and what to do. It does not name the file. */
 export const formatLibraryError = ({ t }: Translator, code: LibraryErrorCode): string =>
   t(`libraryErrors.${code}`);
+
+export const ZipContents = z.object({
+  files: z.array(z.string()).meta({ description: 'The IDs of its models and sliced files.' }),
+  skipped: z.array(
+    z.object({ name: z.string(), code: z.enum(Object.keys(libraryErrors) as LibraryErrorCode[]) }),
+  ),
+});
+export type ZipContents = z.output<typeof ZipContents>;

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { LibraryFile } from '../domain/model.ts';
 import { line } from '../domain/text.ts';
-import type { LibraryErrorCode } from './library.ts';
+import type { LibraryErrorCode, ZipContents } from './library.ts';
 import { UPLOAD_CHUNK_BYTES } from './limits.ts';
 import type { ErrorCode } from './protocol.ts';
 
@@ -28,7 +28,9 @@ export type UploadStep = z.output<typeof UploadStep>;
 /** `unreachable`: the connection failed. `cannotOpen`: the page could not read the file, which may be a folder. */
 export type TransferError = LibraryErrorCode | ErrorCode | 'unreachable' | 'cannotOpen';
 
-export type UploadResult = Readonly<{ ok: true; id: string } | { ok: false; error: TransferError }>;
+export type UploadResult = Readonly<
+  { ok: true; id: string; zip?: ZipContents } | { ok: false; error: TransferError }
+>;
 
 /** The reply to a step: null asks for the next one, and a result ends the upload. */
 export type UploadReply = UploadResult | null;

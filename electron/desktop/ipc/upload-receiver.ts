@@ -29,8 +29,8 @@ export function createUploadReceiver(add: Library['add'], log: Logger): UploadRe
   const begin = ({ name, sizeBytes, operator }: Extract<UploadStep, { step: 'begin' }>): Upload => {
     // Errors reach the page through `result`.
     const source = new PassThrough().on('error', () => undefined);
-    const result = add(name, source, { sizeBytes, operator }).then(
-      ({ file }): UploadResult => ({ ok: true, id: file.id }),
+    const result = add(name, source, { sizeBytes, operator, unpack: true }).then(
+      ({ file, zip }): UploadResult => ({ ok: true, id: file.id, ...(zip && { zip }) }),
       (cause: unknown): UploadResult => {
         const error = cause instanceof LibraryError ? cause.code : toFailure(cause).code;
         if (error === 'internal') log.error({ err: cause }, 'Could not add a file.');

@@ -2,6 +2,7 @@
  * One workstation's copies of the library's files. A copy is on disk before the log lists it, and the log stops listing
  * it before it is deleted. See docs/development/orders-and-parts.md#the-library.
  */
+import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
@@ -47,6 +48,7 @@ import { openBgcodeText, openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
 import { blameUpload, checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
+import { addZip } from './zip.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import { type Author, principalId } from '#shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
@@ -133,6 +135,7 @@ export class FileLibrary implements Library {
     // Without a majority, fail before the upload rather than after it.
     await this.#ports.barrier();
     await this.#store.requireSpace(sizeBytes ?? 0).catch(rethrow);
+    if (options.unpack && /\.zip$/i.test(fileName)) return this.#addZip(fileName, source, options);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
         const sliced = await this.#parse(upload.path, personOf(options));
@@ -149,6 +152,21 @@ export class FileLibrary implements Library {
     await scanning;
     await this.#tryToCatchUp();
     return { file: await this.#find(id), created };
+  }
+
+  #addZip(name: string, source: AsyncIterable<Uint8Array>, options: LocalAddOptions): Promise<AddedFile> {
+    const add = (entry: string, chunks: AsyncIterable<Uint8Array>, sizeBytes: number) =>
+      this.add(entry, chunks, { ...options, sizeBytes, unpack: false });
+    return this.#store
+      .withUpload(checkedSource(source, options.sizeBytes, this.#signal), async ({ path, sizeBytes }) => {
+        // Browsers rename some 3MF files, which are ZIP files too.
+        const isOneFile = await this.#inTurn(this.#parser, personOf(options), () => parseUpload(path)).then(
+          () => true,
+          () => false,
+        );
+        return isOneFile ? add(name, createReadStream(path), sizeBytes) : addZip(path, add);
+      })
+      .catch(rethrow);
   }
 
   /** Scans a file, draws the pictures that it lacks and commits the result, unless that has been done. */

@@ -1,4 +1,5 @@
 /** Bounded access to an untrusted ZIP file. Nothing is extracted to disk. */
+import { isUtf8 } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import { XMLParser } from 'fast-xml-parser';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
@@ -84,6 +85,16 @@ export class Archive {
   describe(name: string): Readonly<{ path: string; isCompressed: boolean }> {
     const entry = this.#entries.get(name);
     return { path: entry?.fileNameRaw.toString() ?? name, isCompressed: entry?.compressionMethod !== 0 };
+  }
+
+  /** An entry's name without its folders. macOS does not mark its UTF-8, and Windows uses an old code page. */
+  fileName(name: string): string {
+    const entry = this.#entries.get(name);
+    const path =
+      entry === undefined || isUtf8(entry.fileNameRaw)
+        ? this.describe(name).path
+        : yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
+    return path.split(/[/\\]/).at(-1) ?? '';
   }
 
   size(name: string): number {

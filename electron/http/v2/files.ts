@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import type { LibraryErrorCode } from '#shared/contract/library.ts';
+import { type LibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
 import { downloadName, geometryName } from '#shared/contract/uploads.ts';
 import { LibraryFile } from '#shared/contract/v2.ts';
 import { AS_DRAWN, SliceSettings } from '#shared/domain/parts/schema.ts';
@@ -37,6 +37,8 @@ export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   unsupportedFile: 422,
   damagedFile: 422,
   unsafeArchive: 422,
+  nothingInZip: 422,
+  tooManyInZip: 422,
   fileUnavailable: 503,
   diskFull: 507,
 };
@@ -70,6 +72,7 @@ function registerUpload(app: ZodApp): void {
       summary: 'Add a sliced file or a model (STL, OBJ, 3MF or STEP) to the library.',
       description: [
         'The body is the file itself, up to 2 GB, with any Content-Type. Its ID is its SHA-256 hash.',
+        'If `name` ends in `.zip`, the files in it are added. The response is then for the first, and `zip` lists them all.',
         'The response is sent once a second workstation has a copy, if one is reachable.',
         'No `Idempotency-Key` is needed: the same bytes return the existing file, with its name and tags unchanged.',
       ].join(' '),
@@ -84,7 +87,12 @@ function registerUpload(app: ZodApp): void {
       headers: OperatorHeaders,
       body: Binary,
       response: {
-        201: z.object({ id: z.string(), created: z.boolean(), entity: LibraryFile }),
+        201: z.object({
+          id: z.string(),
+          created: z.boolean(),
+          entity: LibraryFile,
+          zip: ZipContents.optional(),
+        }),
         ...problems(413, 415, 422, 504, 507),
       },
     },
@@ -101,13 +109,14 @@ function registerUpload(app: ZodApp): void {
       allowSlowBody(raw);
       try {
         const source = raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
-        const { file, created } = await workstation.library.add(query.name, source, {
+        const { file, created, zip } = await workstation.library.add(query.name, source, {
           operator,
           tags: query.tag,
           sizeBytes: declaredSize(raw),
+          unpack: true,
         });
         reply.code(201).header('location', locationOf('files', file.id));
-        return { id: file.id, created, entity: presentFile(workstation.shop, file) };
+        return { id: file.id, created, entity: presentFile(workstation.shop, file), zip };
       } finally {
         release();
         // A browser reads an error response only after it has sent the whole body.

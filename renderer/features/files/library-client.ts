@@ -1,7 +1,7 @@
 /** Moves file contents between this page and its workstation, without holding a whole file in memory. */
 import { z } from 'zod';
 import type { Bridge } from '#shared/contract/bridge.ts';
-import { formatLibraryError, isLibraryErrorCode } from '#shared/contract/library.ts';
+import { formatLibraryError, isLibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
 import { UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import {
@@ -35,7 +35,9 @@ export function formatTransferError(translator: Translator, error: TransferError
     : translator.t(`files.errors.${error}`);
 }
 
-const Body = z.object({ id: z.string().optional(), code: z.string().optional() }).catch({});
+const Body = z
+  .object({ id: z.string().optional(), code: z.string().optional(), zip: ZipContents.optional() })
+  .catch({});
 const STATUS_ERRORS: Readonly<Partial<Record<number, TransferError>>> = {
   0: 'unreachable',
   400: 'badRequest',
@@ -62,8 +64,8 @@ export const httpLibraryClient: LibraryClient = {
       if (operator !== undefined) request.setRequestHeader('operator', encodeURIComponent(operator));
       request.upload.onprogress = ({ loaded }) => onProgress(loaded);
       request.onloadend = () => {
-        const { id } = Body.parse(request.response);
-        if (id !== undefined) resolve({ ok: true, id });
+        const { id, zip } = Body.parse(request.response);
+        if (id !== undefined) resolve({ ok: true, id, ...(zip && { zip }) });
         else resolve({ ok: false, error: toTransferError(request.status, request.response) });
       };
       signal.addEventListener('abort', () => request.abort());

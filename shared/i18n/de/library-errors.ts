@@ -17,6 +17,9 @@ export const libraryErrors: Translation<typeof english> = {
   damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut exportieren.',
   unsafeArchive:
     'Das Archiv wurde abgelehnt, weil es unsichere Pfade oder mehr als 64 Platten enthält oder entpackt über 8 GB oder das 200-Fache seiner Größe hätte.',
+  nothingInZip: 'Diese ZIP-Datei enthält kein lesbares Modell und keine geslicte Datei.',
+  tooManyInZip:
+    'Diese ZIP-Datei enthält mehr als 200 Dateien. Bitte entpacken und die benötigten hinzufügen.',
   diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
   fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',

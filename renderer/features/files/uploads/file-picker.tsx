@@ -1,4 +1,5 @@
 import { FileUp } from 'lucide-react';
+import { PRINTABLE_EXTENSIONS } from '#shared/contract/library.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
@@ -6,7 +7,7 @@ import type { UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 
-const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp,.stl,.obj,.step,.stp';
+const EXTENSIONS = [...PRINTABLE_EXTENSIONS, '.zip'].join();
 
 /** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
 export function usePickFiles(): (target: UploadTarget) => void {

@@ -28,6 +28,7 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   model: 'warn',
   offered: 'warn',
   notQueued: 'warn',
+  skipped: 'warn',
   failed: 'bad',
 };
 export const isActive = ({ status }: Upload) => TONES[status.state] === 'idle';
@@ -45,7 +46,9 @@ const RETRYABLE: ReadonlySet<TransferError> = new Set([
 const canRetry = (status: UploadStatus) => status.state === 'failed' && RETRYABLE.has(status.error);
 /** Nothing can be done about it here, so it needs to be listed only until it has been seen. */
 const isRefused = ({ status }: Upload) =>
-  status.state === 'notQueued' || (status.state === 'failed' && !canRetry(status));
+  status.state === 'notQueued' ||
+  status.state === 'skipped' ||
+  (status.state === 'failed' && !canRetry(status));
 
 /** How long an outcome stays listed. For a refusal this counts from the next thing that the person does. */
 const SHOWN_MS = 4_000;
@@ -208,6 +211,10 @@ function formatStatus(translator: Translator, { file, status }: Upload): string 
         : t('files.uploads.saving');
     case 'failed':
       return formatTransferError(translator, status.error);
+    case 'skipped':
+      return status.error === 'unsupportedFile'
+        ? t('files.uploads.notPrintable')
+        : t('files.uploads.skipped', { reason: formatTransferError(translator, status.error) });
     case 'queued':
       return t('files.uploads.queued', {
         count: Math.max(1, status.record.plates.length),

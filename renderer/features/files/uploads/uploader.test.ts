@@ -50,6 +50,20 @@ it('creates no job for a cancelled file, even if it reached the library', async 
   expect(run.mock.calls).toEqual([[job('c')]]);
 });
 
+it('lists the files of a ZIP in its place, and queues them together', async () => {
+  const { add, run, upload } = setup();
+  await add(files('a', 'b'), 'library');
+  const zip = {
+    files: [fileId('a'), fileId('b')],
+    skipped: [{ name: 'drawing.pdf', code: 'unsupportedFile' as const }],
+  };
+  upload.mockResolvedValueOnce({ ok: true, id: fileId('a'), zip });
+  const uploads = await add(files('request.zip'), 'queue');
+  expect(states(uploads)).toEqual(['queued', 'queued', 'skipped']);
+  expect(uploads[2]?.file.name).toBe('drawing.pdf');
+  expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [job('a'), job('b')] }]]);
+});
+
 it('does not claim a job that was refused', async () => {
   expect(states(await setup(false).add(files('a'), 'queue'))).toEqual(['notQueued']);
 });

@@ -53,6 +53,8 @@ export type UploadStatus = Readonly<
   | { state: 'waiting' }
   | { state: 'sending'; sentBytes: number }
   | { state: 'failed'; error: TransferError }
+  /** It was in a ZIP file. */
+  | { state: 'skipped'; error: TransferError }
   /**
    * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
    * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
@@ -104,21 +106,49 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     }));
   const setStatus = (key: number, status: UploadStatus) => update(key, { status });
 
-  const send = async ({ key, file, target }: Upload): Promise<void> => {
-    const fail = (error: TransferError) => setStatus(key, { state: 'failed', error });
+  const statusOf = async (id: string, target: UploadTarget, known: Shop['files']): Promise<UploadStatus> => {
+    const record = await waitForRecord(replica, id);
+    if (record === undefined) return { state: 'failed', error: 'unknownOutcome' };
+    if (target !== 'queue' && (printerOf(target) ?? customerOf(target)) === undefined)
+      return { state: known.has(record.id) ? 'known' : 'added', record };
+    return { state: nextStep(record, target), record };
+  };
+
+  /** Resolves with the uploads that take the place of a ZIP file: one for each file in it. */
+  const send = async ({ key, file, target }: Upload): Promise<readonly Upload[]> => {
     const error = await checkFile(file);
-    if (error !== null) fail(error);
-    if (find(key)?.status.state !== 'waiting') return;
+    if (error !== null) setStatus(key, { state: 'failed', error });
+    if (find(key)?.status.state !== 'waiting') return [];
     const known = replica.getState().tables.files;
     const onProgress = (sentBytes: number) => setStatus(key, { state: 'sending', sentBytes });
     sending = { key, controller: new AbortController() };
     onProgress(0);
     const result = await upload(file, { signal: sending.controller.signal, onProgress });
-    const record = result.ok ? await waitForRecord(replica, result.id) : undefined;
-    if (record === undefined) fail(result.ok ? 'unknownOutcome' : result.error);
-    else if (target !== 'queue' && (printerOf(target) ?? customerOf(target)) === undefined)
-      setStatus(key, { state: known.has(record.id) ? 'known' : 'added', record });
-    else setStatus(key, { state: nextStep(record, target), record });
+    if (!result.ok || result.zip === undefined) {
+      setStatus(
+        key,
+        result.ok ? await statusOf(result.id, target, known) : { state: 'failed', error: result.error },
+      );
+      return [];
+    }
+    const inZip = (name: string, status: UploadStatus): Upload => ({
+      key: nextKey++,
+      file: new File([], name),
+      target,
+      status,
+    });
+    const statuses = await Promise.all(result.zip.files.map((id) => statusOf(id, target, known)));
+    const unconfirmed = statuses.find(({ state }) => state === 'failed');
+    const contents = unconfirmed
+      ? [{ key, file, target, status: unconfirmed }]
+      : [
+          ...statuses.flatMap((status) => ('record' in status ? inZip(status.record.name, status) : [])),
+          ...result.zip.skipped.map(({ name, code }) => inZip(name, { state: 'skipped', error: code })),
+        ];
+    store.setState(({ uploads }) => ({
+      uploads: uploads.flatMap((one) => (one.key === key ? contents : one)),
+    }));
+    return unconfirmed ? [] : contents;
   };
 
   const nextStep = (file: LibraryFile, target: UploadTarget) => {
@@ -179,9 +209,10 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
       }));
       store.setState(({ uploads }) => ({ uploads: [...uploads, ...added] }));
       const done = previous.then(async () => {
-        for (const entry of added) await send(entry);
+        const sent = [];
+        for (const entry of added) sent.push(entry, ...(await send(entry)));
         await queueUploaded(target);
-        const uploads = added.flatMap(({ key }) => find(key) ?? []);
+        const uploads = sent.flatMap(({ key }) => find(key) ?? []);
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
         if (folder !== '' && ids.length > 0)
           await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));
