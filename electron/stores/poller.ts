@@ -157,7 +157,8 @@ export class Poller {
 
   /** An order that cannot be applied is reported as unreadable, so that it holds up no other and a person sees it. */
   async #sync(order: StoreOrder): Promise<void> {
-    if (!(await this.#trySync(order))) await this.#trySync({ ...order, status: 'unreadable', lines: [] });
+    if (!(await this.#trySync(order)))
+      await this.#trySync({ ...order, status: 'unreadable', lines: [], payment: undefined });
   }
 
   /** Returns whether the shop is now up to date with the order. A dry run keeps what changes nothing out of the log. */

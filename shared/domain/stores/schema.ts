@@ -58,7 +58,7 @@ export const StoreOrder = z.object({
   /** Empty unless it is `paid`. */
   lines: z.array(StoreLine).max(MAX_ORDER_LINES),
   /** Also for one that has been shipped or refunded. Absent if it could not be read. */
-  payment: Payment.optional(),
+  payment: Payment.optional().catch(undefined),
 });
 export type StoreOrder = z.output<typeof StoreOrder>;
 

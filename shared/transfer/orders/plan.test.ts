@@ -102,7 +102,7 @@ describe('Shopify', () => {
       { 'Lineitem name': 'Tip', 'Lineitem sku': '', 'Lineitem requires shipping': 'false' },
     );
     expect(run(shop, csv).warnings).toEqual([
-      '2: Currency: prices are in GBP and are not converted',
+      '2: Currency: prices are in GBP: they are not converted, and reports leave them out',
       '2: Financial Status: #1001 is partly refunded: check its quantities',
       expect.stringContaining('2: Notes: #1001 has a note'),
       '3: skipped: this line of #1001 has been shipped',
@@ -131,10 +131,18 @@ describe('importing again', () => {
     expect(ordersOf(shop).map(([id]) => id)).toEqual(['shopify:3001', 'shopify:3002', 'etsy:3001']);
   });
 
+  it('takes over a refund, and warns that the order is still open', () => {
+    const shop = newShop();
+    run(shop, shopifyCsv({}));
+    expect(run(shop, shopifyCsv({ 'Financial Status': 'refunded' }))).toMatchObject({
+      commands: [{ type: 'order.edit', id: 'O-0001', refundedCents: 450 }],
+      warnings: ['2: #1001 is refunded, but O-0001 is still open here'],
+    });
+  });
+
   it.each([
     [{ 'Lineitem quantity': '2' }, /imported as O-0001, which has other details/],
     [{ 'Billing Name': 'Another Shop' }, /imported as O-0001, which has other details/],
-    [{ 'Financial Status': 'refunded' }, /is refunded, but O-0001 is still open/],
   ])('changes nothing, but warns of %o', (cells, warning) => {
     const shop = newShop();
     run(shop, shopifyCsv({}));
@@ -418,7 +426,8 @@ describe('the plain format', () => {
     expect(column('Customer')).toEqual(['Ada', 'Ada', "'=cmd()"]);
     expect(column('Good parts')).toEqual(['4', '0', '0']);
     expect(column('Order price')).toEqual(['20.00', '', '']);
-    expect(column('Order cost')).toEqual(['2.00', '', '0.00']);
+    // Shopify's fees are not known.
+    expect(column('Order cost')).toEqual(['2.00', '', '']);
     expect(column('Order margin')).toEqual(['16.00', '', '']);
     expect(detectFormat(csv)).toEqual({ kind: 'orders', sure: true });
     expect(run(shop, csv)).toMatchObject({

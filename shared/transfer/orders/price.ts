@@ -9,10 +9,12 @@ import { firstOf } from './statuses.ts';
 const totalOf = (rows: readonly Readonly<{ priceCents?: number | null; quantity?: number }>[]) =>
   sumBy(rows, ({ priceCents, quantity = 0 }) => (priceCents ?? 0) * quantity);
 
-/** An order's amount is in one of its rows, repeated in each, or split among them. Some files give it a minus sign. */
+/** An order's amount is in one of its rows, repeated in each, or split among them. */
 function amountOf(rows: readonly OrderRow[], field: 'discountCents' | 'refundedCents'): number {
-  const amounts = rows.flatMap((row) => (row[field] === undefined ? [] : Math.abs(row[field])));
-  return sumBy(distinct(amounts).length === 1 ? amounts.slice(0, 1) : amounts, (cents) => cents);
+  const amounts = rows.flatMap((row) => (row[field] === undefined ? [] : row[field]));
+  const total = sumBy(distinct(amounts).length === 1 ? amounts.slice(0, 1) : amounts, (cents) => cents);
+  // Some files give it a minus sign. Our own export does so only for what rounding took off the unit prices.
+  return -total <= sumBy(rows, ({ quantity = 0 }) => quantity) / 2 ? total : -total;
 }
 
 /** What was paid for all rows before any refund, and what was refunded. */
