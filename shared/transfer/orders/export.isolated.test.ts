@@ -26,6 +26,7 @@ const WITHOUT_OWN_COLUMN = [
   'lines',
   'items',
   'rejects',
+  'deliveredParts',
   'source',
   'submittedBy',
   'needsApproval',
