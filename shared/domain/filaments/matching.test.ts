@@ -76,7 +76,26 @@ describe('colourMatches', () => {
     ['#c12e1f', 'Red=#ff0000, Maroon Red=#9d2235', 'Brown=#9d432c'],
     ['#9d432c', 'Brown=#9d432c, Brown=#8b4a2b', 'Red=#c12e1f'],
     ['#f4ee2a', 'Yellow=#ffff00', 'Bright Green=#becf00'],
-    ['#f7e6de', 'Beige=#f7e6de', 'Jade White=#ffffff'],
+    ['#f7e6de', 'Beige, Beige=#f7e6de, Beige=#e8dbb7', 'White, Natural, Jade White=#ffffff, White=#f5f1e6'],
+    ['#f5f5dc', 'Beige, Beige=#f7e6de', 'White, White=#ffffff, White=#f4f4f0'],
+    ['#eee3d6', 'Beige', 'White, Snow=#ffffff, Light Grey=#d1d3d5'],
+    ['#ffffff', 'White', 'Ivory, Natural, Cream, Beige'],
+    ['#f4f4f0', 'White, Jade White=#ffffff', 'Beige, Beige=#f7e6de, Desert Tan=#e8dbb7'],
+    ['#fffdd0', 'Cream', 'White, Yellow'],
+    ['#ffe0e1', 'Pink', 'White, Jade White=#ffffff, Beige=#f7e6de'],
+    ['#e3f2fd', 'Light Blue', 'White, Jade White=#ffffff'],
+    ['#e6e6fa', 'Lavender', 'White, Jade White=#ffffff'],
+    ['#d1d3d5', 'Light Grey', 'Silver, Beige=#f7e6de, White'],
+    ['#9b9ea0', 'Grey', 'Silver'],
+    ['#9d432c', 'Brown', 'Red'],
+    ['#847d48', 'Bronze', 'Olive'],
+    ['#f4a925', 'Gold', 'Orange, Orange=#ff9016'],
+    ['#e4bd68', 'Gold', 'Beige, Yellow'],
+    ['#0086d6', 'Cyan', 'Blue'],
+    ['#00b1b7', 'Turquoise', 'Cyan, Teal'],
+    ['#0c2340', 'Navy, Dark Blue', 'Black'],
+    ['White', 'Snow=#ffffff', 'Beige=#f7e6de, Beige=#f5f5dc, Ivory=#fffff0, Lavender=#e6e6fa, Sand=#f0e0d0'],
+    ['Blue', 'Ocean=#1e63d6', 'Cyan=#0086d6'],
     ['#00ae42', 'Grün, A=#2e9e44', 'Gray, A=#808080, A=#ffff00'],
   ])('%s accepts %s but not %s', (wanted, accepted, refused) => {
     const all = `${accepted}, ${refused}`.split(', ');
@@ -109,6 +128,9 @@ it.each([
   ['#f4ee2a', 'Yellow'],
   ['#0c2340', 'Dark Blue'],
   ['#8e9089', 'Grey'],
+  ['#F7E6DE', 'Beige'],
+  ['#9d432c', 'Brown'],
+  ['#f4a925', 'Gold'],
 ])('calls %s %s', (hex, name) => {
   expect(colourName(hex)).toBe(name);
 });

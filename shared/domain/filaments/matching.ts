@@ -7,6 +7,7 @@ import type { Filament } from './schema.ts';
 import {
   BASIC_COLOURS,
   GRADES,
+  HUES,
   IMPLIED_POLYMERS,
   OTHER_COLOURS,
   PALETTE,
@@ -118,10 +119,21 @@ const byKey = new Map(
 const distanceTo = ({ samples }: NamedColour, value: Oklab) =>
   Math.min(...samples.map((sample) => difference(sample, value)));
 
+const hueOf = (name: string) => HUES[name] ?? name.split(' ').at(-1);
+
+const products = new Map(
+  Object.entries(PRODUCT_COLOURS).flatMap(([name, hexes]) =>
+    hexes.split(' ').map((hex) => [hex, byKey.get(keyOf(colourWords(name)))] as const),
+  ),
+);
+
 const parseHex = memoize((hex) => {
   const value = toOklab(hex);
-  const nearest = palette.reduce((a, b) => (distanceTo(b, value) < distanceTo(a, value) ? b : a));
-  return { value, nearest };
+  const closest = palette.reduce((a, b) => (distanceTo(b, value) < distanceTo(a, value) ? b : a));
+  const product = products.get(lowerCase(hex));
+  // A product's value is what its maker calls it.
+  const nearest = product && hueOf(product.name) !== hueOf(closest.name) ? product : closest;
+  return { value, nearest, product };
 });
 
 const parseName = memoize((name) => {
@@ -151,7 +163,8 @@ export function isPlainColour(text: string): boolean {
 }
 
 /** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
-export const colourName = (hex: string) => parseHex(hex).nearest.name as keyof typeof PALETTE;
+export const colourName = (hex: string) =>
+  parseHex(hex).nearest.name as keyof typeof PALETTE | 'Bronze' | 'Cream' | 'Gold' | 'Silver' | 'Turquoise';
 
 /** Returns a typical `#rrggbb` for a name or hex value, or null if the name is unknown. */
 export const colourHex = (colour: string): string | null =>
@@ -164,28 +177,26 @@ const TOLERANCE = 10;
 /** Greater than any difference between known colours. */
 const UNKNOWN_DISTANCE = 200;
 
+/** Whether a value goes by this name: its nearest one, its maker's, a shade of the same hue, or one that fits better still. */
 function describes(named: NamedColour | undefined, hex: string): boolean {
-  const { value, nearest } = parseHex(hex);
+  const { value, nearest, product } = parseHex(hex);
   if (named === undefined) return false;
-  if (PRODUCT_COLOURS[named.name]?.includes(lowerCase(hex))) return true;
-  return named === nearest || distanceTo(named, value) <= TOLERANCE / 2;
+  if (named === nearest || named === product) return true;
+  const distance = distanceTo(named, value);
+  const isSameHue = hueOf(named.name) === hueOf(nearest.name);
+  return distance <= TOLERANCE / 2 && (isSameHue || (!product && distance <= distanceTo(nearest, value)));
 }
 
-const hueOf = (name: string) => name.split(' ').at(-1);
-
-/** Whether a `#rrggbb` in lower case is a shade of this colour. A product's value is what its maker calls it. */
-function mayBeCalled(hex: string, named: NamedColour): boolean {
-  const product = Object.entries(PRODUCT_COLOURS).find(([, hexes]) => hexes.includes(hex))?.[0];
-  if (product !== undefined && product in PALETTE) return hueOf(product) === hueOf(named.name);
-  return hueOf(parseHex(hex).nearest.name) === hueOf(named.name) || describes(named, hex);
-}
+/** Whether a `#rrggbb` is a shade of this colour. */
+const mayBeCalled = (hex: string, named: NamedColour): boolean =>
+  hueOf(parseHex(hex).nearest.name) === hueOf(named.name) || describes(named, hex);
 
 /** Whether a value is one of a colour picker's presets, which stands for "blue", say, and not for that very shade. */
 const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
 
 /** Compares a `#rrggbb` in lower case with a filament's name and value. */
 function hasValue(wanted: string, name: string, hex: string | null): boolean {
-  const { key, plainKey, named, isBasic } = parseName(name);
+  const { key, plainKey, named } = parseName(name);
   const { value, nearest } = parseHex(wanted);
   // Makers give clear filament the value of white.
   if (plainKey === 'clear' && nearest.name === 'White') return false;
@@ -193,8 +204,10 @@ function hasValue(wanted: string, name: string, hex: string | null): boolean {
   const distance = difference(value, parseHex(hex).value);
   const isBlackOrWhite = nearest.name === 'Black' || nearest.name === 'White';
   // Red is as close to some oranges and browns as two makers' reds are to each other.
-  const isOtherHue = isBasic && named !== undefined && !mayBeCalled(wanted, named);
-  if (isOtherHue && distance > TOLERANCE / 2) return false;
+  const called = named ?? parseHex(hex).nearest;
+  // Any tint shows against white or beige.
+  const isTint = [called, nearest].some((one) => one.name === 'White' || one.name === 'Beige');
+  if (!mayBeCalled(wanted, called) && distance > TOLERANCE / (isTint ? 5 : 2)) return false;
   if (named === nearest)
     return (
       distance <= (nearest.name === 'Black' || (isPreset(wanted) && key === plainKey) ? 2 : 1) * TOLERANCE
@@ -220,7 +233,11 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
   const hex = filament.hex ?? (isHex(filament.colour) ? filament.colour : null);
   if (isHex(wanted)) return hasValue(lowerCase(wanted), filament.colour, hex);
   const { key } = parseName(wanted);
-  return key === actual.plainKey || (!actual.isBasic && hex !== null && describes(byKey.get(key), hex));
+  if (key === actual.plainKey) return true;
+  const named = byKey.get(key);
+  // The value speaks only for a name that says nothing else, as Lava does, but Ivory does not.
+  const isOther = actual.isBasic || (actual.named && hueOf(actual.named.name) !== hueOf(named?.name ?? ''));
+  return !isOther && hex !== null && describes(named, hex);
 }
 
 /** The finishes that no hex value can express. */

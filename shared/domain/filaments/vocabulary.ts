@@ -144,7 +144,7 @@ export const SHADES = spellings({
 /** Typical values of the names that describe a hex value. The first one is the swatch. */
 export const PALETTE = {
   Black: '#1a1a1a #000000 #2b2b2b',
-  White: '#ffffff #f2f0eb',
+  White: '#ffffff #f2f0eb #f5f1e6 #e6e6e6',
   Grey: '#808080 #a0a3a5 #6b6f72',
   'Light Grey': '#cccccc',
   'Dark Grey': '#4a4a4a',
@@ -153,19 +153,19 @@ export const PALETTE = {
   Orange: '#ff8000 #ffa500 #f4621f',
   Yellow: '#fdd835 #ffff00 #fff59d',
   Green: '#2e9e44 #008000 #00ff00 #00c853 #1b8a5a',
-  'Light Green': '#90ee90 #a4d65e',
+  'Light Green': '#90ee90 #a4d65e #d8f5e0',
   'Dark Green': '#14452f #004d00',
   Olive: '#6b7033 #808000',
   Teal: '#008080 #26a69a',
   Cyan: '#00bcd4 #00ffff',
   Blue: '#1e63d6 #0000ff #0080ff #1a3fa8 #2a7ab8',
-  'Light Blue': '#87ceeb #add8e6 #64b5f6',
+  'Light Blue': '#87ceeb #add8e6 #64b5f6 #dcedfc',
   'Dark Blue': '#14285a #000080',
-  Purple: '#7b3fb5 #800080 #8000ff #b08ad8',
+  Purple: '#7b3fb5 #800080 #8000ff #b08ad8 #e3dff8',
   Magenta: '#ec008c #ff00ff',
-  Pink: '#f48fb1 #ffc0cb #ff69b4 #f55a74',
+  Pink: '#f48fb1 #ffc0cb #ff69b4 #f55a74 #ffdde1',
   Brown: '#7b4a26 #a0642d #4e342e',
-  Beige: '#e3d3b0 #d2b48c',
+  Beige: '#e3d3b0 #d2b48c #f5f5dc #f3e4d6 #f8f0d0',
 };
 
 /** Names that map to a hex value but not back, because a hex value cannot express a metallic finish. */
@@ -176,7 +176,7 @@ export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Copper: '#b87333',
   Natural: '#f1ead8',
   Ivory: '#fffff0',
-  Cream: '#f8f0d0',
+  Cream: '#f8f0d0 #fffdd0',
   Anthracite: '#383e42',
   Charcoal: '#333333',
   Burgundy: '#800020',
@@ -185,14 +185,26 @@ export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Turquoise: '#30d5c8',
   Sky: '#87ceeb',
   Navy: '#14285a #000080',
-  Lavender: '#b9a5e2',
+  Lavender: '#b9a5e2 #e6e6fa',
+};
+
+/** The other colours that are shades of one in the palette. The rest are colours in their own right. */
+export const HUES: Readonly<Record<string, string>> = {
+  Anthracite: 'Grey',
+  Charcoal: 'Black',
+  Burgundy: 'Red',
+  Lime: 'Green',
+  Mint: 'Green',
+  Sky: 'Blue',
+  Navy: 'Blue',
+  Lavender: 'Purple',
 };
 
 /**
  * Values that Bambu Lab and Prusament publish for these names, although they are far from the typical ones. Slicers and
  * trays repeat them exactly. From SpoolmanDB.
  */
-export const PRODUCT_COLOURS: Readonly<Record<string, string>> = {
+export const PRODUCT_COLOURS = {
   Beige: '#f7e6de',
   Black: '#3d3e3d',
   Blue: '#0a2989 #001489',
@@ -203,7 +215,7 @@ export const PRODUCT_COLOURS: Readonly<Record<string, string>> = {
   Cyan: '#0086d6',
   'Dark Green': '#68724d',
   'Dark Red': '#bb3d43',
-  Gold: '#f4a925 #b28b33',
+  Gold: '#f4a925 #b28b33 #e4bd68',
   Green: '#becf00',
   Grey: '#c6c6c6',
   Lime: '#6ee53c',

@@ -58,5 +58,10 @@ export const materials: Translation<typeof english> = {
     Pink: 'Rosa',
     Brown: 'Braun',
     Beige: 'Beige',
+    Bronze: 'Bronze',
+    Cream: 'Creme',
+    Gold: 'Gold',
+    Silver: 'Silber',
+    Turquoise: 'Türkis',
   },
 };

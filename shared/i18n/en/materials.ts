@@ -57,5 +57,10 @@ export const materials = {
     Pink: 'Pink',
     Brown: 'Brown',
     Beige: 'Beige',
+    Bronze: 'Bronze',
+    Cream: 'Cream',
+    Gold: 'Gold',
+    Silver: 'Silver',
+    Turquoise: 'Turquoise',
   },
 } as const;
