@@ -1,12 +1,13 @@
 /** A submitter's own prints, where each stands, and which printers are busy. */
 import type { OwnPrint, OwnWork, PrinterUse, Stage } from '../contract/own-work.ts';
-import { awaitsApproval, isOnHold, suppliedParts } from '../domain/jobs/schema.ts';
-import type { Job, Order, Part, Printer, Shop } from '../domain/model.ts';
+import { awaitsApproval, isOnHold, suppliedParts, waitingCopies } from '../domain/jobs/schema.ts';
+import type { Job, Order, Part, Print, Printer, Shop } from '../domain/model.ts';
 import { isStarted } from '../domain/orders/handlers.ts';
 import { partsToSlice } from '../domain/orders/schema.ts';
 import { findPart, type Library, platesOf } from '../domain/parts/plates.ts';
 import { refOf } from '../domain/parts/schema.ts';
 import { getPrinterState } from '../domain/printers/state.ts';
+import { printsOnPlates } from '../domain/prints/collection.ts';
 import { meshOf, modelWarnings, printedSize } from '../domain/slicing/models.ts';
 import { hasModel, slicingState, slicingStep } from '../domain/slicing/tasks.ts';
 import { compareNatural } from '../lib/strings.ts';
@@ -26,7 +27,9 @@ type Input = Pick<PlanInput, 'statuses'> &
     outlooks: Forecast['jobs'];
   }>;
 
-function stageOf(job: Job): Stage {
+/** @param print its finished print that has yet to be cleared, if any */
+function stageOf(job: Job, print: Print | undefined): Stage {
+  if (print && job.status !== 'Cancelled' && job.running + waitingCopies(job) === 0) return 'onPrinter';
   if (job.status === 'Done') return 'ready';
   if (job.status === 'Cancelled') return job.approval === 'declined' ? 'declined' : 'cancelled';
   if (job.running > 0) return 'printing';
@@ -65,9 +68,9 @@ function describePart({ shop, own }: Input, id: string | null | undefined, stage
   return { picture, model };
 }
 
-function describeJob(input: Input, job: Job): OwnPrint {
+function describeJob(input: Input, job: Job, onPlate: Print | undefined): OwnPrint {
   const { id, name, completedAt, declineReason, copies, done, failed, parts, rejectedParts } = job;
-  const stage = stageOf(job);
+  const stage = stageOf(job, onPlate);
   const order = input.own.orders.get(job.order);
   // An order would go on lacking the parts of a cancelled job.
   const withdrawal: OwnPrint['withdrawal'] =
@@ -81,9 +84,13 @@ function describeJob(input: Input, job: Job): OwnPrint {
     stage,
     declineReason,
     ...describePart(input, job.part, stage),
-    endsAt: completedAt ?? input.outlooks.get(id)?.finishAt ?? null,
+    endsAt:
+      completedAt ??
+      (stage === 'onPrinter' ? onPlate?.endedAt : null) ??
+      input.outlooks.get(id)?.finishAt ??
+      null,
     progress: { copies, done, failed, parts, goodParts: suppliedParts(job), rejectedParts },
-    withdrawal: completedAt === null && stage !== 'printing' ? withdrawal : null,
+    withdrawal: completedAt === null && stage !== 'printing' && stage !== 'onPrinter' ? withdrawal : null,
   };
 }
 
@@ -134,10 +141,13 @@ export function ownWork(input: Input): OwnWork {
   const all = [...own.jobs.values(), ...[...own.orders.values()].filter(hasNoJob)].sort(
     (a, b) => b.createdAt - a.createdAt,
   );
+  const finished = printsOnPlates(shop).filter(({ outcome }) => outcome === 'done');
+  const onPlates = new Map(finished.map((print) => [print.job, print]));
   const shown = within(
     PRINTS_BYTES,
     all.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a))),
-    (work) => ('lines' in work ? describeOrder(input, work) : describeJob(input, work)),
+    (work) =>
+      'lines' in work ? describeOrder(input, work) : describeJob(input, work, onPlates.get(work.id)),
   );
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const listOf = (use: PrinterUse) => {

@@ -14,6 +14,7 @@ const BADGES = {
   held: 'paused',
   queued: 'Queued',
   printing: 'Running',
+  onPrinter: 'Running',
   ready: 'Done',
   declined: 'failed',
   cancelled: 'Cancelled',
@@ -24,7 +25,7 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
   const { t, upcoming, dateAndTime } = translator;
   const now = useNow();
   const { kind, id, name, stage, endsAt, progress, model, withdrawal } = print;
-  const hasEnded = stage === 'ready' || stage === 'declined' || stage === 'cancelled';
+  const hasEnded = ['onPrinter', 'ready', 'declined', 'cancelled'].includes(stage);
   const when =
     endsAt === null
       ? t('submitter.noTime')

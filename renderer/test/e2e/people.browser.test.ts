@@ -119,6 +119,8 @@ it('gives a submitter one page, to send prints and follow their own', async () =
   await expectText(newest, 'Printing', 'Expected:');
   expect(await newest.getByRole('button').count()).toBe(0);
   await seedAsOwner(shop.url(1), [{ type: 'job.finish', id: 'J-0004' }]);
+  await expectText(newest, 'Printed, still on the printer');
+  await seedAsOwner(shop.url(1), [{ type: 'printer.clear', id: 'MK4S-1' }]);
   await expectText(newest, 'Ready to collect');
   expect(await prints.count()).toBe(3);
   expect(await toastsOf(sam).count()).toBe(0);

@@ -1,6 +1,6 @@
 /** Notes when the parts of a print for an order or for stock have left its printer. */
 import { isOwned } from '../jobs/schema.ts';
-import type { Print, Printer } from '../model.ts';
+import type { Print, Printer, Shop } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
@@ -10,12 +10,23 @@ import { isUndoneStart } from './lookup.ts';
 const awaitsClearing = (printer: Printer | undefined) =>
   printer?.state === 'plate' && !printer.retired && printer.print === null && !printer.connection?.external;
 
+const inStartOrder = (a: Print, b: Print) => a.startedAt - b.startedAt || byId(a.id, b.id);
+
+/** Of any job: the print that each printer waits to have cleared. */
+export function printsOnPlates({ printers, prints }: Pick<Shop, 'printers' | 'prints'>): Print[] {
+  const last = new Map<Id, Print>();
+  for (const print of prints.values()) {
+    if (!awaitsClearing(printers.get(print.printer)) || isUndoneStart(print)) continue;
+    const other = last.get(print.printer);
+    if (other === undefined || inStartOrder(print, other) > 0) last.set(print.printer, print);
+  }
+  return [...last.values()];
+}
+
 /** Whether the printer waits to have this print cleared. */
-function isOnPlate(draft: Draft, { id, printer: printerId, startedAt }: Print): boolean {
-  if (!awaitsClearing(draft.get('printers', printerId)) || draft.get('prints', id) === undefined)
-    return false;
-  const follows = (other: Print) =>
-    other.printer === printerId && (other.startedAt - startedAt || byId(other.id, id)) > 0;
+function isOnPlate(draft: Draft, print: Print): boolean {
+  if (!awaitsClearing(draft.get('printers', print.printer)) || !draft.get('prints', print.id)) return false;
+  const follows = (other: Print) => other.printer === print.printer && inStartOrder(other, print) > 0;
   return !draft.all('prints').some((other) => follows(other) && !isUndoneStart(other));
 }
 

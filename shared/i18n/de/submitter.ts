@@ -14,6 +14,7 @@ export const submitter: Translation<typeof english> = {
     held: 'Zurückgestellt',
     queued: 'In der Warteschlange',
     printing: 'Wird gedruckt',
+    onPrinter: 'Gedruckt, noch auf dem Drucker',
     ready: 'Abholbereit',
     declined: 'Abgelehnt',
     cancelled: 'Abgebrochen',

@@ -11,6 +11,7 @@ export const submitter = {
     held: 'On hold',
     queued: 'Queued',
     printing: 'Printing',
+    onPrinter: 'Printed, still on the printer',
     ready: 'Ready to collect',
     declined: 'Declined',
     cancelled: 'Cancelled',
