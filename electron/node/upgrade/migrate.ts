@@ -6,6 +6,7 @@
  */
 import { migrateAccess } from './migrate-access.ts';
 import { migrateBooks } from './migrate-books.ts';
+import { migrateColours } from './migrate-colours.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
 import { migrateOwners } from './migrate-owners.ts';
 import { markProjectsUnread } from './migrate-models.ts';
@@ -23,6 +24,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   assumeClearedPlates,
   migrateAccess,
   migrateOrders,
+  migrateColours,
 ];
 
 function dropRulesVersion({ header }: OldShop): void {

@@ -210,6 +210,10 @@ const AFTER_12: Differences = {
       dropped(`items.${field}`),
     ),
     ...['fixedCost', 'toSlice'].map((field) => unchecked(`items.${field}`)),
+    // What an item left to its plate is written down. `migrate-colours.test.ts` checks that.
+    derived('items.material', ({ material }) => material ?? ANY),
+    derived('items.colour', ({ colour }) => colour ?? ANY),
+    unchecked('items.colours'),
     set('rejects', []),
     set('deliveredParts', []),
     ...ADJUSTMENTS.map((field) => set(field, 0)),

@@ -42,13 +42,19 @@ export function wantedBy(library: Library, choice: Choice, anyColour: boolean): 
 
 export const requiredColour = ({ colour, colourRequired }: Wanted) => (colourRequired ? colour : null);
 
-/** Writes down what an item has left to its plate. One that waits for its first plate stays as it is. */
-export function withFixedColours(library: Library, item: OrderItem, anyColour: boolean): OrderItem {
-  if (defaultPlate(library, item) === undefined) return item;
-  const wanted = wantedBy(library, { ...item, held: [] }, anyColour);
+/** The fields in which an item writes down what a choice has left to its plate. There are none until it has a plate. */
+export function fixedBy(library: Library, choice: Choice, anyColour: boolean) {
+  if (defaultPlate(library, choice) === undefined) return {};
+  const wanted = wantedBy(library, choice, anyColour);
   const colours = wanted.map(requiredColour);
-  return { ...item, material: wanted[0]?.material ?? null, colour: colours[0] ?? null, colours };
+  return { material: wanted[0]?.material ?? null, colour: colours[0] ?? null, colours };
 }
+
+/** For an item that was ordered before its part had a plate, or in an earlier release. */
+export const withFixedColours = (library: Library, item: OrderItem, anyColour: boolean): OrderItem => ({
+  ...item,
+  ...fixedBy(library, { ...item, held: [] }, anyColour),
+});
 
 /** Gives the visible filaments of a part these colours, from the main one on. Null leaves one as it is. */
 export function withColours<T extends PartChoice>(choice: T, colours: Colours): T {

@@ -15,12 +15,14 @@ import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
 import { NewBought } from '../parts/bought-schema.ts';
 import { mergeInto } from '../parts/handlers.ts';
-import { entryOf, partsWith, partsWithModel } from '../parts/plates.ts';
+import { entryOf, libraryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import { isSamePlate, Name, partFields, type Part, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from './bought.ts';
 import { ChoiceInput, withCurrentPart } from './choices.ts';
+import { withFixedColours } from './colours.ts';
 import { resolveSkusOf } from './handlers.ts';
+import { keepApart } from './job-colours.ts';
 import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
@@ -229,7 +231,8 @@ export const importOrder = command(
         wanted: 0,
         held: heldBy(position, held),
         jobs: adoptJobs(draft, id, item),
-      }));
+      }))
+      .map((item) => withFixedColours(libraryOf(draft), item, draft.settings.anyColour));
     const lines = body.lines.map((line) => withCurrentPart(draft, line));
     const order = newRecord(orderFields, { ...body, ...withLines(items, lines) });
     // A part that nothing needs any more may have been deleted.
@@ -241,6 +244,7 @@ export const importOrder = command(
     const miscounted = items.find((item) => countOf(item.held) < item.fixedCost.parts);
     if (miscounted !== undefined) return refuse({ code: 'miscounted', params: { name: miscounted.name } });
     draft.put('orders', order);
+    for (const item of items) if (item.jobs.length > 0) keepApart(draft, item.part);
     if (isActive(order)) resolveSkusOf(draft, order, meta);
     return accept(id);
   },

@@ -18,7 +18,7 @@ import {
 } from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
 import { ChoiceInput, fillInWeight, resolveChoice } from './choices.ts';
-import { inColours, splitFor, wantedBy, withFixedColours } from './colours.ts';
+import { fixedBy, inColours, splitFor, wantedBy } from './colours.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
@@ -75,12 +75,12 @@ export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine
   })),
 });
 
-const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line' | 'name' | 'perUnit'>) =>
-  withFixedColours(
-    libraryOf(draft),
-    { ...NO_PROGRESS, ...choiceOf(choice), ...fields },
-    draft.settings.anyColour,
-  );
+const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line' | 'name' | 'perUnit'>) => ({
+  ...NO_PROGRESS,
+  ...choiceOf(choice),
+  ...fixedBy(libraryOf(draft), choice, draft.settings.anyColour),
+  ...fields,
+});
 
 /** Gives a line that waits for its SKU the product that has it, if there is one. */
 export function expandSku(draft: Draft, line: OrderLine): Expanded {

@@ -12,15 +12,16 @@ import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Order, Print } from '../model.ts';
 import { findPart } from '../parts/plates.ts';
 import type { MadeOf, StockEntry } from '../parts/schema.ts';
-import { countOf } from '../parts/stock.ts';
-import { orderLogs, orderLogShop } from '../testing/order-logs.ts';
+import { countOf, covering } from '../parts/stock.ts';
+import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
+import { settingsOf } from '../settings/schema.ts';
 import { Draft } from '../state/draft.ts';
 import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
 import { minimumsOf } from './stock.ts';
-import { usableBy } from './colours.ts';
+import { isUndecided, usableBy } from './colours.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
@@ -55,10 +56,11 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
   const shared = job.coveredBy.map((id) => shop.print(id));
   expect(shared.every(isOnPrinter)).toBe(true);
   expect(sumBy(shared, partsOn)).toBeGreaterThanOrEqual(job.coveredParts);
-  if (job.askedColours.length === 0)
-    expect(
-      countOf(findPart(shop, item.part)?.stock ?? [], usableBy(shop, item, false, shop.products.values())),
-    ).toBe(0);
+  const usable = covering(
+    isUndecided(shop, item, false) ? lacks : 0,
+    usableBy(shop, item, false, shop.products.values()),
+  );
+  if (job.askedColours.length === 0) expect(findPart(shop, item.part)?.stock.filter(usable)).toEqual([]);
 }
 
 function checkOrders(shop: OrderShop): void {
@@ -105,7 +107,9 @@ function checkStock(shop: OrderShop): void {
     const jobs = shop.openJobs().filter((job) => job.part === part.id && job.stockKey !== null);
     for (const key of distinct(jobs.map(({ stockKey }) => stockKey ?? ''))) {
       const { choice, quantity = 0 } = minimums.get(key) ?? {};
-      const usable = choice ? countOf(part.stock, usableBy(shop, choice, false, shop.products.values())) : 0;
+      const usable = choice
+        ? countOf(part.stock, usableBy(shop, choice, settingsOf(shop).anyColour, shop.products.values()))
+        : 0;
       const waiting = sumBy(jobs, (job) => (job.stockKey === key ? waitingParts(job) : 0));
       expect(waiting).toBeLessThanOrEqual(Math.max(0, quantity - usable));
     }
@@ -126,18 +130,21 @@ function expectSettled(shop: OrderShop): void {
 function realColourOf({ materials, madeOf }: Print): string {
   // A correction can leave a print without a spool.
   if (madeOf && materials.every(({ spool }) => spool === '')) return colourOf(madeOf);
-  const spools = materials.flatMap(({ earlier, spool }) => [
-    ...earlier.filter(({ usedMg }) => usedMg > 0),
-    { spool },
-  ]);
-  return distinct(spools.map(({ spool }) => (spool.startsWith('pink') ? 'Pink' : 'Black')))
-    .sort()
-    .join();
+  const names = materials.flatMap(({ earlier, spool }) =>
+    distinct([...earlier.filter(({ usedMg }) => usedMg > 0), { spool }].map((one) => nameOf(one.spool))),
+  );
+  return inPlaces(names);
 }
-const colourOf = ({ colours }: MadeOf) => colours.map(({ colour }) => colour).join();
-const thingOf = (isBox: boolean, colour: string) => `${colour} ${isBox ? 'box' : 'lid'}`;
+const nameOf = (spoolOrColour: string) => (/pink|#f48fb1/i.test(spoolOrColour) ? 'Pink' : 'Black');
+/** Such as `Pink,Black`, with the body's first. */
+const inPlaces = (names: readonly string[]) =>
+  (distinct(names).length > 1 ? names : names.slice(0, 1)).join();
+const colourOf = ({ colours }: MadeOf) => inPlaces(colours.map(({ colour }) => nameOf(colour)));
+const THINGS: Record<string, string> = { [BOX]: 'box', 'PT-0002': 'box', [SIGN]: 'sign', sign: 'sign' };
+const thingOf = (partOrFile: string | null, colour: string) =>
+  `${colour} ${THINGS[partOrFile ?? ''] ?? 'lid'}`;
 const entriesOf = (part: string, entries: readonly StockEntry[]) =>
-  entries.map((entry) => [thingOf(part === 'PT-0002', colourOf(entry)), entry.quantity] as const);
+  entries.map((entry) => [thingOf(part, colourOf(entry)), entry.quantity] as const);
 
 /** For each thing, such as `Pink lid`: how many more are held, in stock or written off than were collected. */
 function excessOf(shop: OrderShop): Map<string, number> {
@@ -149,8 +156,7 @@ function excessOf(shop: OrderShop): Map<string, number> {
   const stock = [...shop.parts.values()].flatMap((part) => entriesOf(part.id, part.stock));
   for (const [thing, quantity] of [...held, ...stock]) addTo(excess, thing, quantity);
   for (const print of shop.prints.values())
-    if (!isOnPrinter(print))
-      addTo(excess, thingOf(print.fileId === BOX, realColourOf(print)), -goodPartsOn(print));
+    if (!isOnPrinter(print)) addTo(excess, thingOf(print.fileId, realColourOf(print)), -goodPartsOn(print));
   return new Map([...excess].filter(([, count]) => count !== 0));
 }
 
@@ -174,10 +180,17 @@ function checkHeld(shop: OrderShop, before: readonly Order[], action: string, ha
   for (const order of before.filter(({ state }) => state === 'delivered'))
     if (!action.endsWith('.reject'))
       expect(heldBy(shop.orders.get(order.id) as Order)).toEqual(heldBy(order));
-  for (const item of hasAccepted ? [] : [...shop.orders.values()].flatMap(({ items }) => items))
-    expect(
-      item.held.map(colourOf).filter((colour) => colour !== (item.colour === 'Pink' ? 'Pink' : 'Black')),
-    ).toEqual([]);
+  for (const { held, colours = [] } of hasAccepted
+    ? []
+    : [...shop.orders.values()].flatMap(({ items }) => items)) {
+    const asked = inPlaces(colours.map((colour) => nameOf(colour ?? '')));
+    if (!colours.includes(null)) expect(held.map(colourOf).filter((colour) => colour !== asked)).toEqual([]);
+  }
+  // Nothing changes what an item was ordered in.
+  for (const { id, items } of before)
+    expect(shop.orders.get(id)?.items.slice(0, items.length)).toMatchObject(
+      items.map(({ material, colours }) => ({ material, colours })),
+    );
 }
 
 /** Prints whatever can start without a question, as automatic dispatch would. That must come to an end. */
@@ -194,13 +207,11 @@ function printEverything(shop: OrderShop): void {
   ]);
   let limit = sumBy(needed, Number) + sumBy(minimums, 'quantity');
   const places = [
-    ['P1', 'S1'],
-    ['P1', 'pink1'],
-    ['P2', 'S2'],
-    ['P2', 'pink2'],
+    ...['S1', 'pink1', 'S2', 'pink2'].map((spool) => ({ printer: `P${spool.at(-1)}`, spool })),
+    ...[false, true].map((isPink) => ({ printer: 'P3', spools: signSpools(isPink) })),
   ];
   const starts = ({ id }: Job) =>
-    places.some(([printer, spool]) => shop.try({ type: 'job.start', id, printer, spool, cleared: true }).ok);
+    places.some((place) => shop.try({ type: 'job.start', id, ...place, cleared: true }).ok);
   while (shop.openJobs().some(starts)) {
     expect(running()).toMatchObject([{ substitute: false }]);
     running().forEach(finish);

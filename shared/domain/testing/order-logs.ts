@@ -3,14 +3,26 @@ import * as fc from 'fast-check';
 import type { CommandInput } from '../commands.ts';
 import type { Job, State } from '../model.ts';
 import { fileId } from './files.ts';
-import { BOX, LID, OrderShop, product } from './orders.ts';
-import { plateFile } from './parts.ts';
+import { BOX, colouredFile, LID, OrderShop, product } from './orders.ts';
+import { partOfFiles, plateFile } from './parts.ts';
 import { printer, spool } from './shop-fixture.ts';
 
 /** Plates of lids, which steps merge, split and revise. Each begins as a part of its own. */
 const LIDS = [LID, fileId('six'), fileId('three')] as const;
 
-/** Two printer models, each with a black and a pink spool: `P1` has `S1` and `pink1`, and `P2` has `S2` and `pink2`. */
+/** Three black signs with pink lettering. Its part is `sign`. */
+export const SIGN = fileId('sign');
+const SIGN_COLOURS = [null, 'Black/Pink', 'Pink/Black'];
+
+/** For `P3`, which prints the signs. */
+export const signSpools = (isPink: boolean) =>
+  (isPink ? ['pink3', 'S3'] : ['S3', 'pink3']).map((spool, tool) => ({
+    tool,
+    spool,
+    slot: spool === 'S3' ? 1 : 2,
+  }));
+
+/** Printers of two models, each with a black and a pink spool: `P1` has `S1` and `pink1`, and so on. */
 export function orderLogShop(): OrderShop {
   const plenty = { totalMg: 50_000_000, remainingMg: 50_000_000 };
   return new OrderShop({ ...plenty, priceCents: 20_000 }).do(
@@ -18,7 +30,12 @@ export function orderLogShop(): OrderShop {
     plateFile('three', { quantity: 3 }),
     printer('P2', { maker: 'Creality', model: 'K1C' }),
     spool('S2', plenty),
-    ...['pink1', 'pink2'].map((id) => spool(id, plenty, { colour: 'Pink' })),
+    colouredFile('sign', '#000000', '#f48fb1'),
+    partOfFiles('sign', 'sign'),
+    { type: 'part.setPlate', id: 'sign', fileId: SIGN, quantity: 3 },
+    printer('P3', { slots: 2 }),
+    spool('S3', plenty),
+    ...['pink1', 'pink2', 'pink3'].map((id) => spool(id, plenty, { colour: 'Pink' })),
   );
 }
 
@@ -44,7 +61,7 @@ const lidPlate = (n: number) => LIDS[n % LIDS.length] ?? LID;
 const partWith = (shop: State, file: string) =>
   [...shop.parts.values()].find(({ plates }) => plates.some((plate) => plate.fileId === file))?.id ?? 'none';
 const spoolOn = (printerId: string | undefined, isPink: boolean) =>
-  `${isPink ? 'pink' : 'S'}${printerId === 'P2' ? 2 : 1}`;
+  `${isPink ? 'pink' : 'S'}${printerId?.slice(1) ?? 1}`;
 
 function lineOf(shop: State, n: number, quantity: number) {
   const sources = [
@@ -122,6 +139,28 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
   ],
   [8, (_, n) => ({ type: 'printer.clear', id: n % 3 === 0 ? 'P2' : 'P1' })],
   [1, (shop, n, amount) => ({ type: 'job.move', id: openJob(shop, n), before: openJob(shop, amount) })],
+  [
+    3,
+    (_, n, quantity) => ({
+      type: 'order.create',
+      customer: 'Cy',
+      lines: [{ part: 'sign', colour: SIGN_COLOURS[n % 3], quantity: Math.ceil(quantity / 2) }],
+    }),
+  ],
+  [1, (_, n, stock) => ({ type: 'part.count', id: 'sign', stock, colour: SIGN_COLOURS[n % 3] })],
+  [
+    4,
+    (shop, n, amount) => ({
+      type: 'job.start',
+      id: jobWhere(shop, n, (job) => job.part === 'sign' && job.completedAt === null),
+      printer: 'P3',
+      spools: signSpools(amount > 5),
+      cleared: true,
+      anyway: true,
+    }),
+  ],
+  [2, () => ({ type: 'printer.clear', id: 'P3' })],
+  [1, (_, n) => ({ type: 'settings.edit', anyColour: n > 7 })],
   [1, () => product({ id: 'KIT', sku: 'KIT', parts: KIT })],
   [
     2,
@@ -187,7 +226,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       const printerId = amount % 3 === 0 ? 'P2' : 'P1';
       return {
         type: 'job.start',
-        id: openJob(shop, n),
+        id: jobWhere(shop, n, (job) => job.part !== 'sign' && job.completedAt === null),
         printer: printerId,
         spool: spoolOn(printerId, amount > 5),
         cleared: true,
@@ -219,7 +258,10 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     (shop, n, amount) => ({
       type: 'print.correct',
       id: pick(shop.prints.values(), n),
-      usage: [{ spool: spoolOn('P1', amount > 4) }],
+      usage:
+        shop.prints.get(pick(shop.prints.values(), n))?.fileId === SIGN
+          ? signSpools(amount > 4).map(({ tool, spool }) => ({ tool, spool }))
+          : [{ spool: spoolOn('P1', amount > 4) }],
     }),
   ],
   [
@@ -244,7 +286,14 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
   [1, (shop, n) => ({ type: 'print.correct', id: pick(shop.prints.values(), n), outcome: 'failed' })],
   [
     1,
-    (shop, n, usedMg) => ({ type: 'print.correct', id: pick(shop.prints.values(), n), usage: [{ usedMg }] }),
+    (shop, n, usedMg) => ({
+      type: 'print.correct',
+      id: pick(
+        shop.prints.values().filter(({ materials }) => materials.length === 1),
+        n,
+      ),
+      usage: [{ usedMg }],
+    }),
   ],
 ];
 

@@ -13,6 +13,18 @@ import { job, printer, ShopFixture, spool } from './shop-fixture.ts';
 export const LID = fileId('lid');
 export const BOX = fileId('box');
 
+/** A plate of one part in PLA. Its first colour is that of the body, and the others are lettering. */
+export function colouredFile(name: string, ...colours: readonly string[]): CommandInput {
+  const filaments = colours.map((colourHex, tool) => ({
+    tool,
+    material: 'PLA',
+    colourHex,
+    weightMg: tool === 0 ? 100_000 : 5_000,
+    lengthMm: null,
+  }));
+  return file(name, { plates: [plate({ filaments })] });
+}
+
 type Lines = Extract<CommandInput, { type: 'order.create' }>['lines'];
 
 export const order = (id: string, lines: Lines, overrides: object = {}): CommandInput => ({
