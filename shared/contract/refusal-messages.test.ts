@@ -48,6 +48,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   otherPart: { code: 'otherPart', params: { name: 'Lid' } },
   otherMaterial: { code: 'otherMaterial', params: { name: 'Lid' } },
   partShared: { code: 'partShared', params: { name: 'Lid' } },
+  tooManyColours: { code: 'tooManyColours', params: { name: 'Lid', filaments: 2 } },
   plateQuantity: { code: 'plateQuantity', params: { name: 'Lid', quantity: 4 } },
   partsConflict: { code: 'partsConflict', params: { copies: 5 } },
   tooManyPlates: { code: 'tooManyPlates', params: { copies: 20_000 } },

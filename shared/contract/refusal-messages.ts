@@ -134,6 +134,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   otherPart: ({ t }, params) => t('refusals.otherPart', params),
   otherMaterial: ({ t }, params) => t('refusals.otherMaterial', params),
   partShared: ({ t }, params) => t('refusals.partShared', params),
+  tooManyColours: ({ t }, params) => t('refusals.tooManyColours', params),
   plateQuantity: ({ t }, params) => t('refusals.plateQuantity', params),
   ownedFilament: ({ t }, params) => t('refusals.ownedFilament', params),
   notForOrder: ({ t }, params) => t('refusals.notForOrder', params),

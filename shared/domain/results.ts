@@ -70,6 +70,7 @@ export type Refusal =
   | RefusalOf<'otherPart', { name: string }>
   | RefusalOf<'otherMaterial', { name: string }>
   | RefusalOf<'partShared', { name: string }>
+  | RefusalOf<'tooManyColours', { name: string; filaments: number }>
   | RefusalOf<'plateQuantity', { name: string; quantity: number }>
   | RefusalOf<'partsConflict', { copies: number }>
   | RefusalOf<'tooManyPlates', { copies: number }>

@@ -4,6 +4,7 @@ import type { z } from 'zod';
 import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
+import { colourText } from '#shared/domain/parts/schema.ts';
 import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
@@ -148,7 +149,7 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
   const lines = formatTable(order.lines, {
     QUANTITY: 'quantity',
     SKU: 'sku',
-    COLOUR: 'colour',
+    COLOUR: colourText,
     'UNIT PRICE': 'priceCents',
     'GOOD PARTS': progressOf,
     NAME: 'name',

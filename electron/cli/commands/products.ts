@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import type { z } from 'zod';
 import { RECORDS } from '#shared/contract/v2.ts';
+import { colourText } from '#shared/domain/parts/schema.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { addCommand } from '../declare.ts';
@@ -82,13 +83,14 @@ export function addProductCommands(program: Command, context: CliContext): void 
 async function showProduct({ reader, print }: CliContext, sku: string): Promise<void> {
   const shop = reader();
   const product = await findProduct(shop, sku);
-  const parts: (z.output<typeof Part> & Pick<(typeof product.parts)[number], 'quantity' | 'colour'>)[] = [];
-  for (const { part, quantity, colour } of product.parts)
-    parts.push({ ...(await shop.get('parts', Part, part)), quantity, colour });
+  const parts: (z.output<typeof Part> &
+    Pick<(typeof product.parts)[number], 'quantity' | 'colour' | 'colours'>)[] = [];
+  for (const { part, quantity, colour, colours } of product.parts)
+    parts.push({ ...(await shop.get('parts', Part, part)), quantity, colour, colours });
   const table = formatTable(parts, {
     PART: 'id',
     QUANTITY: 'quantity',
-    COLOUR: ({ colour }) => colour ?? product.colours,
+    COLOUR: (part) => colourText(part) || product.colours,
     STOCK: ({ stock }) => formatStock(stock),
     NAME: 'name',
   });

@@ -96,6 +96,7 @@ const CASES: {
   boughtPart: [[job, { code: 'boughtPart', params: { name: 'Magnet' } }, null]],
   printedPart: [[job, { code: 'printedPart', params: { name: 'Lid' } }, null]],
   otherPart: [[job, { code: 'otherPart', params: { name: 'Clip' } }, null]],
+  tooManyColours: [[job, { code: 'tooManyColours', params: { name: 'Clip', filaments: 2 } }, null]],
   plateQuantity: [[job, { code: 'plateQuantity', params: { name: 'Clip', quantity: 4 } }, null]],
   notYours: [[job, { code: 'notYours', params: { kind: 'job', id: 'J-1' } }, null]],
   partShared: [[job, { code: 'partShared', params: { name: 'Clip' } }, null]],

@@ -3,6 +3,7 @@ import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { OrderObstacle } from '#shared/dispatch/order-outlook.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
+import { coloursOf } from '#shared/domain/parts/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
@@ -14,7 +15,9 @@ const titleOf = (name: string) => name.split(/, | [|–—-] /, 1)[0] ?? name;
 
 function nameOf(translator: Translator, { products }: Pick<Shop, 'products'>, line: OrderLine) {
   const name = line.sku === null ? line.name : (products.get(line.product)?.name ?? titleOf(line.name));
-  const colour = line.colour && formatMaterial(translator, { colour: line.colour });
+  const colour = coloursOf(line)
+    .flatMap((one) => (one ? formatMaterial(translator, { colour: one }) : []))
+    .join('/');
   return { name, full: colour && !name.includes(colour) ? `${name} (${colour})` : name };
 }
 

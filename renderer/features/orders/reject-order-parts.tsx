@@ -1,4 +1,5 @@
 import { useWatch } from 'react-hook-form';
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOf, type Order } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -29,16 +30,20 @@ export function RejectOrderParts({ order }: OrderProps) {
 }
 
 function Fields({ order: { items } }: OrderProps) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const chosen = items[Number(useWatch({ name: 'item' }))];
   const held = [...items.entries()].filter(([, item]) => goodPartsOf(item) > 0);
   return (
     <>
       {held.length > 1 && (
         <SelectField name="item" label={t('orderScreens.item')}>
-          {held.map(([position, { name, material, colour }]) => (
+          {held.map(([position, item]) => (
             <option key={position} value={position}>
-              {joinFacts(name, material, colour)}
+              {joinFacts(
+                item.name,
+                formatMadeOf(translator, item.held[0] ?? { material: null, colours: [] }),
+              )}
             </option>
           ))}
         </SelectField>

@@ -82,6 +82,9 @@ export function resolveChoice(
   const plain = { part: found.part.id, fileId, plateIndex, material: given.material ?? null, colour: null };
   const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(given));
   if (awaitsSlicing(libraryOf(draft), choice)) return { choice, name: found.part.name };
+  const filaments = wantedBy(libraryOf(draft), choice, false).length;
+  if (coloursOf(choice).length > filaments)
+    return { code: 'tooManyColours', params: { name: found.part.name, filaments } };
   fillInWeight(draft, choice, given.weightMg);
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);

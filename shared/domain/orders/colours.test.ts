@@ -61,6 +61,12 @@ describe("a line's colours", () => {
     expect(required()).toEqual([colours]);
   });
 
+  it('are refused if there are more than filaments', () => {
+    expect(shop.refusal(signs('O', { colours: ['Blue', 'Red', 'White'] }))).toMatchObject({
+      code: 'tooManyColours',
+    });
+  });
+
   it('name a two-tone filament for a part that shows only one', () => {
     shop.do(order('O', [{ fileId: BOX, quantity: 1, colour: 'Blue/Red' }]));
     expect(required()).toEqual([['Blue/Red']]);

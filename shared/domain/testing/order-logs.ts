@@ -115,7 +115,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     }),
   ],
   [
-    3,
+    4,
     (shop, n) => ({
       type: 'order.deliver',
       id: pick(
@@ -126,7 +126,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
   ],
   [1, (shop, n) => ({ type: 'order.requeue', id: pick(shop.orders.values(), n) })],
   [
-    2,
+    4,
     (shop, n, amount) => ({
       type: 'order.reject',
       id: pick(
@@ -246,7 +246,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     }),
   ],
   [
-    2,
+    3,
     (shop, n, amount) => {
       const running = runningPrint(shop, n);
       const to = spoolOn(shop.prints.get(running.print)?.printer, amount > 4);
@@ -265,7 +265,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     }),
   ],
   [
-    8,
+    11,
     (shop, n, amount) => ({
       type: 'job.finish',
       ...runningPrint(shop, n),
@@ -274,7 +274,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
   ],
   [2, (shop, n, amount) => ({ type: 'job.fail', ...runningPrint(shop, n), usedMg: 500, retry: amount > 1 })],
   [
-    4,
+    5,
     (shop, n, amount) => ({
       type: 'job.reject',
       id: jobWhere(shop, n, (job) => job.goodParts > 0),

@@ -128,6 +128,8 @@ export const refusals: Translation<typeof english> = {
     'Eine Revision muss aus demselben Material sein. Stattdessen als weitere Platte zu {{name}} hinzufügen.',
   partShared:
     '{{name}} ist im Bestand oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
+  tooManyColours:
+    'Das sind zu viele Farben für {{name}}. Für jedes sichtbare Filament eine angeben: höchstens {{filaments}}.',
   plateQuantity:
     'Diese Platte ergibt {{quantity}} Stück von {{name}}. Falls das nicht stimmt, auf der Seite des Teils korrigieren.',
   ownedFilament:

@@ -113,6 +113,8 @@ export const refusals = {
     'Only a plate of {{name}} can be used here. Add this plate to {{name}}, or queue it as a job of its own.',
   otherMaterial: 'A revision must be in the same material. Add this to {{name}} as another plate instead.',
   partShared: '{{name}} is in stock, or a product or someone else uses it. Ask an operator to change it.',
+  tooManyColours:
+    'These are too many colours for {{name}}. Give one for each filament that shows: at most {{filaments}}.',
   plateQuantity:
     'This plate makes {{quantity}} of {{name}}. If that is wrong, correct it on the page of the part.',
   ownedFilament:
