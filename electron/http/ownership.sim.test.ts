@@ -219,6 +219,7 @@ it.each(['submitter', 'viewer'] as const)(
       'part.create': { name: 'Mine', plates: [{ fileId: own.fileId }] },
       'part.edit': { id: own.part, name: 'Mine' },
       'part.setPlate': { id: own.part, fileId: own.fileId, quantity: 2, replaces: { fileId: own.fileId } },
+      'part.revise': { id: own.part, plates: [{ fileId: own.fileId }], oldPartsGood: true },
       'part.merge': { id: own.part, parts: [own.part] },
     };
     const outcomeOf = async (command: unknown, { ask } = socket) => {

@@ -86,7 +86,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'ordered') return translator.number((value as NonNullable<Filament['ordered']>).spools);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
-  if (field === 'part' || field === 'mergedInto') return partName(value);
+  if (field === 'part' || field === 'mergedInto' || field === 'supersededBy') return partName(value);
   if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
   if (field === 'clears') return t(value === 'area' ? 'ejection.clears.area' : 'ejection.clears.plate');
   const usageFrom = field === 'usageFrom' && USAGE_FROM.find((one) => one === value);

@@ -87,6 +87,10 @@ const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T][
   'part.edit': ({ id }) => ({ parts: [id] }),
   'part.setPlate': ({ id, fileId, replaces }) => ({ parts: [id], files: [fileId, replaces?.fileId] }),
   'part.merge': ({ id, parts }) => ({ parts: [id, ...parts] }),
+  'part.revise': ({ id, model, plates }) => ({
+    parts: [id],
+    files: [model, ...plates.map(({ fileId }) => fileId)],
+  }),
   'part.slice': ({ id }) => ({ parts: [id] }),
   // Its handler compares the person with the sender.
   'user.setCredentials': () => ({}),

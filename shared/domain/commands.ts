@@ -68,6 +68,7 @@ import { useExactly } from './spoolman/use.ts';
 import { countPart } from './orders/stock.ts';
 import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, receivePart, setPlate } from './parts/handlers.ts';
+import { revisePart } from './parts/versions.ts';
 import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
 import {
@@ -182,6 +183,7 @@ export const COMMANDS = {
   'part.edit': editPart,
   'part.setPlate': setPlate,
   'part.merge': mergeParts,
+  'part.revise': revisePart,
   'part.slice': slicing.slicePart,
   'part.approve': slicing.approveSlice,
   'part.cancelSlicing': slicing.cancelSlicing,

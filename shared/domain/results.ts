@@ -143,7 +143,8 @@ export type Refusal =
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
   | RefusalOf<'miscounted', { name: string }>
   | RefusalOf<'notSlicedYet', { name: string }>
-  | RefusalOf<'hasPartsOfSize', { name: string }>
+  | RefusalOf<'sameVersion', { name: string }>
+  | RefusalOf<'oldVersion', { name: string }>
   | RefusalOf<'noModel', { name: string }>
   | RefusalOf<'twoModels', { name: string }>
   | RefusalOf<'notProfile', { name: string }>

@@ -342,6 +342,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { parts: ['hook'] },
     'Merge the hook into the clip, with its stock and its product.',
   ),
+  step(
+    'part.revise',
+    PART,
+    { plates: [{ fileId: FILE }], oldPartsGood: true },
+    'Make a new version of the clip from a plate, and keep selling the old stock.',
+  ),
   step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];
 

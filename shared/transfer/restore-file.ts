@@ -12,6 +12,7 @@ import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
 import { OrderItem } from '../domain/orders/schema.ts';
 import { withoutCounters } from './released-items.ts';
+import { withOwnScale } from './released-plates.ts';
 
 /** An import leaves out what ties a record to a printer or a store, so these fields may have the form of any release. */
 const ignored = z.null().catch(null);
@@ -39,7 +40,7 @@ const RECORDS = {
   spools: exportedRecord('spools'),
   printers: exportedRecord('printers'),
   tasks: exportedRecord('tasks'),
-  parts: exportedRecord('parts'),
+  parts: z.preprocess(withOwnScale, exportedRecord('parts')),
   products: exportedRecord('products'),
   orders: exportedRecord('orders'),
   jobs: exportedRecord('jobs').transform(withPartsToPrint),

@@ -6,6 +6,7 @@ import { leadsToCurrent } from '../domain/orders/imports.ts';
 import type { Id } from '../domain/text.ts';
 import { isClosed } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
+import { NO_COST } from '../domain/prints/usage-schema.ts';
 
 export type OrderRecord = Readonly<{
   table: 'parts' | 'products' | 'orders';
@@ -31,6 +32,10 @@ function partId(exported: Id, file: State, shop: State): Id {
   let part = file.parts.get(exported);
   for (let merges = 0; part?.mergedInto && merges < MAX_MERGES; merges += 1)
     part = file.parts.get(part.mergedInto);
+  return ownId(part, exported, shop);
+}
+
+function ownId(part: Part | undefined, exported: Id, shop: State): Id {
   const { id, createdAt } = part ?? { id: exported, createdAt: 0 };
   const suffixed = `${id.slice(0, MAX_STEM)}-${createdAt.toString(36)}`;
   const isFree = part !== undefined && (shop.parts.get(id)?.createdAt ?? createdAt) === createdAt;
@@ -54,11 +59,14 @@ export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
     return { distinct: true, submittedBy: isTwin ? `imported/${part.id}` : null };
   };
   for (const part of file.parts.values()) {
-    if (part.mergedInto !== null) continue;
+    // An earlier version has to keep its files, or they would be printed again.
+    if (part.mergedInto !== null && part.supersededBy === null) continue;
     // A plate whose revision has been deleted is not printed any more.
     const record = {
       ...part,
-      id: partId(part.id, file, shop),
+      id: ownId(part, part.id, shop),
+      supersededBy: part.supersededBy && partId(part.supersededBy, file, shop),
+      ...(part.mergedInto !== null && { mergedInto: null, printed: 0, printCost: NO_COST }),
       plates: part.plates.filter(leadsToCurrent),
       ...ownerOf(part),
     };

@@ -53,6 +53,7 @@ const CASES: Cases = {
     'nobody',
     { ...aboutSlice, file: file('a.gcode'), quantity: 1, isFull: false, warnings: [] },
   ],
+  'part.revise': ['submitter', { id, model: id, oldPartsGood: false }],
   'part.merge': ['submitter', { id, parts: [id] }],
   'file.add': ['submitter', file('a.gcode')],
   'file.scan': ['nobody', { id: fileId(id), plates: [] }],

@@ -11,6 +11,7 @@ import { assumeClearedPlates } from './migrate-ejection.ts';
 import { migrateOwners } from './migrate-owners.ts';
 import { markProjectsUnread } from './migrate-models.ts';
 import { migrateOrders } from './migrate-orders.ts';
+import { migrateScales } from './migrate-scales.ts';
 import { type Fields, OldShop } from './old-shop.ts';
 import type { Records } from './types.ts';
 
@@ -24,6 +25,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   assumeClearedPlates,
   migrateAccess,
   migrateOrders,
+  migrateScales,
   migrateColours,
 ];
 

@@ -3,13 +3,14 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { onlineIn } from '#shared/attention/parts.ts';
 import { formatSlicingState } from '#shared/contract/slicing-messages.ts';
-import { meshOf, modelWarnings, printedSize, UNIT_SCALES } from '#shared/domain/slicing/models.ts';
+import { meshOf, modelWarnings, printedSize } from '#shared/domain/slicing/models.ts';
 import type { SlicingState } from '#shared/domain/slicing/schema.ts';
 import { type ModelPart, slicingState } from '#shared/domain/slicing/tasks.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { Runs } from '../today/buttons.tsx';
+import { UNIT_SCALES } from '#shared/domain/parts/schema.ts';
 
 export type ModelProps = Readonly<{ part: ModelPart }>;
 

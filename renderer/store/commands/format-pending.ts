@@ -49,6 +49,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'part.create':
     case 'part.setPlate':
     case 'part.merge':
+    case 'part.revise':
     case 'part.edit':
     case 'part.count':
     case 'part.import':

@@ -12,7 +12,7 @@ import { edit } from '../handler.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts';
 import { variantsOf } from '../jobs/variants.ts';
-import { putPlate, revise } from '../parts/handlers.ts';
+import { putPlate, replacePlate } from '../parts/handlers.ts';
 import { entryOf, latestRevision, type LibraryPlate, libraryOf, partOf, withFile } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PartPlate, type PlateRef, refOf } from '../parts/schema.ts';
 import { isSameSetup } from '../parts/suggestions.ts';
@@ -24,11 +24,12 @@ import { type Id, inIdOrder } from '../text.ts';
 /** A library plate, with the part that it belongs to. */
 type OwnedPlate = LibraryPlate & Readonly<{ part: Part; entry: PartPlate }>;
 
+/** Nothing corrects an earlier version's plate, so what overwrites it is new. */
 function ownedPlate(draft: Draft, ref: PlateRef): OwnedPlate | undefined {
   const part = partOf(draft, ref);
   const entry = entryOf(part, ref);
   const plate = entry && withFile(libraryOf(draft), entry);
-  return part && plate && { ...plate, part, entry };
+  return plate && part?.supersededBy === null ? { ...plate, part, entry } : undefined;
 }
 
 /** A file whose writer stalled may not have got as far as naming its model. */
@@ -95,7 +96,7 @@ function correct(draft: Draft, overwritten: OwnedPlate, plate: OwnedPlate, isSee
     for (const job of jobs.filter((one) => isFromFolder(one) && usesPlate(draft, one, old)))
       edit(draft, 'jobs', job.id, holdFields(true));
   if (!isRevision) return !isSeen;
-  revise(draft, old.part.id, old, plate.entry);
+  replacePlate(draft, old.part.id, old, plate.entry);
   markQueued(draft, old);
   if (draft.settings.approvalRequired) for (const { id } of jobs) askForApproval(draft, id);
   return waiting.length === 0;

@@ -18,6 +18,7 @@ import {
   hasMaterialOf,
   isInMaterial,
   latestRevision,
+  latestVersion,
   type Library,
   libraryOf,
   type LibraryPlate,
@@ -240,12 +241,15 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const named = given.order === null ? given.namedPlate : null;
   const own = (named && partOf(draft, named, given.part)) ?? findPart(library, given.part);
   const isStranded = given.order === null && !hasMaterialOf(library, own, given);
-  const part = (isStranded ? partOf(draft, given, given.part) : undefined) ?? own;
+  const found = (isStranded ? partOf(draft, given, given.part) : undefined) ?? own;
+  // What a job has printed for an order or for stock stays with its version.
+  const part = isOwned(given) ? found : latestVersion(library, found?.id);
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
   // A merge makes the job name its plate, so that it returns if the parts are separated again.
   const isMerged = given.namedPlate === null && part.id !== given.part;
   const entry = entryOf(part, given);
-  const namedPlate = isMerged && entry ? refOf(entry) : given.namedPlate;
+  const origin = entry ?? entryOf(library.parts.get(given.part), given);
+  const namedPlate = isMerged && origin ? refOf(origin) : given.namedPlate;
   const job = { ...given, part: part.id, name: part.name, namedPlate };
   const preferred = entry ?? namedPlate ?? job;
   const plate = defaultPlate(library, { ...preferred, part: part.id, material: mainMaterial(job.materials) });

@@ -16,6 +16,8 @@ import {
   entryOf,
   getPart,
   hasMaterialOf,
+  isVersionOf,
+  latestVersion,
   type Library,
   libraryOf,
   lookUpPart,
@@ -102,13 +104,29 @@ export function libraryBefore(draft: Draft): Library {
   };
 }
 
-/** A choice follows the plate or the model that it names, or else its part. */
-export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
-  const part =
-    partOf(draft, choice, choice.part) ??
-    partOfModel(draft, choice.fileId, choice.part) ??
-    getPart(draft, choice.part);
-  return { ...choice, part: part?.id ?? choice.part };
+/**
+ * A choice follows the plate or the model that it names, or else its part. It never changes version in this way, and goes
+ * on naming the old version's file, so that an undo returns it.
+ * @param before as for `partOfModel`
+ */
+export function withCurrentPart<T extends PartChoice | OrderLine>(
+  draft: Draft,
+  choice: T,
+  before?: Library,
+): T {
+  const named = partOf(draft, choice, choice.part) ?? partOfModel(draft, choice.fileId, choice.part, before);
+  const isMoved = named !== undefined && !isVersionOf(libraryOf(draft), named.id, choice.part);
+  return { ...choice, part: (isMoved ? named : getPart(draft, choice.part))?.id ?? choice.part };
+}
+
+/** Moves a choice to the latest version of its part. */
+export function inLatestVersion<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
+  const old = getPart(draft, choice.part);
+  const part = latestVersion(libraryOf(draft), choice.part);
+  if (old === undefined || part === undefined || old.id === part.id) return choice;
+  const [plate] = old.plates;
+  const named = old.model ? { fileId: old.model.fileId } : plate && refOf(plate);
+  return { ...choice, ...(choice.fileId === null && named), part: part.id };
 }
 
 /**
@@ -116,9 +134,9 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, 
  * that would leave it without a plate in its material.
  */
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
-  const next = withCurrentPart(draft, choice);
+  const next = withCurrentPart(draft, choice, before);
   const plate = defaultPlate(before, choice);
-  if (plate === undefined || partOfModel(draft, choice.fileId)) return next;
+  if (plate === undefined || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
   return isMerged || !hasMaterialOf(libraryOf(draft), draft.get('parts', next.part), plate)
     ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
@@ -140,7 +158,7 @@ function followSold(draft: Draft, before: Library, choice: Product['parts'][numb
   const library = libraryOf(draft);
   const asked = wantedBy(before, choice, draft.settings.anyColour);
   const material = asked[0]?.material ?? null;
-  const moved = followPlate(draft, before, choice);
+  const moved = inLatestVersion(draft, followPlate(draft, before, choice));
   // The material decides the plate, and so which colour that has.
   const keepsMaterial =
     canBeSame(material, mainMaterial(wantedBy(library, moved, false))) && !awaitsSlicing(library, moved);

@@ -36,6 +36,7 @@ import {
   type OrderItem,
   QUOTE_DAYS,
 } from './schema.ts';
+import { withLatestVersions } from './versions.ts';
 
 const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
 
@@ -47,10 +48,12 @@ const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => l
  */
 export function supplyOrder(
   draft: Draft,
-  order: Order,
+  given: Order,
   meta: Meta,
   before: readonly OrderItem[] = [],
 ): CommandResult {
+  // An undo can bring back a line for a part that has a new version by now.
+  const order = withLatestVersions(draft, given, meta);
   const items: OrderItem[] = [];
   for (const [position, item] of order.items.entries()) {
     const isRaised = order.state !== 'quote' && item.wanted > (before[position]?.wanted ?? 0);

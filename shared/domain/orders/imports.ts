@@ -16,7 +16,16 @@ import { formatPlateRef } from '../jobs/files.ts';
 import { NewBought } from '../parts/bought-schema.ts';
 import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, libraryOf, partsWith, partsWithModel } from '../parts/plates.ts';
-import { isSamePlate, Name, partFields, type Part, PartModel, PartPlate, Slice } from '../parts/schema.ts';
+import {
+  isSamePlate,
+  Name,
+  type Part,
+  partFields,
+  PartModel,
+  PartPlate,
+  scaleOf,
+  Slice,
+} from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from './bought.ts';
 import { ChoiceInput, withCurrentPart } from './choices.ts';
@@ -80,6 +89,7 @@ const Plates = z
       weightMg: PositiveMg.nullable(),
       replacedBy: Plate.nullable(),
       slice: Slice.optional(),
+      mayBeNewVersion: PartPlate.unwrap().shape.mayBeNewVersion,
     }),
   )
   .max(MAX_ITEMS)
@@ -111,6 +121,7 @@ export const importPart = command(
     plates: Plates,
     submittedBy: z.string().max(200).nullable().default(null),
     model: PartModel.nullable().default(null),
+    supersededBy: Id.nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
       .nullable()
@@ -124,7 +135,7 @@ export const importPart = command(
     const isOfSameSender = ({ submittedBy }: Part) => submittedBy === part.submittedBy;
     const owners = [
       ...part.plates.flatMap((plate) => partsWith(draft, plate)),
-      ...partsWithModel(draft, part.model?.fileId),
+      ...partsWithModel(draft, part.model?.fileId).filter((one) => scaleOf(one) === scaleOf(part)),
     ].filter(isOfSameSender);
     const plates = [
       ...part.plates.map((one) => reconcile(partsWith(draft, one).find(isOfSameSender), one)),

@@ -5,7 +5,7 @@ import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
-import { findPart, libraryOf, lookUpPart } from '../parts/plates.ts';
+import { findPart, isVersionOf, libraryOf, lookUpPart } from '../parts/plates.ts';
 import {
   choiceOf,
   colourFields,
@@ -155,7 +155,9 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const keepsPart =
     'code' in found
       ? !changes(old, given, ['part', 'fileId', 'plateIndex'])
-      : found.part.id === old.part && !changesFilament(draft, { ...old, part: old.part }, found.entry);
+      : isVersionOf(libraryOf(draft), found.part.id, old.part) &&
+        old.part !== null &&
+        !changesFilament(draft, { ...old, part: old.part }, found.entry);
   const isSameThing = keepsPart && !changes(old, given, ['sku']);
   const keepsColours =
     (given.colours === undefined && given.colour === undefined) ||

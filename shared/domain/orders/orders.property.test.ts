@@ -9,8 +9,8 @@ import type { CommandInput } from '../commands.ts';
 import { SHAPES } from '../entities.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import { waitingParts } from '../jobs/schema.ts';
-import type { Job, Order, Print } from '../model.ts';
-import { findPart } from '../parts/plates.ts';
+import type { Job, Order, Part, Print } from '../model.ts';
+import { findPart, latestVersion } from '../parts/plates.ts';
 import type { MadeOf, StockEntry } from '../parts/schema.ts';
 import { countOf, covering } from '../parts/stock.ts';
 import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs.ts';
@@ -46,7 +46,9 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
   const [job, ...others] = open;
   expect(others.filter((one) => one.running === 0 || waitingParts(one) > 0)).toEqual([]);
   if (job === undefined) {
-    expect(jobs.some(({ status }) => status === 'Cancelled')).toBe(true);
+    // The job of an earlier version is with another item.
+    const all = order.items.flatMap((one) => one.jobs).map((id) => shop.job(id));
+    expect(all.some(({ status }) => status === 'Cancelled')).toBe(true);
     return;
   }
   const own = printsOf(shop, [job.id]).filter((print) => isOnPrinter(print) && !print.substitute);
@@ -114,6 +116,26 @@ function checkStock(shop: OrderShop): void {
       expect(waiting).toBeLessThanOrEqual(Math.max(0, quantity - usable));
     }
   }
+}
+
+/** Nothing asks for an earlier version, and no job waits to print one. */
+function checkVersions(shop: OrderShop): void {
+  const items = [...shop.orders.values()].filter(isActive).flatMap((order) => order.items);
+  const asking = [
+    ...items.filter(({ wanted }) => wanted > 0),
+    ...[...shop.products.values()].flatMap(({ retired, parts }) => (retired ? [] : parts)),
+    ...shop.openJobs().filter((job) => waitingParts(job) > 0),
+  ];
+  expect(asking.filter(({ part }) => shop.parts.get(part)?.supersededBy)).toEqual([]);
+}
+
+/** Once a part's old ones are no good, no undelivered order has any of them. */
+function checkGivenBack(shop: OrderShop, before: readonly Order[], old: Part | undefined): void {
+  const undelivered = before.filter((order) => isActive(order) && order.deliveredAt === null);
+  const held = undelivered.flatMap(({ items }) =>
+    items.flatMap((one) => (one.part === old?.id ? one.held : [])),
+  );
+  expect(shop.stock(old?.id)).toBe(countOf([...(old?.stock ?? []), ...held]));
 }
 
 function expectSettled(shop: OrderShop): void {
@@ -240,12 +262,15 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         const command = step(shop);
         const prints = [...shop.prints.values()];
         const orders = [...shop.orders.values()];
+        const revised = command.type === 'part.revise' ? latestVersion(shop, command.id) : undefined;
         if (!shop.advance(600_000).try(command).ok) continue;
         context.log(JSON.stringify(command));
         accepted.add(command.type);
         checkOrders(shop);
         checkStock(shop);
         checkPlates(shop);
+        checkVersions(shop);
+        if (command.type === 'part.revise' && !command.oldPartsGood) checkGivenBack(shop, orders, revised);
         expectSettled(shop);
         const now = excessOf(shop);
         const action = command.type === 'activity.undo' ? actionOf(shop, String(command.id)) : command.type;
@@ -278,6 +303,7 @@ it('every part is in exactly one order or in the stock of its colour, and orders
     'job.changeSpool',
     'print.accept',
     'part.create',
+    'part.revise',
     'activity.undo',
   ];
   expect([...accepted]).toEqual(expect.arrayContaining(rare));

@@ -18,7 +18,7 @@ import type { Id } from '../text.ts';
 import { getPart, libraryOf, platesOf } from '../parts/plates.ts';
 import { Name } from '../parts/schema.ts';
 import { BoughtParts, resolveBoughtParts } from './bought.ts';
-import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
+import { ChoiceInput, inLatestVersion, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
 import { keepApart } from './job-colours.ts';
 import { byPart, bySku } from '../state/keys.ts';
@@ -104,7 +104,7 @@ export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandRe
   const product = {
     ...given,
     aliasColours: given.aliasColours.filter(({ sku }) => given.aliases.includes(sku)),
-    parts: given.parts.map((choice) => withCurrentPart(draft, choice)),
+    parts: given.parts.map((choice) => inLatestVersion(draft, withCurrentPart(draft, choice))),
   };
   const refusal = product.retired ? null : (checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;

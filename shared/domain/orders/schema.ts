@@ -271,5 +271,5 @@ export const missingParts = ({ jobs }: Jobs, order: Pick<Order, 'state'>, item: 
     ? 0
     : Math.max(0, neededParts(order, item));
 
-export const partsToSlice = (order: Pick<Order, 'state'>, { toSlice = 0 }: OrderItem) =>
-  isActive(order) ? toSlice : 0;
+export const partsToSlice = (order: Pick<Order, 'state'>, { toSlice = 0, wanted }: OrderItem) =>
+  isActive(order) ? Math.min(toSlice, wanted) : 0;

@@ -6,13 +6,13 @@ import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Part, Print } from '../model.ts';
-import { getPart, hasOtherPlates } from '../parts/plates.ts';
+import { getPart, hasOtherPlates, latestVersion, libraryOf } from '../parts/plates.ts';
 import { countOf, sameAs, take } from '../parts/stock.ts';
 import { collectPrints } from '../prints/collection.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byPart } from '../state/keys.ts';
+import { byPart, byQuotedPart } from '../state/keys.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { bookBoughtParts } from './bought.ts';
@@ -31,6 +31,7 @@ import {
 } from './schema.ts';
 import { addStock, restock } from './stock.ts';
 import { followSlicing, replaceLoss } from './supply.ts';
+import { withLatestVersions } from './versions.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
 /**
@@ -42,12 +43,13 @@ import { getOrAdd } from '../../lib/maps.ts';
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
   const library = changed.size > 0 ? libraryBefore(draft) : undefined;
   for (const part of changed)
-    if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part))) restock(draft, part, meta);
+    if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part)))
+      restock(draft, latestVersion(libraryOf(draft), part)?.id ?? part, meta);
   collectPrints(draft, isUndo);
   bookPrints(draft, isUndo);
 
   const orders = touchedOrders(draft);
-  for (const order of ordersOfModels(draft, changed)) getOrAdd(orders, order.id, () => order);
+  for (const order of ordersToFollow(draft, changed)) getOrAdd(orders, order.id, () => order);
   for (const [id, before] of orders) balanceOrder(draft, id, before, meta, isUndo);
 
   const parts = affectedParts(draft);
@@ -92,18 +94,23 @@ function bookPrints(draft: Draft, isUndo: boolean): void {
   for (const print of booked.sort(inIdOrder)) bookCost(draft, print, print);
 }
 
-/** The orders for those of the parts that have or had a model, the most urgent first. They may be waiting for a plate. */
-const ordersOfModels = (draft: Draft, parts: ReadonlySet<Id>): Order[] =>
+/** The orders that may be waiting for a plate or have a new version to move to, the most urgent first. */
+const ordersToFollow = (draft: Draft, parts: ReadonlySet<Id>): Order[] =>
   [...parts]
-    .filter((id) => draft.get('parts', id)?.model ?? draft.original('parts', id)?.model)
-    .flatMap((id) => draft.find('orders', byPart(id)))
+    .filter(
+      (id) =>
+        draft.get('parts', id)?.model ??
+        draft.original('parts', id)?.model ??
+        draft.get('parts', id)?.supersededBy,
+    )
+    .flatMap((id) => [byPart(id), byQuotedPart(id)].flatMap((key) => draft.find('orders', key)))
     .sort(byUrgency);
 
 /** Returns the parts that an order no longer wants to stock, and replaces those that it has lost. */
 function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Meta, isUndo: boolean): void {
   const stored = draft.get('orders', id) as Order;
   const isOwed = stored.state === 'delivered' && lacksParts(stored);
-  const order: Order = isOwed ? { ...stored, state: 'open' } : stored;
+  const order = withLatestVersions(draft, isOwed ? { ...stored, state: 'open' } : stored, meta);
   const items = order.items.map((given, position) => {
     // Its parts may have been merged while it was closed.
     const item = followSlicing(draft, order, withCurrentPart(draft, given), meta);

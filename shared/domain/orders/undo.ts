@@ -6,7 +6,8 @@ import { ENTITIES } from '../entities.ts';
 import { accept, edit, refuse } from '../handler.ts';
 import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { mergeInto, unmerge } from '../parts/handlers.ts';
+import { hasParts, mergeInto, unmerge } from '../parts/handlers.ts';
+import { getPart, latestVersion, libraryOf } from '../parts/plates.ts';
 import type { Part } from '../parts/schema.ts';
 import { negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
@@ -87,17 +88,30 @@ function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Sto
   return [...stockIn(change?.after), ...negated(stockIn(change?.before))];
 }
 
+/** Orders cannot return to a version whose parts were no good once they have parts of its successor, or are printing some. */
+function isNewVersionMade(draft: Draft, { id, before }: ActivityChange): boolean {
+  const { supersededBy = null, mergedInto } = draft.get('parts', id) ?? {};
+  const isCancelled = before?.supersededBy !== undefined && supersededBy !== null && mergedInto === null;
+  const next = isCancelled ? getPart(draft, supersededBy) : undefined;
+  return next !== undefined && (next.supersededBy !== null || next.printed > 0 || hasParts(draft, next));
+}
+
 /** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been delivered. */
 function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const changes = activity.changes.filter(({ table }) => table === 'parts');
   for (const change of changes) {
-    if (!isStillAsLeft(change, draft.get('parts', change.id))) return changedSince(change);
+    if (!isStillAsLeft(change, draft.get('parts', change.id)) || isNewVersionMade(draft, change))
+      return changedSince(change);
     for (const added of withEntries([], stockChange(draft, activity, change.id)))
       if (withdrawStock(draft, change.id, added.quantity, sameAs(added)) > 0) return changedSince(change);
   }
   for (const { id, before } of changes) if (before?.mergedInto === null) unmerge(draft, id);
   for (const { id, before } of changes) {
-    const { stock: _stock, mergedInto: _mergedInto, ...fields }: Partial<Part> = before ?? { plates: [] };
+    const {
+      stock: _stock,
+      mergedInto: _mergedInto,
+      ...fields
+    }: Partial<Part> = before ?? { plates: [], model: null };
     edit(draft, 'parts', id, fields);
     if (before === null) retireIfBought(draft, id);
     addStock(draft, id, withEntries([], negated(stockChange(draft, activity, id))));
@@ -107,6 +121,9 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   // What has come to a new part since goes to the one that its plates return to.
   const [first, source] = changes;
   if (first?.before === null && source !== undefined) mergeInto(draft, first.id, source.id);
+  // Meanwhile the two parts may have become versions of each other the other way round.
+  const circular = changes.find(({ id }) => latestVersion(libraryOf(draft), id)?.supersededBy);
+  if (circular) return changedSince(circular);
   for (const { id } of changes) restock(draft, id, meta);
   return null;
 }

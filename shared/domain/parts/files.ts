@@ -32,7 +32,15 @@ import {
   partsWith,
   platesFor,
 } from './plates.ts';
-import { AS_DRAWN, isPrintable, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
+import {
+  AS_DRAWN,
+  isPrintable,
+  type Part,
+  type PartChoice,
+  partFields,
+  type PartPlate,
+  scaleOf,
+} from './schema.ts';
 import { visibleFilaments } from './stock.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
@@ -69,7 +77,8 @@ export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' |
   const file = { ...stored, name };
   const own = draft.find('parts', byFile(id)).filter(({ submittedBy }) => submittedBy === draft.submitter);
   if (own.length === 0 && draft.submitter === null) edit(draft, 'files', id, { name });
-  if (own.length === 0 && isModel(file)) adoptModel(draft, file);
+  const isScaled = (part: Part) => part.model?.fileId === id && scaleOf(part) !== AS_DRAWN.scalePercent;
+  if (own.every(isScaled) && isModel(file)) adoptModel(draft, file);
   for (const plate of file.plates)
     if (!own.some((part) => entryOf(part, { fileId: id, plateIndex: plate.index })))
       adoptPlate(draft, file, plate);
@@ -163,7 +172,9 @@ export const deleteFile = command(
     );
     if (refusal !== null) return refuse(refusal);
     if (kept.length === 0) draft.remove('files', id);
-    for (const part of parts) removePlates(draft, withoutModel(draft, part, id), id);
+    // An earlier version goes on listing the file, so that it is known for the old design if it is added again.
+    for (const part of parts.filter(({ supersededBy }) => supersededBy === null || kept.length > 0))
+      removePlates(draft, withoutModel(draft, part, id), id);
     return accept(id);
   },
 );
@@ -187,7 +198,10 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
   const last = plates.at(-1);
   const isSold = [...draft.all('products')].some(({ parts }) => parts.some((one) => one.part === part.id));
   const { model, stock, printed } = part;
-  if (last || model || stock.length > 0 || printed > 0 || isSold)
+  const isVersion = [...draft.all('parts')].some(
+    ({ id, supersededBy }) => supersededBy && [id, supersededBy].includes(part.id),
+  );
+  if (last || model || stock.length > 0 || printed > 0 || isSold || isVersion)
     edit(draft, 'parts', part.id, { plates, model });
   else draft.remove('parts', part.id);
   // Otherwise the part would have files, but none that can be printed.

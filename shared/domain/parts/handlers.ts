@@ -15,25 +15,31 @@ import {
   notFound,
   refuse,
 } from '../handler.ts';
+import type { Order, Print } from '../model.ts';
 import { addCost } from '../prints/usage-schema.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { byPart, ON_PRINTERS } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { EditedBought, NewBought } from './bought-schema.ts';
 import {
   canBeSame,
   entryOf,
   getPart,
+  holderOf,
+  isVersionOf,
   latestRevision,
+  latestVersion,
   type Library,
   libraryOf,
+  lookUpFile,
   lookUpPart,
   materialOf,
-  partOf,
   withFile,
 } from './plates.ts';
 import {
+  isPrintable,
   isSamePlate,
   MAX_PART_PLATES,
   Name,
@@ -49,14 +55,14 @@ const PlateInput = z.object({
   fileId: Id.meta({ description: 'A file in the library.' }),
   plate: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
 });
-const DescribedPlate = PlateInput.extend({
+export const DescribedPlate = PlateInput.extend({
   quantity: Parts.optional().meta({ description: 'How many of the part one print makes.' }),
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-/** Returns the part if the shop prints it, otherwise a refusal. */
+/** Returns the part's latest version if the shop prints it, otherwise a refusal. */
 export function requirePart(draft: Draft, id: Id): Part | CommandResult {
-  const part = getPart(draft, id);
+  const part = latestVersion(libraryOf(draft), id);
   if (part === undefined) return notFound('parts', id);
   return part.bought ? refuse({ code: 'boughtPart', params: { name: part.name } }) : part;
 }
@@ -69,19 +75,22 @@ function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sig
   });
 }
 
-/** Gives `target` the plates, model and stock of `source`, whose id then means `target`. */
+/** Gives `target` the stock of `source`, whose id then means `target`. It gets its files too, unless they are of an earlier version. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const source = getPart(draft, sourceId);
   const target = getPart(draft, targetId);
   if (source === undefined || target === undefined || source === target) return;
-  edit(draft, 'parts', target.id, {
-    // Two people's parts can have the same plate.
-    plates: [...target.plates, ...source.plates.filter((plate) => !entryOf(target, plate))],
-    model: target.model ?? source.model,
-    stock: withEntries(target.stock, source.stock),
-  });
+  if (source.supersededBy === null) {
+    edit(draft, 'parts', target.id, {
+      // Two people's parts can have the same plate.
+      plates: [...target.plates, ...source.plates.filter((plate) => !entryOf(target, plate))],
+      model: target.model ?? source.model,
+    });
+    edit(draft, 'parts', source.id, { plates: [], model: null });
+  }
+  edit(draft, 'parts', target.id, { stock: withEntries(target.stock, source.stock) });
   addTotals(draft, source, target, 1);
-  edit(draft, 'parts', source.id, { plates: [], model: null, stock: [], mergedInto: target.id });
+  edit(draft, 'parts', source.id, { stock: [], mergedInto: target.id });
 }
 
 /** Makes a merged part one of its own again. The caller returns its plates and stock. */
@@ -97,7 +106,7 @@ export function unmerge(draft: Draft, id: Id): void {
  * part that is left without plates or a model is merged.
  */
 export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
-  const source = partOf(draft, plate, id);
+  const source = holderOf(draft, plate, id);
   const leadsToPlate = (entry?: PartPlate | null): boolean =>
     entry
       ? isSamePlate(entry, plate) || leadsToPlate(entry.replacedBy && entryOf(source, entry.replacedBy))
@@ -110,23 +119,34 @@ export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   if (source === undefined || source.id === id) return;
   const left = source.plates.filter((entry) => !moved.includes(entry));
   edit(draft, 'parts', source.id, { plates: left });
-  if (source.model === null && left.every(({ replacedBy }) => replacedBy !== null))
+  if (
+    source.model === null &&
+    source.supersededBy === null &&
+    left.every(({ replacedBy }) => replacedBy !== null)
+  )
     mergeInto(draft, source.id, id);
 }
 
 /** Makes a plate that PrintRaft sliced an ordinary one, which no longer depends on a model. */
-export const withoutSlice = ({ slice: _slice, scalePercent: _scale, ...entry }: PartPlate): PartPlate =>
-  entry;
+export const withoutSlice = ({ slice: _slice, ...entry }: PartPlate): PartPlate => entry;
+
+export const withoutDoubt = ({ mayBeNewVersion: _doubt, ...entry }: PartPlate): PartPlate => entry;
+
+/** Orders go on naming an earlier version's files, and would follow them to another part. */
+export const isOthersOldVersion = (draft: Draft, holder: Part, id: Id): boolean =>
+  holder.supersededBy !== null && !isVersionOf(libraryOf(draft), holder.id, id);
 
 /** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
-function takePlate(
+export function takePlate(
   draft: Draft,
   id: Id,
   { fileId, plate, quantity, weightMg }: z.output<typeof DescribedPlate>,
 ): PartPlate | CommandResult {
-  const found = lookUpPart(draft, { fileId, plateIndex: plate }, id);
+  const found = lookUpFile(draft, { fileId, plateIndex: plate }, id);
   if ('code' in found) return refuse(found);
   if (found.entry === undefined) return notFound('files', fileId);
+  if (isOthersOldVersion(draft, found.part, id))
+    return refuse({ code: 'oldVersion', params: { name: found.part.name } });
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const keepsSource = isCorrection || (found.part.id === id && found.entry.slice !== undefined);
   const entry: PartPlate = {
@@ -212,10 +232,13 @@ export const setPlate = command(
   DescribedPlate.extend({
     id: Id,
     replaces: PlateInput.optional().meta({
-      description: 'A plate of the part. Waiting copies use the new one.',
+      description: 'A plate of the part. Waiting copies use the new one. For another shape, use `revise`.',
+    }),
+    sameShape: z.boolean().default(false).meta({
+      description: 'It makes the same shape as the plate that it replaces, so Today does not ask.',
     }),
   }),
-  (draft, { id, replaces, ...given }) => {
+  (draft, { id, replaces, sameShape, ...given }) => {
     const part = requirePart(draft, id);
     if (isResult(part)) return part;
     const old =
@@ -223,34 +246,53 @@ export const setPlate = command(
     if (old && 'code' in old) return refuse(old);
     const taken = takePlate(draft, part.id, given);
     if (isResult(taken)) return taken;
-    if (old?.entry === undefined) return accept(part.id);
-    if (!canBeSame(materialOf(libraryOf(draft), old.entry), materialOf(libraryOf(draft), taken)))
+    if (
+      old?.entry &&
+      !canBeSame(materialOf(libraryOf(draft), old.entry), materialOf(libraryOf(draft), taken))
+    )
       return refuse({ code: 'otherMaterial', params: { name: part.name } });
-    revise(draft, part.id, old.entry, taken);
+    if (old?.entry) replacePlate(draft, part.id, old.entry, taken);
+    if (sameShape)
+      putPlate(draft, part.id, withoutDoubt(entryOf(draft.get('parts', part.id), taken) ?? taken));
     return accept(part.id);
   },
 );
 
-/**
- * Replaces a plate of a part, or its latest revision. The new one usually has the same layout, so it inherits the figures
- * that a person gave and that its file lacks. If its weight suggests another layout, the quantity is a guess again.
- */
-export function revise(draft: Draft, id: Id, old: PlateRef, revision: PartPlate): void {
+/** Replaces a plate of a part, or its latest revision. If another shape would matter, a person is asked about it. */
+export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: PartPlate): void {
   const part = draft.get('parts', id);
   const replaced = entryOf(part, latestRevision(part, old));
-  if (replaced === undefined || isSamePlate(replaced, revision)) return;
+  if (part === undefined || replaced === undefined || isSamePlate(replaced, revision)) return;
+  const hasOthers = part.plates.some(
+    (one) => isPrintable(part, one) && one !== replaced && !isSamePlate(one, revision),
+  );
+  const doubt =
+    (hasOthers || part.model !== null || hasParts(draft, part)) && ({ mayBeNewVersion: true } as const);
+  putPlate(draft, id, { ...inheriting(libraryOf(draft), replaced, revision), ...doubt, replacedBy: null });
+  putPlate(draft, id, { ...withoutDoubt(replaced), replacedBy: refOf(revision) });
+}
+
+/** Whether any of a part are in stock, held by an undelivered order, or on a printer for either. */
+export function hasParts(draft: Draft, { id, stock }: Part): boolean {
+  const holds = ({ items }: Order) => items.some(({ part, held }) => part === id && held.length > 0);
+  const isOwn = ({ job }: Print) => draft.getLiveOrArchived('jobs', job)?.part === id;
+  return (
+    stock.length > 0 ||
+    draft.find('orders', byPart(id)).some(holds) ||
+    draft.find('prints', ON_PRINTERS).some(isOwn)
+  );
+}
+
+/**
+ * A revision usually has the same layout, so it inherits the figures that a person gave and that its file lacks. If its
+ * weight suggests another layout, the quantity is a guess again.
+ */
+export function inheriting(library: Library, replaced: PartPlate, revision: PartPlate): PartPlate {
   const inherits = revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person';
   const { quantity, quantityFrom } = inherits ? replaced : revision;
-  const isInDoubt = inherits && !weighAlike(libraryOf(draft), replaced, revision);
+  const isInDoubt = inherits && !weighAlike(library, replaced, revision);
   const weightMg = revision.weightMg ?? replaced.weightMg;
-  putPlate(draft, id, {
-    ...revision,
-    quantity,
-    quantityFrom: isInDoubt ? 'guess' : quantityFrom,
-    weightMg,
-    replacedBy: null,
-  });
-  putPlate(draft, id, { ...replaced, replacedBy: refOf(revision) });
+  return { ...revision, quantity, quantityFrom: isInDoubt ? 'guess' : quantityFrom, weightMg };
 }
 
 /** A plate that is this many times as heavy as another probably holds more parts. */

@@ -9,13 +9,15 @@ import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
 import type { Id, OptionalId } from '../text.ts';
 import {
+  AS_DRAWN,
+  type FilePlate,
   isPrintable,
   isSamePlate,
   type Part,
   type PartChoice,
   type PartPlate,
   type PlateRef,
-  type FilePlate,
+  scaleOf,
 } from './schema.ts';
 import type { Table } from '../model.ts';
 
@@ -65,6 +67,21 @@ export function findPart(library: Pick<Library, 'parts'>, id?: Id | null): Part 
 
 export const getPart = (draft: Draft, id?: Id | null) => findPart(libraryOf(draft), id);
 
+/** The part that is made for this id today: its latest version. */
+export function latestVersion(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
+  let part = findPart(library, id);
+  // An import may name a version that is yet to come, or close a circle.
+  for (const seen = new Set<Id>(); part?.supersededBy && !seen.has(part.id);) {
+    seen.add(part.id);
+    part = findPart(library, part.supersededBy) ?? part;
+  }
+  return part;
+}
+
+/** Whether two ids mean versions of one part, or the same one. */
+export const isVersionOf = (library: Pick<Library, 'parts'>, a: OptionalId, b: OptionalId) =>
+  (latestVersion(library, a)?.id ?? a) === (latestVersion(library, b)?.id ?? b);
+
 /** Whether two ids mean one part, now that either may have been merged. */
 export const isSamePart = (library: Pick<Library, 'parts'>, a: Id | null, b: Id | null) =>
   (findPart(library, a)?.id ?? a) === (findPart(library, b)?.id ?? b);
@@ -86,13 +103,34 @@ function nearest(draft: Draft, parts: readonly Part[], near: OptionalId): Part |
   return (known && of(known.submittedBy)) ?? of(null) ?? parts[0];
 }
 
-/** @param near the part of the job, order or product that asks */
-export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
+/** The part that lists a plate, even if that is an earlier version. `near` is as for `partOf`. */
+export const holderOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
   nearest(draft, partsWith(draft, plate), near);
 
-/** Like `partOf`, for a model. */
-export const partOfModel = (draft: Draft, fileId: OptionalId, near?: OptionalId): Part | undefined =>
-  nearest(draft, partsWithModel(draft, fileId), near);
+/**
+ * The part that a plate's prints count as.
+ * @param near the part of the job, order or product that asks
+ */
+export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
+  getPart(draft, holderOf(draft, plate, near)?.id);
+
+/** Each scale of a model is a part. The file means the one as drawn, unless `named` is one of them or a version of it. */
+function inScaleOf(library: Library, parts: readonly Part[], named: OptionalId): readonly Part[] {
+  const own = parts.filter(({ id }) => isVersionOf(library, id, named));
+  const asDrawn = parts.filter((part) => scaleOf(part) === AS_DRAWN.scalePercent);
+  return own.length > 0 ? own : asDrawn;
+}
+
+/**
+ * Like `partOf`, for a model.
+ * @param library says which parts are versions of `near`
+ */
+export const partOfModel = (
+  draft: Draft,
+  fileId: OptionalId,
+  near?: OptionalId,
+  library = libraryOf(draft),
+) => getPart(draft, nearest(draft, inScaleOf(library, partsWithModel(draft, fileId), near), near)?.id);
 
 /** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
@@ -179,42 +217,56 @@ export function platesFor(library: Library, choice: Partial<PartChoice>): Librar
   );
 }
 
+type Naming = Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>;
+type Found = Readonly<{ part: Part; entry: PartPlate | undefined }>;
+
 /**
  * Finds the part that a command names by its id, by one of its plates or its model, or by both. A submitter's file means
- * their own part.
+ * their own part, and an earlier version means the latest.
  * @param near as for `partOf`
  */
-export function lookUpPart(
-  draft: Draft,
-  given: Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>,
-  near = given.part,
-): Readonly<{ part: Part; entry: PartPlate | undefined }> | Refusal {
-  const named = getPart(draft, given.part);
+export function lookUpPart(draft: Draft, given: Naming, near = given.part): Found | Refusal {
+  const library = libraryOf(draft);
+  const named = latestVersion(library, given.part);
   if (given.part && named === undefined)
     return { code: 'notFound', params: { kind: 'part', id: given.part } };
   if (named?.bought) return { code: 'boughtPart', params: { name: named.name } };
   if (!given.fileId)
     return named && !given.plateIndex ? { part: named, entry: undefined } : { code: 'noFile', params: {} };
+  const found = lookUpFile(draft, { ...given, part: named?.id, fileId: given.fileId }, near);
+  if ('code' in found) return found;
+  const part = latestVersion(library, found.part.id) ?? found.part;
+  if (named !== undefined && named.id !== part.id) return { code: 'otherPart', params: { name: named.name } };
+  return part.id === found.part.id ? found : { part, entry: undefined };
+}
+
+/** Like `lookUpPart`, but finds the part that lists the file, even if that is an earlier version. */
+export function lookUpFile(
+  draft: Draft,
+  given: Naming & Readonly<{ fileId: Id }>,
+  near: OptionalId,
+): Found | Refusal {
   const file = draft.get('files', given.fileId);
   if (file === undefined) return { code: 'notFound', params: { kind: 'file', id: given.fileId } };
   const plate = { fileId: file.id, plateIndex: findPlate(file, given.plateIndex)?.index ?? null };
   const { submitter } = draft;
   const parts = (isModel(file) ? partsWithModel(draft, file.id) : partsWith(draft, plate)).filter(
-    (one) => submitter === null || one.submittedBy === submitter || one.id === named?.id,
+    (one) => submitter === null || one.submittedBy === submitter || one.id === given.part,
   );
-  const part = nearest(draft, parts, near);
+  const part = nearest(draft, isModel(file) ? inScaleOf(libraryOf(draft), parts, given.part) : parts, near);
   if (part === undefined)
     return {
       code: 'noSuchPlate',
       params: { file: fileAsSentBy(file, submitter).name, plates: file.plates.map(({ index }) => index) },
     };
-  if (named !== undefined && named.id !== part.id) return { code: 'otherPart', params: { name: named.name } };
   return { part, entry: entryOf(part, plate) };
 }
 
 /** Whether the part may have other plates to print than it had. */
 export const hasOtherPlates = (before: Part | undefined, part: Part | undefined): boolean =>
-  part?.plates !== before?.plates || part?.model !== before?.model;
+  part?.plates !== before?.plates ||
+  part?.model !== before?.model ||
+  part?.supersededBy !== before?.supersededBy;
 
 export const isChanged = (before: Part | undefined, part: Part | undefined): boolean =>
   part?.name !== before?.name || hasOtherPlates(before, part);
@@ -224,6 +276,11 @@ export function changedParts(draft: Draft): Set<Id> {
   const ids = new Set<Id>();
   for (const { table, id, before } of draft.touched()) {
     if (table === 'parts' && isChanged(before, draft.get(table, id))) ids.add(id);
+    // Work moves between a part and its next version.
+    const versions = table === 'parts' ? [before?.supersededBy, draft.get(table, id)?.supersededBy] : [];
+    if (versions[0] !== versions[1])
+      for (const next of versions.flatMap((one) => latestVersion(libraryOf(draft), one) ?? []))
+        ids.add(next.id);
     if (table === 'files' && before === undefined)
       for (const owner of draft.find('parts', byFile(id))) ids.add(owner.id);
   }

@@ -47,6 +47,8 @@ export const AS_DRAWN: SliceSettings = {
   down: 'bottom',
 };
 
+export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
+
 export const PartModel = z.strictObject({
   fileId: Sha256,
   meshId: Sha256.nullable().meta({
@@ -90,8 +92,8 @@ export const PartPlate = FilePlate.extend({
   weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
   replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
   slice: Slice.optional(),
-  scalePercent: SliceSettings.shape.scalePercent.optional().meta({
-    description: "For a plate that a person sliced: its model's scale at the time, once that has changed.",
+  mayBeNewVersion: z.literal(true).optional().meta({
+    description: 'It has replaced a plate, and nobody has said yet whether it makes the same shape.',
   }),
 }).readonly();
 export type PartPlate = z.output<typeof PartPlate>;
@@ -145,31 +147,40 @@ export const partFields = {
   mergedInto: managed(z.string().nullable().default(null), {
     description: 'The part that has taken its plates and stock. Its ID now means that part.',
   }),
+  supersededBy: managed(z.string().nullable().default(null), {
+    description:
+      'Its next version, which is made instead. It keeps its files, and its stock unless it is also merged into that one.',
+  }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
-/** A part with neither files nor stock, such as a merged one, is left out of lists. */
-export const isListed = ({ plates, stock, model }: Part) =>
-  plates.length + stock.length > 0 || model !== null;
+/** An earlier version is left out of lists, and so is a part with neither files nor stock, such as a merged one. */
+export const isListed = ({ plates, stock, model, supersededBy }: Part) =>
+  supersededBy === null && (plates.length + stock.length > 0 || model !== null);
+
+/** A part without a model is as it was drawn. */
+export const scaleOf = ({ model }: Pick<Part, 'model'>) =>
+  model?.settings.scalePercent ?? AS_DRAWN.scalePercent;
 
 /** The library files of a part: its model's, and then its plates'. */
 export const fileIdsIn = ({ model, plates }: Part): string[] =>
   distinct([model?.fileId ?? [], model?.meshId ?? [], ...plates.map(({ fileId }) => fileId)].flat());
 
 /** Whether a plate was sliced from the part's model with settings that have been changed since. */
-export const isOutdated = ({ model }: Part, { slice, scalePercent }: PartPlate): boolean =>
-  slice
-    ? slice.source !== (model && sourceOf(model))
-    : model !== null && scalePercent !== undefined && scalePercent !== model.settings.scalePercent;
+export const isOutdated = ({ model }: Part, { slice }: PartPlate): boolean =>
+  slice !== undefined && slice.source !== (model && sourceOf(model));
 
 export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
   entry.slice?.needsReview === true && !part.model?.reviewed && !isOutdated(part, entry);
 
 export const isPrintable = (part: Part, entry: PartPlate): boolean =>
-  entry.replacedBy === null && !isOutdated(part, entry) && !awaitsReview(part, entry);
+  part.supersededBy === null &&
+  entry.replacedBy === null &&
+  !isOutdated(part, entry) &&
+  !awaitsReview(part, entry);
 
 /** A part in a material and colour, as an order or a product asks for it. */
 export const PartChoice = z.strictObject({

@@ -30,7 +30,8 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
     const { part, name, namedPlate } = next;
     if (job.completedAt === null) followOpenJob(draft, job, next);
     else edit(draft, 'jobs', id, { part, name, namedPlate });
-    const isChanged = hasOtherPlates(draft.original('parts', job.part), draft.get('parts', part));
+    const asked = draft.original('jobs', id)?.part ?? job.part;
+    const isChanged = hasOtherPlates(draft.original('parts', asked), draft.get('parts', part));
     if (isChanged && needsApproval(draft, meta)) askForApproval(draft, id);
   }
 }

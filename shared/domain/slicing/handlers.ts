@@ -9,18 +9,19 @@ import { addFile, addSender, Holder, NewFile } from '../files/handlers.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
-import { isOwned } from '../jobs/schema.ts';
 import { followSlicing } from '../orders/supply.ts';
 import { liveJobs } from '../orders/jobs.ts';
-import { goodPartsOf, type Order } from '../orders/schema.ts';
+import type { Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
+import { atScale } from '../parts/scales.ts';
 import {
   isSamePlate,
   type Part,
   type PartPlate,
   refOf,
+  scaleOf,
   Slice,
   SliceSettings,
   sourceOf,
@@ -55,21 +56,24 @@ export const slicePart = command(
   },
   ById.extend({
     settings: SliceSettings.partial().optional().meta({
-      description: 'Needs an operator. Plates that were sliced with other settings are no longer printed.',
+      description:
+        'Needs an operator. Plates that were sliced with other settings are no longer printed. Another scale is another part, whose ID is the answer.',
     }),
     quantity: Parts.optional().meta({ description: 'Slices for this many, as for a quote.' }),
     material: MaterialName.nullish().meta({ description: 'For `quantity`.' }),
   }),
   (draft, { id, settings: given = {}, quantity, material = null }, meta) => {
-    const part = requireModel(draft, id);
+    const named = requireModel(draft, id);
+    if (isResult(named)) return named;
+    const asked = { ...named.model.settings, ...omitUndefined(given) };
+    const { scalePercent } = asked;
+    if (!isSameValue(asked, named.model.settings) && !actorCan(draft, meta, 'jobs.manage'))
+      return forbidden('jobs.manage');
+    const isScaled = scalePercent !== scaleOf(named);
+    const part = isScaled ? requireModel(draft, atScale(draft, named, named.model, scalePercent).id) : named;
     if (isResult(part)) return part;
     const settings = { ...part.model.settings, ...omitUndefined(given) };
     if (!isSameValue(settings, part.model.settings)) {
-      if (!actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
-      const isScaled = settings.scalePercent !== part.model.settings.scalePercent;
-      if (isScaled && hasCountedParts(draft, part))
-        return refuse({ code: 'hasPartsOfSize', params: { name: part.name } });
-      if (isScaled) edit(draft, 'parts', part.id, { plates: withScales(part) });
       dropUnreviewed(draft, part);
       edit(draft, 'parts', part.id, { model: { ...part.model, settings, reviewed: false } });
     }
@@ -87,20 +91,6 @@ export const slicePart = command(
     });
   },
 );
-
-/** Parts are counted without their size, so those in stock, in an open order or on a printer would pass for the new one. */
-function hasCountedParts(draft: Draft, { id, stock }: Part): boolean {
-  const orders = draft.find('orders', byPart(id)).filter(({ state }) => state === 'open');
-  return (
-    stock.length > 0 ||
-    orders.some(({ items }) => items.some((item) => item.part === id && goodPartsOf(item) > 0)) ||
-    draft.find('jobs', byPart(id)).some((job) => isOwned(job) && job.running + job.coveredBy.length > 0)
-  );
-}
-
-/** Notes the model's present scale on the plates that a person sliced. */
-const withScales = ({ plates, model }: ModelPart): PartPlate[] =>
-  plates.map((entry) => (entry.slice ? entry : { scalePercent: model.settings.scalePercent, ...entry }));
 
 /** Deletes the slices that a person has looked at and did not want. */
 function dropUnreviewed(draft: Draft, { id }: ModelPart): void {

@@ -2,7 +2,7 @@
 import type { Mesh } from '../files/schema.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Library } from '../parts/plates.ts';
-import type { Part, SliceSettings } from '../parts/schema.ts';
+import type { Part, SliceSettings, UNIT_SCALES } from '../parts/schema.ts';
 
 /** Null without a model, and for a STEP file until a slicer has converted it. */
 export const meshOf = ({ files }: Pick<Library, 'files'>, { model }: Part): Mesh | null =>
@@ -21,8 +21,6 @@ const AXES = {
 /** The width, depth and height on the bed, in mm. */
 export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSettings): number[] =>
   AXES[down].map((axis) => ((sizeMm[axis] ?? 0) * scalePercent) / 100);
-
-export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
 
 /**
  * STL and OBJ name no unit. Returns the likely one of a model that is small for millimetres, unless it is scaled. In inches,

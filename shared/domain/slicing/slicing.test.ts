@@ -214,9 +214,10 @@ describe('automatic slicing', () => {
     const shop = new ModelShop([2, 1, 0.5]).addProfile('automatic').do(clips(1));
     shop.sliceAll();
     expect(shop.stateOf()).toEqual({ code: 'review', doubt: 'inches' });
-    shop.do({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 2_540 } }).sliceAll();
+    shop.do({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 2_540 } });
+    const part = [...shop.parts.keys()].at(-1);
+    shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, part, quantity: 1 }] }).sliceAll();
     expect(shop.openJobs()).toMatchObject([{ fileId: fileId('slice-2') }]);
-    expect(shop.files.has(fileId('slice-1'))).toBe(false);
   });
 
   it.each(MESH_LOSSES)('asks about a 3MF that loses its %s', (loses) => {
@@ -449,39 +450,37 @@ describe('a submitter’s model with a first slice', () => {
 describe('scaling a model', () => {
   const scale = (scalePercent: number) =>
     ({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent } }) as const;
-  function printing(quantity: number) {
-    const shop = new ModelShop().addProfile('automatic').do(clips(quantity));
+  const LARGE = 'PT-0005';
+  const ordered = () => new ModelShop().addProfile('automatic').do(clips(5));
+
+  it('makes another part, and leaves the orders, the stock and the plates of this one alone', () => {
+    const shop = ordered().do({ type: 'part.count', id: CLIP_PART, stock: 2, material: 'PLA' });
     shop.sliceAll();
-    return { shop, id: shop.openJobs()[0]?.id ?? '' };
-  }
-
-  const REFUSED = { code: 'hasPartsOfSize' };
-
-  it('is refused until the stock of the old size is gone', () => {
-    const count = { type: 'part.count', id: CLIP_PART, stock: 5, material: 'PLA' } as const;
-    const shop = new ModelShop().do(count);
-    expect(shop.refusal(scale(200))).toMatchObject(REFUSED);
-    shop.do({ type: 'part.slice', id: CLIP_PART, settings: { infillPercent: 40 } });
-    expect(shop.do({ ...count, stock: 0 }, scale(200)).clip().model.settings.scalePercent).toBe(200);
+    const before = [shop.clip(), shop.order('O'), shop.openJobs()];
+    expect(shop.try(scale(200))).toMatchObject({ ok: true, id: LARGE });
+    expect([shop.clip(), shop.order('O'), shop.openJobs()]).toEqual(before);
+    expect(shop.parts.get(LARGE)).toMatchObject({ name: 'clip 200%', plates: [], stock: [] });
   });
 
-  it('stops a plate that a person sliced, until the change is undone or they choose that plate again', () => {
-    const mine = { type: 'part.setPlate', id: CLIP_PART, fileId: fileId('mine') } as const;
-    const shop = new ModelShop().addProfile('automatic').do(plateFile('mine'), mine, clips(5), scale(200));
-    expect([shop.openJobs(), tasksOf(shop).length]).toEqual([[], 1]);
-    expect(shop.undo().openJobs()).toMatchObject([{ fileId: mine.fileId, parts: 5 }]);
-    expect(shop.do(scale(200), mine).openJobs()).toMatchObject([{ fileId: mine.fileId, parts: 5 }]);
+  it('finds the part that has the scale, and the one as drawn', () => {
+    const shop = ordered().do(scale(200));
+    expect(shop.try(scale(200))).toMatchObject({ id: LARGE });
+    expect(shop.try({ ...scale(100), id: LARGE })).toMatchObject({ id: CLIP_PART });
+    expect(shop.do({ ...scale(50), id: LARGE }).parts.get('PT-0006')?.name).toBe('clip 50%');
   });
 
-  it('is refused while an order is printing or partly printed', () => {
-    const { shop, id } = printing(20);
-    expect(shop.start(id).refusal(scale(200))).toMatchObject(REFUSED);
-    expect(shop.do({ type: 'job.finish', id }).refusal(scale(200))).toMatchObject(REFUSED);
-  });
-
-  it('leaves a ready order its parts', () => {
-    const { shop, id } = printing(5);
-    expect(shop.printPlates(id).do(scale(200)).order('O').state).toBe('ready');
+  it('moves only the line that is edited, and gives the next order of the file the part as drawn', () => {
+    const shop = ordered().do(scale(200), {
+      type: 'order.edit',
+      id: 'O',
+      lines: [{ id: 1, part: LARGE, quantity: 5 }],
+    });
+    shop.sliceAll();
+    const jobs = shop.openJobs();
+    shop.do(model('clip.stl'), order('B', [{ fileId: CLIP, quantity: 1 }], { customer: 'Bo' }));
+    expect(shop.order('B').items).toMatchObject([{ part: CLIP_PART, toSlice: 1 }]);
+    expect(shop.openJobs()).toEqual(jobs);
+    expect(jobs).toMatchObject([{ part: LARGE, parts: 5 }]);
   });
 });
 

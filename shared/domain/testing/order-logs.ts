@@ -115,7 +115,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     }),
   ],
   [
-    4,
+    6,
     (shop, n) => ({
       type: 'order.deliver',
       id: pick(
@@ -219,6 +219,15 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       const [old, revision] = n % 2 === 0 ? [LID, fileId('three')] : [fileId('three'), LID];
       return { type: 'part.setPlate', id: partWith(shop, old), fileId: revision, replaces: { fileId: old } };
     },
+  ],
+  [
+    3,
+    (shop, n, amount) => ({
+      type: 'part.revise',
+      id: partWith(shop, lidPlate(n)),
+      plates: [{ fileId: lidPlate(amount) }],
+      oldPartsGood: n > 7,
+    }),
   ],
   [
     16,

@@ -97,6 +97,7 @@ export const fields: Translation<typeof english> = {
     powerWatts: 'Leistung',
     slicerModels: 'Nimmt auch Dateien für',
     plates: 'Teile pro Platte',
+    supersededBy: 'nächste Version',
     mergedInto: 'zusammengeführt mit',
     colours: 'Farben',
     substitute: 'fürs Lager gedruckt',

@@ -30,6 +30,7 @@ export const orderActivity: Translation<typeof english> = {
     'part.create': 'das Teil „{{name}}“ angelegt',
     'part.setPlate': 'die Platten von „{{name}}“ geändert',
     'part.edit': 'das Teil „{{name}}“ bearbeitet',
+    'part.revise': '„{{name}}“ durch eine neue Version ersetzt',
     'part.slice': 'geändert, wie „{{name}}“ geslict wird',
     'part.approve': 'das Slicing von „{{name}}“ freigegeben',
     'part.count': 'das Teil „{{name}}“ gezählt',

@@ -112,11 +112,11 @@ export const slicing: Translation<typeof english> = {
   },
   refusals: {
     notSlicedYet: '{{name}} ist noch nicht geslict. In eine Bestellung aufnehmen oder zuerst slicen.',
-    hasPartsOfSize:
-      '{{name}} lässt sich nicht skalieren, solange Teile der bisherigen Größe auf Lager, in einer offenen Bestellung oder im Druck sind. Den Bestand auf 0 setzen und die übrigen fertigstellen oder aussortieren.',
+    oldVersion: 'Diese Datei ist eine frühere Version von {{name}} und kann zu keinem anderen Teil gehören.',
+    sameVersion: '{{name}} hat dieses Modell bereits.',
     noModel: '{{name}} hat kein Modell.',
     twoModels:
-      'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Zuerst das ältere Modell löschen.',
+      'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Eine neue Version auf der Seite des Teils ablegen.',
     notProfile:
       '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer 2 für ein Filament geslict hat.',
     fileIsProfile: 'Die Datei {{name}} wird noch als Vorlage für neue Teile gebraucht.',

@@ -96,6 +96,7 @@ export const fields = {
     powerWatts: 'power',
     slicerModels: 'also accepts files for',
     plates: 'parts per plate',
+    supersededBy: 'next version',
     mergedInto: 'merged into',
     colours: 'colours',
     substitute: 'made for stock',

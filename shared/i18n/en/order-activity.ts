@@ -28,6 +28,7 @@ export const orderActivity = {
     'part.create': 'added part “{{name}}”',
     'part.setPlate': 'changed the plates of “{{name}}”',
     'part.edit': 'edited part “{{name}}”',
+    'part.revise': 'replaced “{{name}}” with a new version',
     'part.slice': 'changed how “{{name}}” is sliced',
     'part.approve': 'approved the slice of “{{name}}”',
     'part.count': 'counted part “{{name}}”',

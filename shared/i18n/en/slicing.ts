@@ -103,10 +103,11 @@ export const slicing = {
   },
   refusals: {
     notSlicedYet: '{{name}} has not been sliced yet. Put it on an order, or slice it first.',
-    hasPartsOfSize:
-      '{{name}} cannot be scaled while parts of its present size are in stock, in an open order or printing. Set its stock to 0, and finish or reject the others.',
+    oldVersion: 'This file is an earlier version of {{name}}, so it cannot go to another part.',
+    sameVersion: '{{name}} already has this model.',
     noModel: '{{name}} has no model.',
-    twoModels: 'A part has one model, and {{name}} would bring a second. Delete the older model first.',
+    twoModels:
+      'A part has one model, and {{name}} would bring a second. If it is a new version, drop its file on the part’s page.',
     notProfile: '{{name}} cannot be a profile. Choose a file that PrusaSlicer 2 sliced for one filament.',
     fileIsProfile: 'The file {{name}} cannot be deleted because new parts are sliced like it.',
   },

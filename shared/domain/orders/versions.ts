@@ -1,0 +1,61 @@
+/** Moves an order to the new version of a part whose old parts are no good. With good ones, it follows as in a merge. */
+import { withCurrentPlate } from '../jobs/files.ts';
+import type { Job } from '../model.ts';
+import { adjustOpenJobs } from '../jobs/handlers.ts';
+import { changePlate } from '../prints/follow-plates.ts';
+import type { Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { inLatestVersion } from './choices.ts';
+import { liveJobs } from './jobs.ts';
+import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
+import { addStock } from './stock.ts';
+import { trySupplyItem } from './supply.ts';
+
+/** No line has this id, so its items want nothing. */
+const NO_LINE = 0;
+
+/**
+ * Each item gives its parts back, and asks for the new version. Its jobs that have printed stay with the old part, in an
+ * item that wants nothing, so that what they make or lose from now on goes to that part's stock.
+ */
+export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Order {
+  const isOld = (item: OrderItem) => item.wanted > 0 && inLatestVersion(draft, item) !== item;
+  if (isClosed(order) || !order.items.some(isOld)) return order;
+  const left: OrderItem[] = [];
+  const items = order.items.map((item) => {
+    if (!isOld(item)) return item;
+    const live = liveJobs(draft, item.jobs);
+    const waiting = live.filter(({ id }) => draft.printsOf(id).next().done);
+    const jobs = item.jobs.filter((id) => !waiting.some((job) => job.id === id));
+    const { toSlice, ...rest } = item;
+    if (jobs.length > 0)
+      left.push({ ...rest, line: NO_LINE, wanted: 0, held: [], fixedCost: NO_FIXED_COST, jobs });
+    // The customer has the parts of an order that a return has reopened.
+    const isHandedOver = order.deliveredAt !== null;
+    if (!isHandedOver) addStock(draft, item.part, item.held);
+    const moved = {
+      ...inLatestVersion(draft, rest),
+      jobs: waiting.map(({ id }) => id),
+      ...(!isHandedOver && { held: [], fixedCost: NO_FIXED_COST }),
+    };
+    for (const job of waiting) changePlate(draft, job, withCurrentPlate(draft, { ...job, part: moved.part }));
+    const wasCancelled = live.length === 0 && toSlice === undefined && neededParts(order, item) > 0;
+    if (wasCancelled || !isActive(order)) return moved;
+    const supplied = trySupplyItem(draft, order, moved, meta, order.needsApproval);
+    const [job] = liveJobs(draft, supplied.jobs);
+    if (job && live[0] && waiting.length === 0) takePlace(draft, job, live[0]);
+    return supplied;
+  });
+  const lines = order.lines.map((line) => inLatestVersion(draft, line));
+  return { ...order, lines, items: [...items, ...left] };
+}
+
+/** The new version's job has the old one's place in the queue, its hold and its printer. */
+function takePlace(draft: Draft, job: Job, { priority, orderDueAt, rank, held, heldBy, printer }: Job): void {
+  adjustOpenJobs(draft, printer, 1);
+  changePlate(
+    draft,
+    job,
+    withCurrentPlate(draft, { ...job, priority, orderDueAt, rank, held, heldBy, printer }),
+  );
+}

@@ -1,0 +1,228 @@
+import { describe, expect, it } from 'vitest';
+import { waitingParts } from '../jobs/schema.ts';
+import { tasksOf } from '../slicing/tasks.ts';
+import { fileId, model } from '../testing/files.ts';
+import { LID, order, OrderShop, product } from '../testing/orders.ts';
+import { plateFile } from '../testing/parts.ts';
+import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { CLIP, CLIP_PART, ModelShop } from '../testing/slicing.ts';
+import { platesOf } from './plates.ts';
+import { scaleOf } from './schema.ts';
+
+const OLD = 'PT-0001';
+const NEW = 'PT-0003';
+const FIXED = fileId('fixed');
+
+const lidShop = () => new OrderShop().do(plateFile('fixed', { quantity: 4 }), product());
+const revise = (oldPartsGood: boolean, file = FIXED) =>
+  ({ type: 'part.revise', id: OLD, plates: [{ fileId: file }], oldPartsGood }) as const;
+const lids = (id: string, quantity: number) => order(id, [{ sku: 'LID', quantity }]);
+const count = (stock: number) => ({ type: 'part.count', id: OLD, stock }) as const;
+const waiting = (shop: OrderShop) =>
+  shop.openJobs().flatMap((job) => (waitingParts(job) > 0 ? [[job.part, waitingParts(job)]] : []));
+const printable = (shop: OrderShop, id: string) =>
+  platesOf(shop, shop.parts.get(id)).map((one) => one.fileId);
+
+describe.each([true, false])('a new version (old parts good: %s)', (isGood) => {
+  it('takes the name, the product, the order and its waiting job, and stops every old plate', () => {
+    const shop = lidShop().do(
+      plateFile('xl', { model: 'XL' }),
+      { type: 'part.setPlate', id: OLD, fileId: fileId('xl') },
+      lids('O', 6),
+    );
+    const [job] = shop.openJobs();
+    shop.do(revise(isGood));
+    expect([printable(shop, OLD), printable(shop, NEW)]).toEqual([[], [FIXED]]);
+    expect(shop.parts.get(NEW)?.name).toBe('lid');
+    expect(shop.products.get('PD')?.parts).toMatchObject([{ part: NEW }]);
+    expect(shop.openJobs()).toMatchObject([{ id: job?.id, part: NEW, parts: 6 }]);
+    expect(shop.printPlates(job?.id ?? '', 2).order('O').state).toBe('ready');
+    expect([...shop.prints.values()].map((print) => print.fileId)).toEqual([FIXED, FIXED]);
+  });
+
+  it('gets the requests that name the old part or its file, and the jobs without an order', () => {
+    const shop = lidShop().do({ type: 'job.create', id: 'before', fileId: LID }, revise(isGood));
+    shop.do({ type: 'job.create', id: 'after', fileId: LID }, order('O', [{ part: OLD, quantity: 1 }]));
+    expect(shop.openJobs().map(({ part }) => part)).toEqual([NEW, NEW, NEW]);
+  });
+
+  it('is undone and redone', () => {
+    const shop = lidShop().do(count(2), order('O', [{ part: OLD, quantity: 6 }]), {
+      type: 'job.create',
+      fileId: LID,
+    });
+    const before = waiting(shop);
+    const after = waiting(shop.do(revise(isGood)));
+    expect(waiting(shop.undo())).toEqual(before);
+    expect(shop.products.get('PD')?.parts).toMatchObject([{ part: OLD }]);
+    expect(waiting(shop.undo())).toEqual(after);
+  });
+
+  it('can be replaced by the old version again', () => {
+    const shop = lidShop().do(lids('O', 6), revise(isGood), revise(false, LID));
+    expect([printable(shop, OLD), printable(shop, NEW), waiting(shop)]).toEqual([[LID], [], [[OLD, 6]]]);
+  });
+
+  it('keeps the minimum stock in the new version', () => {
+    const shop = lidShop().do(count(1), { type: 'product.edit', id: 'PD', minimumStock: 4 }, revise(isGood));
+    expect(waiting(shop)).toEqual([[NEW, isGood ? 3 : 4]]);
+  });
+
+  it('is not mistaken for the old one if that file is deleted and added again', () => {
+    const shop = lidShop().do(
+      lids('O', 6),
+      revise(isGood),
+      { type: 'file.delete', id: LID },
+      plateFile('lid'),
+    );
+    expect(waiting(shop.do(lids('B', 1)))).toEqual([
+      [NEW, 6],
+      [NEW, 1],
+    ]);
+  });
+});
+
+describe('if the old parts are good', () => {
+  it('the stock and a running plate count for the new version', () => {
+    const shop = lidShop().do(count(2), lids('O', 5));
+    const id = shop.openJobs()[0]?.id ?? '';
+    shop.start(id).do(revise(true)).finish(id);
+    expect([shop.order('O').state, shop.stock(OLD), shop.stock(NEW)]).toEqual(['ready', 0, 1]);
+  });
+});
+
+describe('if the old parts are no good', () => {
+  it('a ready order gives them back, and no order gets them', () => {
+    const shop = lidShop().do(count(8), lids('O', 4), revise(false), lids('B', 4));
+    expect([shop.order('O').state, shop.order('B').state, shop.stock(OLD)]).toEqual(['open', 'open', 8]);
+    expect(waiting(shop)).toEqual([
+      [NEW, 4],
+      [NEW, 4],
+    ]);
+  });
+
+  it("a running plate goes to the old part's stock, and the order keeps its place in the queue", () => {
+    const shop = lidShop().do(lids('O', 6));
+    const { id = '', rank } = shop.openJobs()[0] ?? {};
+    shop.start(id).do(revise(false));
+    expect(waiting(shop)).toEqual([[NEW, 6]]);
+    expect(shop.finish(id).openJobs()).toMatchObject([{ part: NEW, parts: 6, rank }]);
+    expect([shop.stock(OLD), shop.stock(NEW)]).toEqual([4, 0]);
+  });
+
+  it('a delivered order keeps them, and is owed the new version for those that come back', () => {
+    const shop = lidShop().do(lids('O', 4));
+    shop.printPlates(shop.openJobs()[0]?.id ?? '').do({ type: 'order.deliver', id: 'O' }, revise(false));
+    expect(shop.order('O')).toMatchObject({ state: 'delivered', items: [{ part: OLD }] });
+    expect(waiting(shop.do({ type: 'order.reject', id: 'O', parts: 1, reason: 'Loose' }))).toEqual([
+      [NEW, 1],
+    ]);
+  });
+
+  it('an order that is brought back does not take them', () => {
+    const shop = lidShop().do(count(4), lids('O', 4), { type: 'order.cancel', id: 'O' });
+    const cancelled = shop.lastActivity();
+    expect(waiting(shop.do(revise(false)).undo(cancelled))).toEqual([[NEW, 4]]);
+  });
+
+  it('it cannot be undone once the new version is printing', () => {
+    const shop = lidShop().do(lids('O', 4), revise(false));
+    const id = shop.lastActivity();
+    shop.start(shop.openJobs()[0]?.id ?? '');
+    expect(shop.refusal({ type: 'activity.undo', id })).toMatchObject({ code: 'changedSince' });
+  });
+});
+
+describe('a plate that replaces another', () => {
+  const replace = { type: 'part.setPlate', id: OLD, fileId: FIXED, replaces: { fileId: LID } } as const;
+  const doubts = (shop: OrderShop) =>
+    [...shop.parts.values()].flatMap(({ plates }) => plates.filter((one) => one.mayBeNewVersion));
+
+  it('is in doubt only while old parts exist and nobody has said that the shape is the same', () => {
+    expect(doubts(lidShop().do(replace))).toEqual([]);
+    expect(doubts(lidShop().do(count(4), { ...replace, sameShape: true }))).toEqual([]);
+    const shop = lidShop().do(count(4), replace);
+    expect(doubts(shop)).toMatchObject([{ fileId: FIXED }]);
+    expect(doubts(shop.do({ type: 'part.setPlate', id: OLD, fileId: FIXED, sameShape: true }))).toEqual([]);
+  });
+
+  it('can become a new version afterwards', () => {
+    const shop = lidShop().do(count(4), replace, lids('O', 4), revise(false));
+    expect([doubts(shop), shop.stock(OLD), waiting(shop)]).toEqual([[], 4, [['PT-0004', 4]]]);
+    expect(printable(shop, 'PT-0004')).toEqual([FIXED]);
+    expect(shop.undo().order('O').state).toBe('ready');
+  });
+});
+
+describe('a corrected model', () => {
+  const CORRECTED = fileId('clip2.stl');
+  const correct = { type: 'part.revise', id: CLIP_PART, model: CORRECTED, oldPartsGood: false } as const;
+  const clipShop = () =>
+    new ModelShop()
+      .addProfile('automatic')
+      .do(model('clip2.stl'), order('O', [{ fileId: CLIP, quantity: 5 }]));
+
+  it('is sliced as the old one was, for the waiting order', () => {
+    const shop = clipShop().do({ type: 'part.slice', id: CLIP_PART, settings: { supports: true } });
+    shop.sliceAll();
+    expect(shop.do(correct).openJobs()).toEqual([]);
+    expect(tasksOf(shop)).toMatchObject([
+      { part: { name: 'clip', model: { fileId: CORRECTED, settings: { supports: true } } } },
+    ]);
+    shop.sliceAll();
+    expect(waiting(shop)).toEqual([['PT-0005', 5]]);
+  });
+
+  it('replaces the other scales too, each at its own', () => {
+    const shop = clipShop().do(
+      { type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 200 } },
+      order('B', [{ part: 'PT-0006', quantity: 1 }]),
+    );
+    const asked = () => tasksOf(shop).map(({ part }) => [part.name, part.model.fileId, scaleOf(part)]);
+    const before = asked();
+    shop.do(correct);
+    expect(asked()).toEqual([
+      ['clip', CORRECTED, 100],
+      ['clip 200%', CORRECTED, 200],
+    ]);
+    shop.undo();
+    expect(asked()).toEqual(before);
+  });
+
+  it('must be another one', () => {
+    expect(clipShop().refusal({ ...correct, model: CLIP })).toMatchObject({ code: 'sameVersion' });
+  });
+});
+
+describe("a submitter's part", () => {
+  const MINE = 'PT-0003';
+  function submitted() {
+    const shop = new OrderShop().do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
+    shop
+      .as(SUBMITTER)
+      .do(
+        plateFile('mine'),
+        plateFile('fixed'),
+        order('O', [{ part: MINE, quantity: 1 }], { id: undefined }),
+      );
+    return shop.as(OPERATOR).do({ type: 'job.approve', id: shop.openJobs()[0]?.id ?? '' });
+  }
+
+  it.each([true, false])('needs approval again in its new version', (isGood) => {
+    const shop = submitted()
+      .as(SUBMITTER)
+      .do({ ...revise(isGood), id: MINE });
+    expect(shop.openJobs()).toMatchObject([{ part: 'PT-0004', approval: 'pending' }]);
+  });
+
+  it("is no version of someone else's, and nobody else's is theirs to revise", () => {
+    expect(submitted().refusal(revise(true))).toMatchObject({ code: 'otherPart' });
+    expect(submitted().as(SUBMITTER).refusal(revise(true))).toMatchObject({ code: 'notYours' });
+  });
+
+  it('stays theirs if the shop corrects it', () => {
+    const shop = submitted().do(plateFile('better'), { ...revise(false, fileId('better')), id: MINE });
+    const owners = shop.openJobs().map(({ part }) => shop.parts.get(part)?.submittedBy);
+    expect(owners).toEqual([shop.parts.get(MINE)?.submittedBy]);
+  });
+});

@@ -1,0 +1,159 @@
+/** A new version of a part is a new part. The old one keeps its files, and prints none of them. */
+import { z } from 'zod';
+import { isSameValue } from '../canonical.ts';
+import { newRecord } from '../fields.ts';
+import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import { Id } from '../text.ts';
+import {
+  DescribedPlate,
+  inheriting,
+  isOthersOldVersion,
+  mergeInto,
+  putPlate,
+  requirePart,
+  takePlate,
+  unmerge,
+  withoutDoubt,
+  withoutSlice,
+} from './handlers.ts';
+import { entryOf, libraryOf, lookUpFile, platesOf } from './plates.ts';
+import { atScale, nameAtScale, scalesOf } from './scales.ts';
+import {
+  AS_DRAWN,
+  isSamePlate,
+  MAX_PART_PLATES,
+  type Part,
+  partFields,
+  type PartPlate,
+  scaleOf,
+} from './schema.ts';
+import { isSameSetup } from './suggestions.ts';
+
+const Revision = ById.extend({
+  model: Id.optional().meta({ description: 'A model in the library.' }),
+  plates: z
+    .array(DescribedPlate)
+    .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`)
+    .default([]),
+  oldPartsGood: z.boolean().meta({
+    description:
+      'True moves the stock and the running prints to the new version. With false, undelivered orders give their parts back.',
+  }),
+});
+
+export const revisePart = command(
+  {
+    permission: 'jobs.submit',
+    summary:
+      'Replace a part with a new version, from a model or plates. Products, undelivered orders and waiting jobs move to it.',
+    sets: ['parts.supersededBy'],
+  },
+  Revision,
+  (draft, { id, model, plates, oldPartsGood }) => {
+    const old = requirePart(draft, id);
+    if (isResult(old)) return old;
+    const holders: Part[] = [];
+    for (const { fileId, plate } of [
+      ...(model === undefined ? [] : [{ fileId: model, plate: null }]),
+      ...plates,
+    ]) {
+      const found = lookUpFile(draft, { fileId, plateIndex: plate }, old.id);
+      if ('code' in found) return refuse(found);
+      const { part, entry } = found;
+      if (part.submittedBy !== null && part.submittedBy !== old.submittedBy)
+        return refuse({ code: 'otherPart', params: { name: old.name } });
+      if (isOthersOldVersion(draft, part, old.id))
+        return refuse({ code: 'oldVersion', params: { name: part.name } });
+      if (fileId === model && entry) return refuse({ code: 'noModel', params: { name: part.name } });
+      if (fileId === old.model?.fileId) return refuse({ code: 'sameVersion', params: { name: old.name } });
+      holders.push(part);
+    }
+    const [first] = holders;
+    if (first === undefined) return refuse({ code: 'noFile', params: {} });
+    const next = partFor(draft, old, first);
+    // From here on, the old part is not merged away if it loses its last plate.
+    edit(draft, 'parts', old.id, { supersededBy: next });
+    for (const plate of plates) {
+      const refusal = addPlate(draft, old, next, plate);
+      if (refusal !== null) return refusal;
+    }
+    // The other scales of its model are the old design too.
+    const family =
+      model === undefined ? [] : scalesOf(draft, old).filter(({ supersededBy }) => !supersededBy);
+    for (const other of family) supersede(draft, other, inScaleOf(draft, other, next), oldPartsGood);
+    const own = model === undefined ? next : inScaleOf(draft, old, next);
+    supersede(draft, old, own, oldPartsGood);
+    return accept(own);
+  },
+);
+
+/** Returns the part that becomes the new version: the one that has its first file, unless that is the old part or another owner's. */
+function partFor(draft: Draft, old: Part, holder: Part): Id {
+  const { name, submittedBy } = old;
+  if (holder.id !== old.id && holder.submittedBy === submittedBy) return revive(draft, holder).id;
+  const id = draft.newId('parts');
+  const model = holder.id === old.id || holder.model === null ? null : { ...holder.model, reviewed: false };
+  draft.put(
+    'parts',
+    newRecord(partFields, { id, name, plates: [], model, submittedBy, createdAt: draft.at }),
+  );
+  return id;
+}
+
+/** An earlier version can become the latest again. */
+function revive(draft: Draft, part: Part): Part {
+  if (part.mergedInto !== null) unmerge(draft, part.id);
+  edit(draft, 'parts', part.id, { supersededBy: null });
+  return draft.get('parts', part.id) ?? part;
+}
+
+function inScaleOf(draft: Draft, old: Part, id: Id): Id {
+  const next = draft.get('parts', id);
+  return next?.model ? revive(draft, atScale(draft, next, next.model, scaleOf(old))).id : id;
+}
+
+/** A plate that has replaced one of the old part's leaves that part as it was before. */
+function addPlate(
+  draft: Draft,
+  old: Part,
+  id: Id,
+  given: z.output<typeof DescribedPlate>,
+): CommandResult | null {
+  const found = lookUpFile(draft, { fileId: given.fileId, plateIndex: given.plate }, id);
+  const own = 'code' in found || found.part.id !== old.id ? undefined : found;
+  if (own?.entry) {
+    const { part, entry } = own;
+    const restore = (one: PartPlate) =>
+      one.replacedBy && isSamePlate(one.replacedBy, entry) ? { ...one, replacedBy: entry.replacedBy } : one;
+    edit(draft, 'parts', old.id, { plates: part.plates.filter((one) => one !== entry).map(restore) });
+    putPlate(draft, id, { ...withoutDoubt(withoutSlice(entry)), replacedBy: null });
+  }
+  const taken = takePlate(draft, id, given);
+  if (isResult(taken)) return taken;
+  const library = libraryOf(draft);
+  const plate = platesOf(library, draft.get('parts', id)).find((one) => isSamePlate(one, taken));
+  const like = plate && platesOf(library, old).find((one) => isSameSetup(one, plate));
+  const replaced = like && entryOf(old, like);
+  if (replaced) putPlate(draft, id, inheriting(library, replaced, taken));
+  return null;
+}
+
+/** The new version takes the old one's name, unless it is sold under its own, and its way of slicing, unless it has one. */
+function supersede(draft: Draft, old: Part, id: Id, oldPartsGood: boolean): void {
+  const next = draft.get('parts', id) as Part;
+  const isSold = draft.find('products', byPart(id)).length > 0;
+  const { model, plates } = next;
+  const isUntouched =
+    model && plates.length === 0 && isSameValue(model.settings, { ...AS_DRAWN, scalePercent: scaleOf(next) });
+  edit(draft, 'parts', old.id, { supersededBy: id });
+  edit(draft, 'parts', id, {
+    distinct: true,
+    ...(!isSold && { name: model ? nameAtScale(old, scaleOf(next)) : old.name }),
+    ...(isUntouched &&
+      old.model && { model: { ...model, settings: { ...old.model.settings, scalePercent: scaleOf(next) } } }),
+  });
+  if (oldPartsGood) mergeInto(draft, old.id, id);
+}
