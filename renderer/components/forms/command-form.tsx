@@ -45,6 +45,8 @@ type CommandFormProps<Body> = Readonly<{
   edits?: boolean;
   /** Builds the command from the validated body. `changed` reports whether a field was edited. */
   command: (body: Body, changed: (field: string) => boolean) => CommandInput;
+  /** A second button, which saves the same input in another way. */
+  alternative?: Readonly<{ label: string; command: (body: Body) => CommandInput }> | undefined;
   /** What to ask about input that is valid, but probably a slip. Submitting it again answers yes. */
   question?: (body: Body, changed: (field: string) => boolean) => string | null;
   /** Handles input that must stay out of the command and the draft. Each step returns whether it succeeded. */
@@ -54,7 +56,7 @@ type CommandFormProps<Body> = Readonly<{
   /** Acts on a printer once the command is accepted, and shows its own failure. The dialog closes either way. */
   after?: (values: Values) => Promise<unknown>;
   /** Called with the record's id when the dialog closes because the command was accepted. */
-  onSaved?: (id: string, values: Values) => void;
+  onSaved?: (id: string, values: Values, command: CommandInput) => void;
   children?: ReactNode;
 }>;
 
@@ -79,6 +81,7 @@ const BLOCK_INPUT: ComponentProps<'fieldset'> = {
  */
 export function CommandForm<Body>(props: CommandFormProps<Body>) {
   const { title, description, submit, danger = false, edits = false, schema, command, children } = props;
+  const { alternative } = props;
   const { commandClient } = useClients();
   const translator = useTranslator();
   const { t } = translator;
@@ -136,13 +139,13 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isComplete && isOpen()) {
       closeDialog();
-      props.onSaved?.(outcome.id, getValues());
+      props.onSaved?.(outcome.id, getValues(), attempt.command);
     }
   };
 
   const changed = (field: string) => getValues(field) !== defaults[field];
 
-  const onValid = async (body: Body) => {
+  const onValid = async (body: Body, build = command) => {
     const question = props.question?.(body, changed) ?? null;
     setAsked(question);
     if (question !== null && question !== asked) {
@@ -157,7 +160,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
         return;
       }
     }
-    await send({ key: newKey(), command: command(body, changed) });
+    await send({ key: newKey(), command: build(body, changed) });
   };
 
   return (
@@ -178,7 +181,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
             if (busy) return;
             if (unconfirmed) void send(unconfirmed);
             // A picker submits on Enter, which a disabled button does not prevent.
-            else if (!props.isBlocked?.(getValues())) void form.handleSubmit(onValid)(event);
+            else if (!props.isBlocked?.(getValues())) void form.handleSubmit((body) => onValid(body))(event);
           }}
         >
           {children !== undefined && <DraftPrompt />}
@@ -199,6 +202,16 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
           <FormError id={messageId} message={message ?? asked} />
           <footer className="modal-foot">
             <CloseButton />
+            {alternative && unconfirmed === null && (
+              <SubmitButton
+                type="button"
+                busy={busy}
+                isBlocked={props.isBlocked}
+                onClick={() => void form.handleSubmit((body) => onValid(body, alternative.command))()}
+              >
+                {alternative.label}
+              </SubmitButton>
+            )}
             <SubmitButton
               kind={danger ? 'danger' : 'primary'}
               busy={busy}
@@ -218,5 +231,5 @@ type SubmitButtonProps = ComponentProps<typeof BusyButton> &
 
 function SubmitButton({ isBlocked, ...props }: SubmitButtonProps) {
   const values = useWatch<Values>();
-  return <BusyButton {...props} type="submit" disabled={isBlocked?.(values)} />;
+  return <BusyButton type="submit" {...props} disabled={isBlocked?.(values)} />;
 }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
+import { PrintQuote } from '../quotes/print-quote.tsx';
 import { CancelOrder } from './cancel-order.tsx';
 import { DeclineOrder } from './decline-order.tsx';
 import { OrderForm } from './form/order-form.tsx';
@@ -25,6 +26,7 @@ export const ORDER_DIALOGS = {
   'order.edit': orderDialog(OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.decline': recordDialog('order', DeclineOrder),
+  'order.quote': orderDialog(PrintQuote),
   'order.reject': orderDialog(RejectOrderParts),
   'order.slip': orderDialog(PrintPackingSlip),
 };

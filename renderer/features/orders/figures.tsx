@@ -13,11 +13,14 @@ type MoneyProps = Readonly<{
   amount: Amount;
   /** How an incomplete amount relates to the real one. A margin can only shrink. */
   bound?: '≥' | '≤';
+  /** By default, the shop's. */
+  currency?: string | null;
 }>;
 
-export function Money({ amount: { cents, complete }, bound = '≥' }: MoneyProps) {
+export function Money({ amount: { cents, complete }, bound = '≥', currency }: MoneyProps) {
   const { t } = useTranslator();
-  const money = useMoney();
+  const own = useShopSetting('currency');
+  const { money } = useReportFormats(currency ?? own);
   if (cents === null)
     return (
       <span role="img" className="muted" aria-label={t('reports.unknown')} title={t('reports.unknown')}>

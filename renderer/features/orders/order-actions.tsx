@@ -7,6 +7,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useExport } from '../imports/import-export-menu.tsx';
+import { useQuoteActions } from '../quotes/quote-actions.tsx';
 
 type ActionsProps = Readonly<{ order: Order; summary: OrderSummary }>;
 
@@ -15,6 +16,7 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const save = useExport();
+  const quote = useQuoteActions(order);
   const { id, state } = order;
   const send = (type: 'order.deliver' | 'order.requeue') => ({
     needs: type,
@@ -60,6 +62,7 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
     needs: 'order.cancel',
     run: () => openDialog({ form: 'order.cancel', id }),
   };
+  if (state === 'quote') return { next: [quote.next], usual: [edit, quote.print], rare: [csv, cancel] };
   // A failed print puts its job on hold, and so keeps its parts out of the queue too.
   const isStalled = state === 'open' && (summary.missing > 0 || summary.openJobs.some(({ held }) => held));
   return {

@@ -94,7 +94,7 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
       ...header('price'),
       width: '6.4rem',
       align: 'end',
-      cell: (order) => <Money amount={summaryOf(order).price} />,
+      cell: (order) => <Money amount={summaryOf(order).price} currency={order.currency} />,
     },
     {
       ...header('margin'),

@@ -8,6 +8,7 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
+import { QuoteValidity } from '../quotes/quote-validity.tsx';
 import { formatBriefObstacle } from './format-order.ts';
 
 /**
@@ -19,6 +20,7 @@ export function OrderFinish({ order, brief = false }: Readonly<{ order: Order; b
   const now = useNow();
   const jobs = useTable('jobs');
   const outlook = orderOutlook({ ...useLibrary(), jobs }, order, useForecast());
+  if (order.state === 'quote') return <QuoteValidity quote={order} />;
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;
   const reason =

@@ -51,7 +51,9 @@ function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
     <>
       <div className="orders-bar">
         <div role="group" aria-label={t('jobs.show')} className="segments">
-          {ORDER_FILTERS.map((state) => (
+          {ORDER_FILTERS.filter(
+            (state) => state !== 'quote' || filter.state === state || countOrders(orders, state) > 0,
+          ).map((state) => (
             <button
               key={state}
               type="button"

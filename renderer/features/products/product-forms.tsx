@@ -130,6 +130,7 @@ function ProductFields() {
       <TextField name="sku" label={t('products.columns.sku')} width={2} />
       <TextField name="priceCents" label={t('products.columns.price')} width={2} numeric />
       <TextField name="minimumStock" label={t('products.fields.minimumStock')} width={2} numeric />
+      <TextField name="labourMinutes" label={t('sales.fields.labourMinutes')} width={3} numeric />
       <AddLines inProduct />
       <LineRows inProduct />
       <ColoursField />

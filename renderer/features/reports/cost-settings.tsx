@@ -14,6 +14,7 @@ import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
+import { changedFees, SalesFields, salesShape, salesValues } from './sales-settings.tsx';
 
 const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
 
@@ -55,6 +56,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
           powerWatts: blankAsNull(amount(Watts, WHOLE, decimal)),
           electricityCentsPerMwh: blankAsNull(amount(Price, PER_KWH, decimal)),
           markupPercent: amount(settingsFields.markupPercent.schema.unwrap(), WHOLE, decimal),
+          ...salesShape(decimal),
         })
         .catchall(price)}
       defaults={{
@@ -63,11 +65,16 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         powerWatts: text(settings.powerWatts, WHOLE),
         electricityCentsPerMwh: text(settings.electricityCentsPerMwh, PER_KWH),
         markupPercent: text(settings.markupPercent, WHOLE),
+        ...salesValues(settings, decimal),
         ...Object.fromEntries(priced.map(({ filament, name }) => [name, text(filament.priceCents, MONEY)])),
       }}
       command={(body, changed) =>
         asOneCommand([
-          { type: 'settings.edit', ...pickChanged(body, (name) => name in settingsFields && changed(name)) },
+          {
+            type: 'settings.edit',
+            ...pickChanged(body, (name) => name in settingsFields && changed(name)),
+            ...changedFees(body, changed),
+          },
           ...priced
             .filter(({ name }) => changed(name))
             .map(
@@ -118,6 +125,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         width={3}
         numeric
       />
+      <SalesFields />
     </CommandForm>
   );
 }

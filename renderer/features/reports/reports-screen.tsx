@@ -1,20 +1,19 @@
-import { ChartColumn, Download } from 'lucide-react';
-import { useMemo, useState } from 'react';
-import { ReportQuery, type ReportScope } from '#shared/contract/reports.ts';
+import { ChartColumn } from 'lucide-react';
+import { useMemo } from 'react';
+import { ReportQuery } from '#shared/contract/reports.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';
 import { presetDays, PRESETS } from '#shared/reports/period.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { BusyButton } from '../../components/busy-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { ReportsHeader } from './reports-header.tsx';
 import { useNow } from '../../components/time.tsx';
-import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
-import { showMessage } from '../../store/ui-store.ts';
 import { CostSettingsButton } from './cost-settings.tsx';
+import { ExportButton } from './export-button.tsx';
 import { Overview } from './overview.tsx';
+import { Profit } from './profit.tsx';
 import { ReportTable } from './report-table.tsx';
 import { type Days, useReport, useReportView } from './use-report.ts';
 import { useClients } from '../../store/clients.ts';
@@ -24,6 +23,7 @@ const MAX_ROWS = 200;
 /** Utilisation, success rate, filament and cost for a period. */
 export function ReportsScreen() {
   const { t } = useTranslator();
+  const { files } = useClients();
   const { period, by, sort, order } = useReportView();
   const today = dayOf(useNow(), useShopTimeZone());
   const { from, to } = typeof period === 'string' ? presetDays(period, today) : period;
@@ -37,12 +37,17 @@ export function ReportsScreen() {
     <>
       <ReportsHeader summary={query && loading ? t('reports.loading') : ''}>
         <CostSettingsButton />
-        <Allowed needs="data.export">{query && <ExportButton from={from} to={to} by={by} />}</Allowed>
+        <Allowed needs="data.export">
+          {query && (
+            <ExportButton label={t('reports.export')} save={() => files.saveReport({ from, to, by })} />
+          )}
+        </Allowed>
       </ReportsHeader>
       <PeriodPicker from={from} to={to} />
       <ErrorAlert message={problem} />
       {query && report && (
         <div className="report" aria-busy={loading}>
+          <Profit from={from} to={to} />
           {report.total.prints === 0 ? (
             <EmptyState icon={<ChartColumn size={36} />} title={t('reports.empty')}>
               {t('reports.emptyHint')}
@@ -88,22 +93,5 @@ function PeriodPicker(days: Days) {
         />
       ))}
     </div>
-  );
-}
-
-function ExportButton(scope: ReportScope) {
-  const translator = useTranslator();
-  const { files } = useClients();
-  const [busy, setBusy] = useState(false);
-  const save = async () => {
-    setBusy(true);
-    const error = await files.saveReport(scope);
-    setBusy(false);
-    if (error !== null) showMessage('page', formatExportError(translator, error));
-  };
-  return (
-    <BusyButton busy={busy} icon={<Download size={15} />} onClick={() => void save()}>
-      {translator.t('reports.export')}
-    </BusyButton>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
+import type { ProfitQuery, ProfitScope } from '#shared/contract/profit.ts';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 import type { Preset } from '#shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
@@ -7,12 +8,14 @@ import { useReplica, useShopSettings } from '../../store/replica/replica-store.t
 import { useClients } from '../../store/clients.ts';
 
 export type Days = Pick<Report, 'from' | 'to'>;
-type View = Pick<ReportQuery, 'by' | 'sort' | 'order'> & Readonly<{ period: Preset | Days }>;
+type View = Pick<ReportQuery, 'by' | 'sort' | 'order'> &
+  Readonly<{ period: Preset | Days; profitBy: ProfitScope['by'] }>;
 
 /** What the screen shows, preserved across navigation. */
 export const useReportView = create<View>()(() => ({
   period: 'last30',
   by: 'printer',
+  profitBy: 'product',
   sort: 'printSeconds',
   order: 'desc',
 }));
@@ -26,16 +29,15 @@ const DEBOUNCE_MS = 150;
  * Loads a report and keeps it fresh. The previous one stays while the next loads.
  * @param query must keep its identity until it changes; undefined loads nothing
  */
-export function useReport(query: ReportQuery | undefined) {
-  const { reader } = useClients();
+function useFresh<Query, Result>(read: (query: Query) => Promise<Result>, query: Query | undefined) {
   const settings = useShopSettings();
   const connection = useReplica((replica) => replica.connection);
-  const [loaded, setLoaded] = useState<Readonly<{ query: ReportQuery; report: Report }>>();
+  const [loaded, setLoaded] = useState<Readonly<{ query: Query; report: Result }>>();
   const [failed, setFailed] = useState(false);
   useEffect(() => {
     if (query === undefined) return;
     const load = async (signal: AbortSignal) => {
-      const report = await reader.report(query).catch(() => null);
+      const report = await read(query).catch(() => null);
       if (signal.aborted) return;
       setFailed(report === null);
       if (report !== null) setLoaded({ query, report });
@@ -52,7 +54,10 @@ export function useReport(query: ReportQuery | undefined) {
       document.removeEventListener('visibilitychange', start);
       stop?.();
     };
-  }, [reader, query, settings, connection]);
+  }, [read, query, settings, connection]);
   const isStale = loaded?.query !== query;
   return { report: failed && isStale ? undefined : loaded?.report, failed, loading: isStale && !failed };
 }
+
+export const useReport = (query: ReportQuery | undefined) => useFresh(useClients().reader.report, query);
+export const useProfit = (query: ProfitQuery | undefined) => useFresh(useClients().reader.profit, query);

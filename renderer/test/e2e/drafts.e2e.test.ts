@@ -164,6 +164,21 @@ const INPUTS: Fields = {
   usageFrom: 'prints',
   electricityCentsPerMwh: '0.31',
   markupPercent: '80',
+  labourRateCents: '18',
+  labourMinutes: '5',
+  taxPercent: '19',
+  setupCents: '7',
+  discountCents: '2',
+  refundedCents: '1',
+  feeCents: '0.4',
+  shopifyPercent: '3',
+  shopifyPerOrder: '0.3',
+  etsyPercent: '9',
+  etsyPerOrder: '0.2',
+  woocommercePercent: '2',
+  woocommercePerOrder: '0.1',
+  leadDays: '6',
+  expiresAt: '2031-03-18',
   staggerSeconds: '45',
   failureLimit: '4',
   folder: 'Acme',
@@ -257,7 +272,7 @@ type FormsWithoutInput =
   | `part.${'merge' | 'approve'}`
   | 'spool.scan'
   | 'spools.label'
-  | `order.${'cancel' | 'slip'}`
+  | `order.${'cancel' | 'quote' | 'slip'}`
   | `${'file' | 'files'}.delete`
   | 'member.remove'
   | 'shop.leave'

@@ -53,6 +53,8 @@ export type OrderSummary = PartCounts &
     cost: Amount;
     /** What `cost` will be once the remaining plates have been printed at today's prices. */
     expectedCost: Amount;
+    /** Whether `expectedCost` lacks nothing, or only the labour rate or the store's fees. */
+    arePartsPriced: boolean;
     /** What was paid, after discounts and refunds, in the order's currency. */
     price: Amount;
     /** The lines' suggested prices. If not `complete`, it is a lower bound. */
@@ -178,6 +180,10 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     openJobs: order.items.flatMap((item) => openJobsOf(shop, item)),
     cost: costOfOrder(shop, order),
     expectedCost,
+    arePartsPriced:
+      waiting.length === 0 &&
+      [...costs.values()].flat().every(({ complete }) => complete) &&
+      order.lines.every((line) => costOfBoughtParts(shop, order, line).gaps === 0),
     price,
     suggestedPrice,
     margin: hasMargin

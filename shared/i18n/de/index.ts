@@ -46,6 +46,7 @@ import { products } from './products.ts';
 import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
 import { reports } from './reports.ts';
+import { sales } from './sales.ts';
 import { schedule } from './schedule.ts';
 import { settings } from './settings.ts';
 import { shell } from './shell.ts';
@@ -108,6 +109,7 @@ export const de = {
   recovery,
   refusals,
   reports,
+  sales,
   schedule,
   settings,
   shell,

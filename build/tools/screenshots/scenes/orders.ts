@@ -131,6 +131,22 @@ export const ORDER_FORMS = {
   },
   'order.edit': { name: 'orders-edit', ...onPage, act: press('Edit') },
   'order.cancel': { name: 'orders-cancel', ...onPage, act: ({ menu }) => menu('O-0003', 'Cancel order…') },
+  'order.quote': {
+    name: 'orders-quote',
+    stage: 'orders',
+    screen: 'orders',
+    async act({ page, press, field, see }) {
+      await press('New order');
+      await field('Customer').fill('Lindner Cycles');
+      for (const name of ['BOX-01', 'cable-clips']) {
+        await field('Items').click();
+        await page.getByRole('option', { name }).click();
+        await page.locator('.picker-popover').waitFor({ state: 'detached' });
+      }
+      await press('Save as quote');
+      await see('.quote-preview ~ footer [aria-busy=false]');
+    },
+  },
   'order.reject': {
     name: 'orders-reject',
     stage: 'orders',

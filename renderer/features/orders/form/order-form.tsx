@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
-import { isActive, type Order, orderFields } from '#shared/domain/orders/schema.ts';
+import { isClosed, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { formValues } from '../../../components/forms/entity-form.ts';
 import { DeadlineField, TextField } from '../../../components/forms/fields.tsx';
@@ -9,10 +9,13 @@ import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { routeHref } from '../../../shell/route.ts';
+import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { openDialog } from '../../../store/ui-store.ts';
 import { isActive as isUploading } from '../../files/uploads/upload-panel.tsx';
 import { PriorityField } from '../../jobs/forms/job-fields.tsx';
+import { TermsFields } from '../../quotes/terms-fields.tsx';
 import { CustomerField, withKnownCustomer } from '../customer-field.tsx';
 import { DeliveryEstimate } from '../delivery-estimate.tsx';
 import { useFieldMatches, useFieldSearch, withOlder } from '../older-orders.ts';
@@ -23,7 +26,7 @@ import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
 import { addLines, lineForPart, storedLineValues } from './lines.ts';
-import { orderCommand, orderSchema } from './order-schema.ts';
+import { createCommand, orderCommand, orderSchema } from './order-schema.ts';
 
 type OrderFormProps = Readonly<{
   /** The order to edit. */
@@ -46,7 +49,8 @@ export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
   );
   const [firstLines] = useState(() => parts.map((part) => lineForPart(shop, part)));
   const isWaiting = useFormUploads().some(isUploading);
-  const isLocked = order !== undefined && !isActive(order);
+  const isLocked = order !== undefined && isClosed(order);
+  const canQuote = useAllows()('jobs.manage') && order === undefined;
   return (
     <CommandForm
       title={order ? t('orderScreens.form.edit', { id: order.id }) : t('orderScreens.new')}
@@ -62,8 +66,17 @@ export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
       }}
       isBlocked={() => isWaiting}
       command={(body, changed) => orderCommand(withKnownCustomer(body, order?.customer), changed, order)}
-      onSaved={(saved) => {
+      alternative={
+        canQuote
+          ? {
+              label: t('sales.quote.save'),
+              command: (body) => ({ ...createCommand(withKnownCustomer(body, undefined)), quote: true }),
+            }
+          : undefined
+      }
+      onSaved={(saved, _, sent) => {
         if (order === undefined) location.hash = routeHref('orders', saved);
+        if (sent.type === 'order.create' && sent.quote) openDialog({ form: 'order.quote', id: saved });
       }}
     >
       <CustomerField width={3} />
@@ -71,6 +84,7 @@ export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
       {!isLocked && <AddLines />}
       <EstimatedLines schema={schema} order={order} isLocked={isLocked}>
         {order && <RunningPrintsNote order={order} />}
+        <TermsFields order={order} />
         <MoreFields names={['externalId', 'priority', 'note']}>
           <ReferenceField />
           <PriorityField priority={order?.priority ?? 0} />

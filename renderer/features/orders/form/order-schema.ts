@@ -87,13 +87,31 @@ export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop
       text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
     { params: { reason: 'exists' } },
   );
-  return fields.extend({ externalId }).and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'));
+  const orZero = (schema: z.ZodType<number, string>) =>
+    z
+      .string()
+      .transform((text) => text.trim() || '0')
+      .pipe(schema);
+  const amounts = {
+    setupCents: orZero(fields.shape.setupCents),
+    discountCents: orZero(fields.shape.discountCents),
+    refundedCents: orZero(fields.shape.refundedCents),
+  };
+  return fields
+    .extend({ externalId, ...amounts })
+    .and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'));
 }
 
 type OrderBody = z.output<ReturnType<typeof orderSchema>>;
 type Line = OrderBody['lines'][number];
 
 export const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
+
+export const createCommand = ({ lines, removed: _, ...fields }: OrderBody) => ({
+  type: 'order.create' as const,
+  ...fields,
+  lines: lines.map(newLine),
+});
 
 /**
  * An edit sends only what was changed in the form, so it keeps what others have changed since the form opened.
@@ -104,7 +122,7 @@ export function orderCommand(
   changed: (field: string) => boolean,
   order?: Order,
 ): CommandInput {
-  if (order === undefined) return { type: 'order.create', ...fields, lines: lines.map(newLine) };
+  if (order === undefined) return createCommand({ lines, removed, ...fields });
   const edits = new Map(
     lines.flatMap(({ key, inputs }) => {
       const id = storedIdOf(key);

@@ -55,10 +55,10 @@ function Line(summary: LineProps) {
         )}
       </td>
       <td role="cell" data-label={t('orderScreens.unitPrice')}>
-        <Money amount={{ cents: line.priceCents, complete: true }} />
+        <Money amount={{ cents: line.priceCents, complete: true }} currency={summary.order.currency} />
       </td>
       <td role="cell" data-label={t('orderScreens.total')}>
-        <Money amount={{ cents: totalCents, complete: true }} />
+        <Money amount={{ cents: totalCents, complete: true }} currency={summary.order.currency} />
       </td>
     </tr>
   );

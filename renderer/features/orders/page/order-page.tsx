@@ -12,12 +12,14 @@ import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
+import { QuoteOverview } from '../../quotes/quote-overview.tsx';
 import { CostGaps } from '../../reports/cost-gaps.tsx';
 import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
 import { OrderAdvice } from '../plate-advice.tsx';
 import { useSummary } from '../use-summary.ts';
+import { Adjustments, MissingCharges } from './adjustments.tsx';
 import { OrderLines } from './order-lines.tsx';
 import { Substitutes } from './substitutes.tsx';
 
@@ -61,7 +63,7 @@ function Contents({ order }: OrderProps) {
           </h1>
           <p className="muted">
             {joinFacts(
-              t('orderScreens.named', { id }),
+              t(order.state === 'quote' ? 'sales.quote.named' : 'orderScreens.named', { id }),
               externalId,
               day(createdAt),
               priority !== 0 && formatPriority(translator, priority),
@@ -71,7 +73,11 @@ function Contents({ order }: OrderProps) {
         <OrderButtons order={order} summary={summary} />
       </header>
       <InlineNotice scope={`order:${id}`} />
-      <Overview order={order} summary={summary} />
+      {order.state === 'quote' ? (
+        <QuoteOverview quote={order} />
+      ) : (
+        <Overview order={order} summary={summary} />
+      )}
       {order.items.map((item, position) => (
         <Substitutes key={position} order={order} item={item} />
       ))}
@@ -114,14 +120,16 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
             <Money amount={expectedCost} />
           </Fact>
           <Fact name={t('orderScreens.columns.price')}>
-            <Money amount={price} />
+            <Money amount={price} currency={order.currency} />
           </Fact>
+          <Adjustments order={order} />
           <Fact name={t('orderScreens.columns.margin')}>
             <Money amount={margin} bound="≤" />
           </Fact>
         </dl>
         <OrderAdvice order={order.id} />
-        {!expectedCost.complete && <CostGap order={order} summary={summary} />}
+        {!summary.arePartsPriced && <CostGap order={order} summary={summary} />}
+        <MissingCharges order={order} />
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
     </section>

@@ -1,0 +1,91 @@
+import { Printer } from 'lucide-react';
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { offerOf } from '#shared/dispatch/quote-offer.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
+import { ErrorAlert } from '../../components/error-alert.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
+import { useClients } from '../../store/clients.ts';
+import { newKey } from '../../store/commands/command-client.ts';
+import { formatOutcome } from '../../store/commands/format-outcome.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { closeDialog } from '../../store/ui-store.ts';
+import { CostGaps } from '../reports/cost-gaps.tsx';
+import { QuoteSheet } from './quote-sheet.tsx';
+import { useQuoteEstimate } from './use-quote-estimate.ts';
+
+const lacksPrices = ({ lines }: Order) => lines.some(({ priceCents }) => priceCents === null);
+
+/** Saves what the estimate has filled in before it prints, so that the order will be what the customer has read. */
+export function PrintQuote({ order }: Readonly<{ order: Order }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { commandClient } = useClients();
+  const [busy, setBusy] = useState(false);
+  const [error, setError] = useState<string | null>(null);
+  const state = useQuoteEstimate(order);
+  const estimate = state?.result?.estimated.ok ? state.result.estimated : undefined;
+  const isWorking = state !== null && state.result === null;
+  const offer = estimate ? offerOf(order, estimate, state?.result?.now ?? 0) : order;
+  const print = async () => {
+    if (lacksPrices(order) || offer.leadDays !== order.leadDays) {
+      const lines = offer.lines.map(({ id, quantity, priceCents }) => ({ id, quantity, priceCents }));
+      setBusy(true);
+      const outcome = await commandClient.send(
+        { type: 'order.edit', id: order.id, leadDays: offer.leadDays, lines },
+        newKey(),
+      );
+      setBusy(false);
+      setError(outcome.kind === 'accepted' ? null : formatOutcome(translator, outcome));
+      if (outcome.kind !== 'accepted') return;
+    }
+    window.print();
+  };
+  return (
+    <Modal wide title={t('sales.quote.print')} onClose={closeDialog}>
+      {lacksPrices(order) && !isWorking && (
+        <>
+          <p className="cost-gap">
+            <span className="hint">
+              {t(lacksPrices(offer) ? 'sales.quote.unpriced' : 'sales.quote.suggested')}
+            </span>
+            <DialogButton
+              needs="order.edit"
+              dialog={{ form: 'order.edit', id: order.id }}
+              className="button small"
+              returns
+            >
+              {t('sales.quote.enterPrices')}
+            </DialogButton>
+          </p>
+          {estimate && <CostGaps open={estimate.summary.openJobs} />}
+        </>
+      )}
+      <div className="quote-preview">
+        <QuoteSheet quote={offer} />
+      </div>
+      <ErrorAlert message={error} />
+      <footer className="modal-foot">
+        <CloseButton />
+        <BusyButton
+          kind="primary"
+          busy={busy || isWorking}
+          disabled={!isWorking && lacksPrices(offer)}
+          icon={<Printer size={15} />}
+          onClick={() => void print()}
+        >
+          {t('orderScreens.slip.print')}
+        </BusyButton>
+      </footer>
+      {createPortal(
+        <div className="print-pages">
+          <style>{'@page { margin: 18mm }'}</style>
+          <QuoteSheet quote={offer} />
+        </div>,
+        document.body,
+      )}
+    </Modal>
+  );
+}

@@ -1,0 +1,87 @@
+import { priceOf, taxOf } from '#shared/domain/orders/charges.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopName, useShopSetting } from '../../store/replica/replica-store.ts';
+import { LineName } from '../orders/line-name.tsx';
+import { customerReferenceOf } from '../orders/selectors.ts';
+import { useReportFormats } from '../reports/formats.ts';
+
+/** The page that the customer reads, so it shows neither costs nor the order's note. */
+export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
+  const { t, day, number } = useTranslator();
+  const shop = useShopName();
+  const currency = useShopSetting('currency');
+  const { money } = useReportFormats(quote.currency ?? currency);
+  const { id, customer, createdAt, expiresAt, dueAt, leadDays, setupCents, discountCents, taxPercent } =
+    quote;
+  const price = priceOf(quote);
+  const items = Map.groupBy(quote.items, ({ line }) => line);
+  const ifPriced = (cents: number) => (price.complete ? money(cents) : '–');
+  const facts = [
+    [t('forms.fields.customer'), customer],
+    [t('orderScreens.reference'), customerReferenceOf(quote)],
+    [t('sales.quote.date'), day(createdAt)],
+    [t('sales.quote.validUntil'), expiresAt && day(expiresAt)],
+    dueAt === null
+      ? [t('sales.quote.leadTime'), leadDays === null ? null : t('sales.quote.days', { count: leadDays })]
+      : [t('sales.quote.readyBy'), day(dueAt)],
+  ].filter(([, value]) => value);
+  const sums = [
+    [t('sales.fields.setupCents'), setupCents && money(setupCents)],
+    [t('sales.fields.discountCents'), discountCents && money(-discountCents)],
+    [t('sales.quote.subtotal'), taxPercent && ifPriced(price.cents ?? 0)],
+    [t('sales.quote.tax', { percent: number(taxPercent ?? 0) }), taxPercent && ifPriced(taxOf(quote))],
+    [t('orderScreens.total'), ifPriced((price.cents ?? 0) + taxOf(quote))],
+  ].filter(([, value]) => value);
+  return (
+    <div className="quote">
+      <div className="quote-head">
+        <h3>{t('sales.quote.named', { id })}</h3>
+        <p>{shop}</p>
+      </div>
+      <dl>
+        {facts.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <table>
+        <thead>
+          <tr>
+            {(['item', 'quantity', 'unitPrice', 'total'] as const).map((column) => (
+              <th key={column} scope="col">
+                {t(`orderScreens.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {quote.lines.map((line) => (
+            <tr key={line.id}>
+              <th scope="row">
+                <LineName line={line} items={items.get(line.id) ?? []} onSlip />
+              </th>
+              <td>{number(line.quantity)}</td>
+              {[1, line.quantity].map((units, column) => (
+                <td key={column}>{line.priceCents === null ? '–' : money(line.priceCents * units)}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+        {/* A footer would be repeated on every page. */}
+        <tbody className="quote-sums">
+          {sums.map(([name, value]) => (
+            <tr key={name}>
+              <th scope="row" colSpan={3}>
+                {name}
+              </th>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { DeadlineField, TextField } from '../../components/forms/fields.tsx';
+import { MoreFields } from '../../components/forms/more-fields.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopSetting } from '../../store/replica/replica-store.ts';
+
+const NAMES = [
+  'setupCents',
+  'discountCents',
+  'taxPercent',
+  'leadDays',
+  'expiresAt',
+  'refundedCents',
+  'feeCents',
+] as const;
+
+/** The order form's amounts besides its lines: a quote's terms, or else what was refunded and what the store kept. */
+export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
+  const { t, number } = useTranslator();
+  const taxPercent = useShopSetting('taxPercent');
+  const field = (name: (typeof NAMES)[number], placeholder = '') => (
+    <TextField name={name} label={t(`sales.fields.${name}`)} placeholder={placeholder} width={3} numeric />
+  );
+  return (
+    <Allowed needs="jobs.manage">
+      <MoreFields label={t('sales.fields.title')} names={NAMES}>
+        {field('setupCents')}
+        {field('discountCents')}
+        {order === undefined || order.state === 'quote' ? (
+          <>
+            {field('taxPercent', number(order ? 0 : taxPercent))}
+            {field('leadDays', t('sales.fields.estimated'))}
+            <DeadlineField name="expiresAt" label={t('sales.fields.expiresAt')} width={3} />
+          </>
+        ) : (
+          <>
+            {field('refundedCents')}
+            {field('feeCents', t('sales.fields.usualFees'))}
+          </>
+        )}
+      </MoreFields>
+    </Allowed>
+  );
+}

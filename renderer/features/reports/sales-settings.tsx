@@ -1,0 +1,92 @@
+/** The part of the cost settings that only a shop with orders or products needs. */
+import { Fragment } from 'react';
+import { storeOf } from '#shared/domain/orders/charges.ts';
+import { Percent, Price } from '#shared/domain/quantities.ts';
+import { FEE_STORES, type Settings } from '#shared/domain/settings/schema.ts';
+import { TextField } from '../../components/forms/fields.tsx';
+import { formatNumberInput, formatPriceInput } from '../../components/forms/format-input.ts';
+import { MoreFields } from '../../components/forms/more-fields.tsx';
+import {
+  amount,
+  blankAsNull,
+  type DecimalSeparator,
+  MONEY,
+  WHOLE,
+} from '../../components/forms/parse-input.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+
+const STORE_NAMES = { shopify: 'Shopify', etsy: 'Etsy', woocommerce: 'WooCommerce' };
+
+/** A fee for each order is a price, which the form takes for any other field. */
+export function salesShape(decimal: DecimalSeparator) {
+  const percent = amount(Percent, WHOLE, decimal);
+  return {
+    labourRateCents: blankAsNull(amount(Price, MONEY, decimal)),
+    taxPercent: percent,
+    shopifyPercent: blankAsNull(percent),
+    etsyPercent: blankAsNull(percent),
+    woocommercePercent: blankAsNull(percent),
+  };
+}
+
+export function salesValues({ labourRateCents, taxPercent, storeFees }: Settings, decimal: DecimalSeparator) {
+  const fees = FEE_STORES.flatMap((store) => {
+    const fee = storeFees.find((one) => one.store === store);
+    return [
+      [`${store}Percent`, fee ? formatNumberInput(fee.percent, decimal, 1) : ''],
+      [`${store}PerOrder`, formatPriceInput(fee?.perOrderCents ?? null, decimal)],
+    ] as const;
+  });
+  return {
+    labourRateCents: formatPriceInput(labourRateCents, decimal),
+    taxPercent: formatNumberInput(taxPercent, decimal, 1),
+    ...Object.fromEntries(fees),
+  };
+}
+
+/** The setting `storeFees`, if the form has changed it. */
+export function changedFees(body: Readonly<Record<string, unknown>>, changed: (field: string) => boolean) {
+  if (!FEE_STORES.some((store) => changed(`${store}Percent`) || changed(`${store}PerOrder`))) return {};
+  const storeFees = FEE_STORES.flatMap((store) => {
+    const [percent, perOrder] = [body[`${store}Percent`], body[`${store}PerOrder`]];
+    return percent === null && perOrder === null
+      ? []
+      : { store, percent: Number(percent), perOrderCents: Number(perOrder) };
+  });
+  return { storeFees };
+}
+
+export function SalesFields() {
+  const { t } = useTranslator();
+  const sells = useReplica(({ tables }) => tables.orders.size + tables.products.size > 0);
+  const usesStores = useReplica(({ tables }) => tables.orders.values().some(storeOf));
+  const field = { width: 3, numeric: true, placeholder: t('forms.unknown') } as const;
+  if (!sells) return null;
+  return (
+    <>
+      <TextField {...field} name="labourRateCents" label={t('sales.fields.labourRateCents')} />
+      <TextField name="taxPercent" label={t('sales.fields.taxPercent')} width={3} numeric />
+      <MoreFields
+        label={t('sales.fields.feeCents')}
+        names={FEE_STORES.flatMap((store) => [`${store}Percent`, `${store}PerOrder`])}
+        startsOpen={usesStores}
+      >
+        {FEE_STORES.map((store) => (
+          <Fragment key={store}>
+            <TextField
+              {...field}
+              name={`${store}Percent`}
+              label={t('sales.fields.feePercent', { store: STORE_NAMES[store] })}
+            />
+            <TextField
+              {...field}
+              name={`${store}PerOrder`}
+              label={t('sales.fields.feePerOrder', { store: STORE_NAMES[store] })}
+            />
+          </Fragment>
+        ))}
+      </MoreFields>
+    </>
+  );
+}
