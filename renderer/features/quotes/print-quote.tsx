@@ -3,6 +3,8 @@ import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { offerOf } from '#shared/dispatch/quote-offer.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
+import { findPart } from '#shared/domain/parts/plates.ts';
+import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
@@ -12,6 +14,8 @@ import { newKey } from '../../store/commands/command-client.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { useLibrary } from '../files/parts.ts';
+import { Quote } from '../models/quote.tsx';
 import { CostGaps } from '../reports/cost-gaps.tsx';
 import { QuoteSheet } from './quote-sheet.tsx';
 import { useQuoteEstimate } from './use-quote-estimate.ts';
@@ -60,6 +64,7 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
               {t('sales.quote.enterPrices')}
             </DialogButton>
           </p>
+          {state && <Slicing quote={order} />}
           {estimate && <CostGaps open={estimate.summary.openJobs} />}
         </>
       )}
@@ -88,4 +93,21 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
       )}
     </Modal>
   );
+}
+
+/** Has the models without a price sliced, and says what each waits for. */
+function Slicing({ quote }: Readonly<{ quote: Order }>) {
+  const library = useLibrary();
+  return quote.lines.map(({ id, name, part: partId, material, quantity, priceCents }) => {
+    const part = findPart(library, partId);
+    return (
+      priceCents === null &&
+      hasModel(part) && (
+        <div key={id} className="quote-slicing">
+          <span className="file">{name}</span>
+          <Quote part={part} material={material} quantity={quantity} />
+        </div>
+      )
+    );
+  });
 }

@@ -71,7 +71,8 @@ function checkOrders(shop: OrderShop): void {
     for (const item of order.items) checkItem(shop, order, item);
     const lacksParts =
       order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
-    if (order.state !== 'cancelled') expect(order.state === 'open').toBe(lacksParts);
+    if (order.state === 'quote') expect(order.items.flatMap(({ held }) => held)).toEqual([]);
+    else if (order.state !== 'cancelled') expect(order.state === 'open').toBe(lacksParts);
   }
 }
 

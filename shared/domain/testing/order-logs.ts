@@ -124,6 +124,25 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       ),
     }),
   ],
+  [
+    1,
+    (shop, n, amount) => ({
+      type: 'order.create',
+      customer: 'Cy',
+      quote: true,
+      lines: [lineOf(shop, n, amount)],
+    }),
+  ],
+  [
+    1,
+    (shop, n) => ({
+      type: 'order.accept',
+      id: pick(
+        shop.orders.values().filter(({ state }) => state === 'quote'),
+        n,
+      ),
+    }),
+  ],
   [1, (shop, n) => ({ type: 'order.requeue', id: pick(shop.orders.values(), n) })],
   [
     4,

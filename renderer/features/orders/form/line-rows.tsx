@@ -118,7 +118,8 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
   // A stored line has taken its stock already.
   const toPrint = isOpen ? Number(texts.quantity) - (stored ? 0 : stock) : 0;
-  const isSaved = stored?.quantity === toPrint && stored.material === choice?.material;
+  const isSaved =
+    order?.state !== 'quote' && stored?.quantity === toPrint && stored.material === choice?.material;
   const remove = () => {
     setValues((values) => removeLine(values, line));
     setFocus(ADD_FIELD);
