@@ -1,8 +1,10 @@
 import { priceOf, taxOf } from '#shared/domain/orders/charges.ts';
-import type { Order } from '#shared/domain/orders/schema.ts';
+import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName, useShopSetting } from '../../store/replica/replica-store.ts';
-import { LineName } from '../orders/line-name.tsx';
+import { contentsOf } from '../orders/colours.ts';
+import { LineName, useCatalogue } from '../orders/line-name.tsx';
 import { customerReferenceOf } from '../orders/selectors.ts';
 import { useReportFormats } from '../reports/formats.ts';
 
@@ -16,6 +18,14 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
     quote;
   const price = priceOf(quote);
   const items = Map.groupBy(quote.items, ({ line }) => line);
+  const catalogue = useCatalogue();
+  // A slip leaves out a part's usual material, but the price depends on it.
+  const withMaterial = (line: OrderLine) => {
+    const isNamed = items
+      .get(line.id)
+      ?.some((item) => contentsOf(catalogue, item).some(({ material }) => material));
+    return isNamed ? line : { ...line, name: joinFacts(line.name, line.material) };
+  };
   const ifPriced = (cents: number) => (price.complete ? money(cents) : '–');
   const facts = [
     [t('forms.fields.customer'), customer],
@@ -61,7 +71,7 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
           {quote.lines.map((line) => (
             <tr key={line.id}>
               <th scope="row">
-                <LineName line={line} items={items.get(line.id) ?? []} onSlip />
+                <LineName line={withMaterial(line)} items={items.get(line.id) ?? []} onSlip />
               </th>
               <td>{number(line.quantity)}</td>
               {[1, line.quantity].map((units, column) => (
