@@ -81,11 +81,16 @@ async function start() {
 }
 
 it('takes over what is paid and still has to be made', async () => {
-  const { connect, connection, place, orders, entries } = await start();
+  const { connect, connection, place, shop, entries } = await start();
   place([
     item('a', { variantTitle: 'Red', unfulfilledQuantity: 3 }),
     item('b', { requiresShipping: false }),
-    item('c', { customAttributes: [{ key: 'Your words', value: 'Secret' }] }),
+    item('c', {
+      customAttributes: [
+        { key: 'Your words', value: 'Zoë\n  & Jo (+ $2.00)' },
+        { key: 'Gift message', value: 'Secret' },
+      ],
+    }),
     item('d', { customAttributes: [{ key: '_app', value: '1' }] }),
   ]);
   for (const fields of [
@@ -95,8 +100,12 @@ it('takes over what is paid and still has to be made', async () => {
   ])
     place([item('e')], fields);
   await connect(connection);
-  expect(orders()).toEqual([
-    expect.stringMatching(/^shopify:#1001, open, 3 LID Red, 4 LID \[personalised \w+\], 4 LID$/),
+  expect([...shop.orders.values()].map(({ lines }) => lines)).toMatchObject([
+    [
+      { quantity: 3, product: 'PD', colour: 'Red' },
+      { quantity: 4, product: null, values: [{ option: 'Your words', value: 'Zoë\n  & Jo' }] },
+      { quantity: 4, product: 'PD', values: [] },
+    ],
   ]);
   expect(JSON.stringify(entries)).not.toContain('Secret');
 });

@@ -1,7 +1,8 @@
 /** Shopify's GraphQL Admin API. The operations fit Shopify's published schema, but no real store has been tried. */
 import { z } from 'zod';
 import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
-import { customerName, parseValues, withoutBuyersText } from '#shared/domain/stores/options.ts';
+import { customerName } from '#shared/domain/stores/customer.ts';
+import { keptValues, parseValues, withoutPrices } from '#shared/domain/stores/values.ts';
 import { isCashOnDelivery } from '#shared/domain/stores/payment.ts';
 import type { Payment, StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { Currency } from '#shared/domain/quantities.ts';
@@ -68,7 +69,7 @@ const Item = z.object({
   currentQuantity: z.int(),
   unfulfilledQuantity: z.int(),
   requiresShipping: z.boolean(),
-  customAttributes: z.array(z.object({ key: Text, value: Text.nullable() })),
+  customAttributes: z.array(z.object({ key: Text, value: z.string().nullable() })),
   originalUnitPriceSet: z.object({ shopMoney: z.object({ amount: z.coerce.number() }) }),
 });
 
@@ -126,17 +127,14 @@ function statusOf(order: Order): StoreOrder['status'] {
 function toLine(item: z.output<typeof Item>): StoreLine {
   // Apps keep their own records under keys that start with `_`.
   const extras = item.customAttributes.filter(({ key }) => !key.startsWith('_'));
-  const typed = withoutBuyersText(
-    [],
-    extras.map(({ key, value }) => ({ name: key, value: value ?? '' })),
-  );
+  const variant = parseValues(item.variantTitle?.replace(/^Default Title$/, '') ?? '');
+  const typed = extras.map(({ key, value }) => withoutPrices({ option: key, value: value ?? '' }));
   return {
     key: item.id,
     sku: item.sku || null,
     listing: null,
     title: item.title,
-    options: [...parseValues(item.variantTitle?.replace(/^Default Title$/, '') ?? ''), ...typed.options],
-    personalised: typed.personalised,
+    values: keptValues([...variant, ...typed]),
     quantity: item.currentQuantity,
     shipped: Math.max(0, item.currentQuantity - item.unfulfilledQuantity),
     priceCents: toCents(item.originalUnitPriceSet.shopMoney.amount),

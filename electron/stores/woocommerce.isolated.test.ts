@@ -43,7 +43,11 @@ describe('new orders', () => {
     const lines = [
       lid(5),
       lid(1, RED),
-      lid(3, { name: 'Tag & ring', price: 10 / 3, texts: { Back: '1 Secret Lane' } }),
+      lid(3, {
+        name: 'Tag & ring',
+        price: 10 / 3,
+        texts: { Back: 'Rex &amp; Jo', Address: '1 Secret Lane' },
+      }),
     ];
     const { shop, store, entries, id } = await withOrder(lines, { leadDays: 2 });
     expect(shop.orders.get('O-0001')).toMatchObject({
@@ -52,8 +56,16 @@ describe('new orders', () => {
       dueAt: store.orders.get(id)!.paidAt! + 2 * DAY_MS,
       lines: [
         { product: 'PD', quantity: 5, priceCents: 450 },
-        { product: 'PD', colour: 'Red', name: 'Lid - Red' },
-        { product: null, name: 'Tag & ring', priceCents: 333 },
+        { product: 'PD', colour: 'Red', name: 'Lid', values: [{ option: 'Colour', value: 'Red' }] },
+        {
+          product: null,
+          name: 'Tag & ring',
+          priceCents: 333,
+          values: [
+            { option: 'Back', value: 'Rex & Jo' },
+            { option: 'Address', value: '' },
+          ],
+        },
       ],
     });
     expect(shop.openJobs().map(({ colour }) => colour)).toEqual([expect.anything(), 'Red']);

@@ -11,8 +11,9 @@
  * - Over plain HTTP or with `?rest_route=`, a right key gets the 401 of a wrong one, so neither is used.
  */
 import { z } from 'zod';
-import { customerName, parseValues, splitName, withoutBuyersText } from '#shared/domain/stores/options.ts';
+import { customerName } from '#shared/domain/stores/customer.ts';
 import { hostOf, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
+import { decodeEntities, keptValues, parseValues, splitName } from '#shared/domain/stores/values.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
@@ -20,6 +21,7 @@ import { DeliveryError } from '../notifications/sender.ts';
 import type { HttpResponse } from '../printers/drivers/http.ts';
 import { Cents, clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
+import { Meta, valuesIn } from './woocommerce-meta.ts';
 
 const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses, the buyer's note and a payment link. */
@@ -37,15 +39,7 @@ const STATUSES = new Map<string, StoreOrder['status']>([
   ),
 ]);
 
-const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ', ndash: '-' }));
-
-/** WordPress stores `Clip & hook` as `Clip &amp; hook`. */
-const decode = (text: string) =>
-  text.replace(/&(?:#(\d{1,5})|(\w+));/g, (all, code?: string, name = '') =>
-    code === undefined ? (ENTITIES.get(String(name)) ?? all) : String.fromCodePoint(Number(code)),
-  );
-
-const Text = z.string().transform((text) => clean(decode(text)));
+const Text = z.string().transform((text) => clean(decodeEntities(text)));
 /** It has no `Z`, although it is in UTC. */
 const Time = z
   .string()
@@ -69,13 +63,6 @@ const Header = z.object({
 });
 const Page = z.array(Header.nullable().catch(null));
 
-/** A value that is not a text is a plugin's own record. */
-const Meta = z.object({
-  key: z.string(),
-  value: z.coerce.string().catch(''),
-  display_key: Text.optional().catch(undefined),
-  display_value: Text.optional().catch(undefined),
-});
 const Item = z.object({
   id: z.int(),
   name: Text,
@@ -85,6 +72,9 @@ const Item = z.object({
   price: z.coerce.number().catch(-1),
   total: Cents,
   meta_data: z.array(Meta).default([]),
+  // From the plugins Product Bundles and Composite Products.
+  bundled_by: z.coerce.string().nullish(),
+  composite_parent: z.coerce.string().nullish(),
 });
 const Charge = z.object({ total: Cents, total_tax: Cents });
 const Refunds = z.array(
@@ -99,7 +89,7 @@ const refundsOf = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds
   refunds
     .flatMap((refund) => refund.line_items)
     .filter(({ meta_data }) =>
-      meta_data.some(({ key, value }) => key === '_refunded_item_id' && value === String(item.id)),
+      meta_data.some(({ key, value }) => key === '_refunded_item_id' && String(value) === String(item.id)),
     );
 
 const keptUnits = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds>) =>
@@ -129,29 +119,18 @@ function paymentOf(
   return { currency, lines, refundedCents };
 }
 
-/** Keys that start with `_` are internal. WooCommerce itself notes a backorder, in the store's language. */
-const INTERNAL_KEY = /^_|^(?:backordered|nachbestellt|lieferrückstand)$/i;
-
 function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typeof Refunds>): StoreLine {
   const { title, variant } = splitName(item.name);
   const inName = parseValues(variant).map(({ value }) => value);
-  const fields = item.meta_data
-    .filter(({ key }) => !INTERNAL_KEY.test(key))
-    .map(({ key, value: stored, display_key: name = key, display_value: value = clean(stored) }) => ({
-      option: { name: clean(name), value },
-      // A variation's attribute is stored under a slug, and what the buyer typed under its label.
-      isAttribute: /^pa_/.test(key) || inName.includes(value) || (/^[a-z\d%-]+$/.test(key) && key !== name),
-    }));
-  const optionsIf = (wanted: boolean) =>
-    fields.flatMap((one) => (one.isAttribute === wanted ? one.option : []));
-  const { options, personalised } = withoutBuyersText(optionsIf(true), optionsIf(false));
+  const values = keptValues(valuesIn(item.meta_data));
+  const bundle = item.bundled_by || item.composite_parent;
   return {
     key: String(item.id),
     sku: item.sku || null,
     listing: item.product_id === 0 ? null : `${host}:${item.product_id}`,
-    title: options.some(({ value }) => inName.includes(value)) ? title : item.name,
-    options,
-    personalised,
+    title: values.some(({ value }) => inName.includes(value)) ? title : item.name,
+    values,
+    ...(bundle && { bundle }),
     quantity: keptUnits(item, refunds),
     shipped: 0,
     priceCents: toCents(item.price),

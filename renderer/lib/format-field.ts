@@ -112,8 +112,7 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as readonly OrderLine[])
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
-  if (field === 'aliasColours')
-    return (values as Product['aliasColours']).map(({ sku, colour }) => `${sku}: ${colour}`).join(', ');
+  if (field === 'options') return (values as Product['options']).map(({ name }) => name).join(', ');
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
   if (field === 'boughtParts')
     return (values as Product['boughtParts'])

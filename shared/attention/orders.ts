@@ -2,7 +2,7 @@
 import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
-import { isPersonalisedSku } from '../domain/orders/personalised.ts';
+import { buyersTexts } from '../domain/orders/option-schema.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
 import { byId } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
@@ -31,14 +31,14 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
 function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
   const items = new Map<string, ItemOf<'unknownSku'>>();
   for (const order of orders)
-    for (const { sku, name } of order.lines.filter(hasUnknownSku)) {
+    for (const { sku, name, values } of order.lines.filter(hasUnknownSku)) {
       const id = `unknownSku/${bySku(sku)}`;
       const item = items.get(id) ?? {
         ...about('unknownSku', 'task', SHOP),
         id,
         sku,
         name,
-        personalised: isPersonalisedSku(sku),
+        personalised: buyersTexts({ values }).length > 0,
         orders: [],
         action: 'chooseProduct',
       };

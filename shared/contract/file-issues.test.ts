@@ -43,7 +43,7 @@ const EXAMPLES: FileIssueParams = {
   orderDiffers: { number: '#1001', id: 'O-1' },
   partlyRefunded: { number: '#1' },
   buyerMessage: { number: '#1' },
-  personalised: { number: '#1' },
+  unknownValue: { name: 'Lid' },
   otherCurrency: { currency: 'GBP' },
   unknownSku: { sku: 'LID' },
   noSuchPart: { name: 'lid.gcode' },

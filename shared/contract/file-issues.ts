@@ -108,12 +108,12 @@ type SimpleIssues = Readonly<{
   buyerMessage: Readonly<{ number: string }>;
   otherCurrency: Readonly<{ currency: string }>;
   unknownSku: Readonly<{ sku: string }>;
-  personalised: Readonly<{ number: string }>;
+  unknownValue: Readonly<{ name: string }>;
 }>;
 
 /** Why an order, or a line of it, needs no printing. */
 export type SkipReason =
-  'cancelled' | 'refunded' | 'shipped' | 'unpaid' | 'held' | 'otherStatus' | 'notPhysical';
+  'cancelled' | 'refunded' | 'shipped' | 'unpaid' | 'held' | 'otherStatus' | 'notPhysical' | 'ignored';
 
 /** Issues that nest other messages or need their own formatter. */
 type CompositeIssues = Readonly<{

@@ -65,6 +65,7 @@ import { saveSetting } from './spoolman/settings.ts';
 import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
+import { answerProduct } from './orders/answers.ts';
 import { countPart } from './orders/stock.ts';
 import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, receivePart, setPlate } from './parts/handlers.ts';
@@ -73,7 +74,7 @@ import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
 import {
   dismissNotices,
-  ignoreSku,
+  ignoreInOrders,
   markWrittenBack,
   removeStore,
   reportStore,
@@ -176,6 +177,7 @@ export const COMMANDS = {
   'order.import': importOrder,
   'product.create': createProduct,
   'product.edit': editProduct,
+  'product.answer': answerProduct,
   'product.retire': retireProduct,
   'product.restore': restoreProduct,
   'product.import': importProduct,
@@ -197,7 +199,7 @@ export const COMMANDS = {
   'folder.include': folder.includeExisting,
   'folder.dismiss': folder.dismissFile,
   'store.dismiss': dismissNotices,
-  'store.ignore': ignoreSku,
+  'store.ignore': ignoreInOrders,
   'activity.undo': undoActivity,
   'settings.edit': editShopSettings,
 } as const;

@@ -137,6 +137,9 @@ export type Refusal =
   | RefusalOf<'notQuote', { order: Id }>
   | RefusalOf<'quoteExpired', { order: Id }>
   | RefusalOf<'orderState', { order: Id; state: OrderState }>
+  | RefusalOf<'noSuchOption', { name: string }>
+  | RefusalOf<'optionParts', { name: string }>
+  | RefusalOf<'tooManyOptions', { name: string }>
   | RefusalOf<'noSuchLine', { line: number }>
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */

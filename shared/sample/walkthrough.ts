@@ -309,6 +309,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { minimumStock: 10, boughtParts: [{ part: 'screw', quantity: 2 }] },
     'Keep ten pairs in stock, and pack two screws with each.',
   ),
+  step(
+    'product.answer',
+    PRODUCT,
+    { options: [{ name: 'Pack', kind: 'quantity', values: [{ value: 'Pack of 10', quantity: 10 }] }] },
+    "Say what a store's option means.",
+  ),
   step('product.retire', PRODUCT, {}, 'Retire the product.'),
   step('product.restore', PRODUCT, {}, 'Restore the product.'),
   step(

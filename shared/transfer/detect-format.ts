@@ -65,7 +65,7 @@ function rate(sheet: TableLayout, header: readonly string[], { columns }: Import
   return {
     hasRequired: sheet.requiredColumns.some((fields) => fields.every(has)),
     isDistinctive: sheet.distinctiveColumns?.some(has) === true,
-    count: matched.length,
+    count: matched.filter(({ column }) => !sheet.incidentalColumns?.includes(column?.field ?? '')).length,
     isSuggested:
       sheet.isSuggestedBy?.(new Map(matched.map((one) => [one.column?.field, one.header]))) === true,
     own: matched.filter(

@@ -10,15 +10,21 @@ import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
-import { OrderItem } from '../domain/orders/schema.ts';
+import { OrderItem, OrderLine, type Product } from '../domain/orders/schema.ts';
 import { withoutCounters } from './released-items.ts';
 import { withOwnScale } from './released-plates.ts';
+import { AliasColours, withOptions, withValues } from './released-options.ts';
 
 /** An import leaves out what ties a record to a printer or a store, so these fields may have the form of any release. */
 const ignored = z.null().catch(null);
 const ADAPTED: Partial<Record<EntityTable, z.ZodRawShape>> = {
   printers: { connection: ignored },
-  orders: { source: ignored, items: z.array(z.preprocess(withoutCounters, OrderItem)).default([]) },
+  products: { aliasColours: AliasColours.optional() },
+  orders: {
+    source: ignored,
+    lines: z.array(z.preprocess((line) => withValues(line), OrderLine)),
+    items: z.array(z.preprocess(withoutCounters, OrderItem)).default([]),
+  },
 };
 
 /** An export may predate an optional field, which then gets its default. */
@@ -94,5 +100,7 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;
     }
+  for (const entity of withOptions<Product>([...shop.products.values()]))
+    shop.commit([{ table: 'products', id: entity.id, entity }]);
   return errors.length > 0 ? { errors } : shop;
 }

@@ -94,7 +94,8 @@ const connectStore: Step = async (shop) => {
   const { api, store } = shop;
   const line = { name: 'Spacer', sku: 'SPACER', quantity: 2 };
   for (let n = 0; n < 4; n += 1) store.place([line], { paidAt: Date.now() - HOUR_MS });
-  await api.create('/stores', { ...store.connection, writeBack: true, ignoredSkus: ['GIFT'] });
+  await api.create('/stores', { ...store.connection, writeBack: true });
+  await api.send('POST', '/commands', { type: 'store.ignore', sku: 'GIFT' });
   await writtenBack(shop, store.place([line], { paidAt: Date.now() + 2_000 }));
 };
 

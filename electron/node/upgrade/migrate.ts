@@ -10,6 +10,7 @@ import { migrateColours } from './migrate-colours.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
 import { migrateOwners } from './migrate-owners.ts';
 import { markProjectsUnread } from './migrate-models.ts';
+import { migrateOptions } from './migrate-options.ts';
 import { migrateOrders } from './migrate-orders.ts';
 import { migrateScales } from './migrate-scales.ts';
 import { type Fields, OldShop } from './old-shop.ts';
@@ -27,6 +28,7 @@ const STEPS: readonly ((shop: OldShop) => void)[] = [
   migrateOrders,
   migrateScales,
   migrateColours,
+  migrateOptions,
 ];
 
 function dropRulesVersion({ header }: OldShop): void {

@@ -50,7 +50,6 @@ function after8({ stored, at }: Fixture): Differences {
     products: [
       ...['fileId', 'plateIndex', 'material', 'colour'].map((field) => unchecked(`parts.${field}`)),
       derived('parts.part', partOfPlate),
-      set('aliasColours', []),
       set('colours', []),
     ],
     orders: [
@@ -156,13 +155,17 @@ const AFTER_12: Differences = {
     set('labourRateCents', null),
     set('storeFees', []),
     set('taxPercent', 0),
+    set('leadDays', 3),
+    set('ignoredOptions', []),
+    // `migrate-options.test.ts` checks this, and what becomes of aliases and of lines that wait.
+    unchecked('ignoredSkus'),
     set('v1Enabled', false),
     set('approvalWaived', false),
   ],
   tokens: [set('person', null)],
   // `migrate-owners.test.ts` checks whose they become.
   filaments: [set('ordered', null)],
-  products: [set('boughtParts', []), set('labourMinutes', 0)],
+  products: [dropped('aliasColours'), set('options', []), set('boughtParts', []), set('labourMinutes', 0)],
   parts: [set('bought', null), unchecked('submittedBy')],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
@@ -175,6 +178,9 @@ const AFTER_12: Differences = {
     'submittedBy',
     'bought',
     'boughtParts',
+    'options',
+    'aliasColours',
+    'lines',
     'ordered',
     ...SALES_FIELDS,
   ].map((field) => unchecked(`changes.after.${field}`)),
@@ -202,7 +208,11 @@ const AFTER_12: Differences = {
       derived(field, (order) => (order['state'] === 'open' ? ANY : order[field])),
     ),
   ],
-  stores: [renamed('earlier', 'preexistingOrderRefs'), renamed('chosen', 'orderRefsToImport')],
+  stores: [
+    dropped('settings.ignoredSkus'),
+    renamed('earlier', 'preexistingOrderRefs'),
+    renamed('chosen', 'orderRefsToImport'),
+  ],
   // `/orders` shows that they keep their cost, and `migrate-orders.test.ts` checks the prints.
   orders: [
     renamed('source.told', 'readyWrittenBack'),
@@ -214,6 +224,8 @@ const AFTER_12: Differences = {
     derived('items.material', ({ material }) => material ?? ANY),
     derived('items.colour', ({ colour }) => colour ?? ANY),
     unchecked('items.colours'),
+    set('lines.values', []),
+    set('source.lines.item', null),
     set('rejects', []),
     set('deliveredParts', []),
     ...ADJUSTMENTS.map((field) => set(field, 0)),

@@ -171,6 +171,9 @@ const CASES: {
   orderState: [[job, { code: 'orderState', params: { order: 'O-1', state: 'delivered' } }, null]],
   notQuote: [[job, { code: 'notQuote', params: { order: 'O-1' } }, null]],
   quoteExpired: [[job, { code: 'quoteExpired', params: { order: 'O-1' } }, null]],
+  noSuchOption: [[job, { code: 'noSuchOption', params: { name: 'Size' } }, null]],
+  optionParts: [[job, { code: 'optionParts', params: { name: 'Size' } }, null]],
+  tooManyOptions: [[job, { code: 'tooManyOptions', params: { name: 'Size' } }, null]],
   noSuchLine: [[job, { code: 'noSuchLine', params: { line: 3 } }, null]],
   duplicateExternalId: [
     [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],

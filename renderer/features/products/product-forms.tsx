@@ -10,7 +10,7 @@ import {
   type Product,
   productFields,
 } from '#shared/domain/orders/schema.ts';
-import { splitName } from '#shared/domain/stores/options.ts';
+import { splitName } from '#shared/domain/stores/values.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';

@@ -11,8 +11,7 @@ import {
   StoreSettings,
 } from '#shared/domain/stores/schema.ts';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
-import { formatListInput } from '../../components/forms/format-input.ts';
-import { amount, list, WHOLE } from '../../components/forms/parse-input.ts';
+import { amount, WHOLE } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -23,7 +22,6 @@ import { useStoreRequest } from './use-store-request.ts';
 const Settings = z.object({
   leadDays: amount(StoreSettings.shape.leadDays, WHOLE, '.'),
   writeBack: z.string().transform((value) => value === 'yes'),
-  ignoredSkus: list(StoreSettings.shape.ignoredSkus),
 });
 const WithConnection = Settings.extend(StoreConnection.shape);
 
@@ -31,8 +29,8 @@ const StoreForm = z.custom<Values>().transform((values, context) => {
   const { data, error } = (values.replace === 'yes' ? WithConnection : Settings).safeParse(values);
   for (const issue of error?.issues ?? []) context.addIssue({ ...issue });
   if (data === undefined) return z.NEVER;
-  const { leadDays, writeBack, ignoredSkus, ...connection } = data;
-  return { leadDays, writeBack, ignoredSkus, connection: StoreConnection.safeParse(connection).data };
+  const { leadDays, writeBack, ...connection } = data;
+  return { leadDays, writeBack, connection: StoreConnection.safeParse(connection).data };
 });
 
 type Tested = Readonly<{ connection: StoreConnection; orders: readonly WaitingOrder[] }>;
@@ -43,7 +41,7 @@ export function StoreDialog({ store, onClose }: Readonly<{ store?: Store; onClos
   const send = useStoreRequest();
   const [tested, setTested] = useState<Tested | null>(null);
   const [chosen, setChosen] = useState<string[]>([]);
-  const { leadDays, writeBack, ignoredSkus } = store?.settings ?? DEFAULT_STORE_SETTINGS;
+  const { leadDays, writeBack } = store?.settings ?? DEFAULT_STORE_SETTINGS;
   const submit = async (change: z.output<typeof StoreForm>) => {
     const { connection } = change;
     const test = connection && (await send({ action: 'test', connection }));
@@ -75,7 +73,6 @@ export function StoreDialog({ store, onClose }: Readonly<{ store?: Store; onClos
           replace: store === undefined ? 'yes' : '',
           leadDays: String(leadDays),
           writeBack: writeBack ? 'yes' : '',
-          ignoredSkus: formatListInput(ignoredSkus),
         }}
         send={submit}
         onClose={onClose}
@@ -94,7 +91,6 @@ export function StoreDialog({ store, onClose }: Readonly<{ store?: Store; onClos
         )}
         <ConnectionFields />
         <TextField name="leadDays" label={t('stores.fields.leadDays')} width={3} numeric />
-        {ignoredSkus.length > 0 && <TextField name="ignoredSkus" label={t('stores.fields.ignoredSkus')} />}
         <CheckboxField name="writeBack" label={t('stores.fields.writeBack')} />
         {tested && <OrderChoice orders={tested.orders} chosen={chosen} onChange={setChosen} />}
       </AccessForm>

@@ -22,15 +22,12 @@ export const namesColour = ({ lines }: Order, sku: string): boolean =>
   lines.some((line) => waitsFor(line, sku) && line.colour !== null);
 
 /** Later orders with this SKU get the product too, and the colour unless they name one. */
-export const addAlias = (
-  { id, aliases, aliasColours }: Product,
-  sku: string,
-  colour: string | null = null,
-): CommandInput => ({
-  type: 'product.edit',
+export const addAlias = ({ id }: Product, sku: string, colour: string | null = null): CommandInput => ({
+  type: 'product.answer',
   id,
-  aliases: [...aliases, sku],
-  ...(colour !== null && { aliasColours: [...aliasColours, { sku, colour }] }),
+  ...(colour === null
+    ? { skus: [sku] }
+    : { options: [{ name: 'Colour', values: [{ value: colour, skus: [sku] }] }] }),
 });
 
 /**

@@ -4,7 +4,6 @@ import { useCallback, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { ItemOf } from '#shared/attention/item.ts';
-import { isPersonalisedSku } from '#shared/domain/orders/personalised.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField } from '../../components/forms/fields.tsx';
@@ -99,25 +98,24 @@ export function ChooseProduct({ sku }: SkuProps) {
     colour: z.string().transform((text) => text.trim() || null),
     remember: z.string(),
   });
-  const canRemember = !isPersonalisedSku(sku);
   return (
     <CommandForm
       title={t('tasks.sku.chooseTitle')}
       description={t('tasks.sku.waiting', { name: nameOf(orders, sku), count: orders.length })}
       submit={t('tasks.sku.chooseSubmit')}
       schema={schema}
-      defaults={{ product: '', colour: '', remember: canRemember ? 'yes' : '' }}
+      defaults={{ product: '', colour: '', remember: 'yes' }}
       command={({ product, colour, remember }) =>
         remember ? addAlias(product, sku, colour) : replaceSku(orders, sku, product, colour)
       }
     >
       <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
-      <ProductDetails canRemember={canRemember} hasColour={orders.some((order) => namesColour(order, sku))} />
+      <ProductDetails hasColour={orders.some((order) => namesColour(order, sku))} />
     </CommandForm>
   );
 }
 
-function ProductDetails({ canRemember, hasColour }: Readonly<{ canRemember: boolean; hasColour: boolean }>) {
+function ProductDetails({ hasColour }: Readonly<{ hasColour: boolean }>) {
   const { t } = useTranslator();
   const id = useWatch<Values>({ name: 'product' });
   const product = useTable('products').get(id);
@@ -131,7 +129,7 @@ function ProductDetails({ canRemember, hasColour }: Readonly<{ canRemember: bool
           placeholder={hasColour ? t('tasks.sku.asOrdered') : undefined}
         />
       )}
-      {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
+      <CheckboxField name="remember" label={t('tasks.sku.remember')} />
     </>
   );
 }
@@ -139,7 +137,7 @@ function ProductDetails({ canRemember, hasColour }: Readonly<{ canRemember: bool
 export function RemoveSku({ sku }: SkuProps) {
   const { t } = useTranslator();
   const orders = useWaitingOrders(sku);
-  const canRemember = !isPersonalisedSku(sku) && orders.some(({ source }) => source !== null);
+  const canRemember = orders.some(({ externalId }) => externalId !== null);
   const emptied = orders.filter((order) => hasOnly(order, sku)).length;
   return (
     <CommandForm

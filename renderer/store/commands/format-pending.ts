@@ -74,6 +74,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
       return t('shell.pending.subject.order');
     case 'product.create':
     case 'product.edit':
+    case 'product.answer':
     case 'product.retire':
     case 'product.restore':
     case 'product.import':

@@ -34,9 +34,10 @@ import { resolveSkusOf } from './handlers.ts';
 import { keepApart } from './job-colours.ts';
 import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
+import { OptionsInput, toOption } from './option-input.ts';
+import { LineValue, MAX_OPTIONS, ValueInput } from './option-schema.ts';
 import { saveProduct } from './product-handlers.ts';
 import {
-  AliasColours,
   Colour,
   FixedCharges,
   isActive,
@@ -156,14 +157,18 @@ export const importProduct = command(
     ...origin,
     parts: z.array(Choice.extend({ quantity: Parts })).max(MAX_PRODUCT_PARTS),
     boughtParts: BoughtParts.default([]),
-    aliasColours: AliasColours.default([]),
+    options: OptionsInput.default([]),
     retired: z.boolean().default(false),
   }),
   (draft, product, meta) => {
     if (draft.isTaken('products', product.id)) return duplicateId('products', product.id);
     const part = unknownPart(draft, [...product.parts, ...product.boughtParts]);
     return part === null
-      ? saveProduct(draft, newRecord(productFields, product), meta)
+      ? saveProduct(
+          draft,
+          newRecord(productFields, { ...product, options: product.options.map(toOption) }),
+          meta,
+        )
       : notFound('parts', part);
   },
 );
@@ -175,6 +180,11 @@ const Line = Choice.extend({
   priceCents: Price.nullable(),
   sku: Sku.nullable(),
   product: Id.nullable(),
+  values: z
+    .array(ValueInput.extend({ isText: LineValue.shape.isText }))
+    .max(MAX_OPTIONS)
+    .default([]),
+  contains: z.array(Sku).max(MAX_ORDER_LINES).optional(),
   part: Id.nullable(),
   boughtParts: BoughtParts.optional(),
 });

@@ -1,10 +1,11 @@
 /** Turns the lines of a command into an order's lines and items. */
 import { z } from 'zod';
+import { isSameValue } from '../canonical.ts';
 import { omitUndefined } from '../fields.ts';
 import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { sameText } from '../text.ts';
+import { type Id, sameText } from '../text.ts';
 import { findPart, isVersionOf, libraryOf, lookUpPart } from '../parts/plates.ts';
 import {
   choiceOf,
@@ -18,7 +19,10 @@ import {
 } from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
 import { ChoiceInput, fillInWeight, resolveChoice } from './choices.ts';
-import { fixedBy, inColours, splitFor, wantedBy } from './colours.ts';
+import { fixedBy, wantedBy } from './colours.ts';
+import { configure, optionContextIn } from './configure.ts';
+import { ValuesInput } from './option-schema.ts';
+import { isIgnored } from './lookup.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
@@ -35,11 +39,12 @@ const Line = ChoiceInput.extend({
   quantity: Parts.meta({ description: 'Products or parts. Not plates.' }),
   priceCents: Price.nullish().meta({ description: "For one unit. By default, the product's price." }),
   name: Name.optional(),
+  values: ValuesInput.optional(),
 });
 const EditedLine = Line.extend({
   id: Count.optional().meta({ description: 'The line to change. Its omitted fields keep their value.' }),
 });
-export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey'>;
+export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey' | 'contains'>;
 
 const isGiven = (value: unknown) => value !== undefined && value !== null;
 
@@ -82,38 +87,52 @@ const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line
   ...fields,
 });
 
-/** Gives a line that waits for its SKU the product that has it, if there is one. */
+/** The parts of a bundle that its order's other lines make. Null until all of those are understood. */
+function bundledParts(draft: Draft, { contains = [] }: OrderLine): ReadonlySet<Id> | null {
+  const products = contains
+    .filter((sku) => !isIgnored(draft, sku))
+    .map((sku) => draft.find('products', bySku(sku))[0]);
+  const parts = products.flatMap((product) => product?.parts.map(({ part }) => part) ?? []);
+  return products.includes(undefined) ? null : new Set(parts);
+}
+
+/** Gives a line that waits its product and its items, once its SKU and its values are understood. */
 export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
+  const { unknown, parts, values, colours } = configure(optionContextIn(draft), product, line);
+  const elsewhere = bundledParts(draft, line);
+  // The plain product is not what a buyer with a text has ordered.
+  if (unknown.length > 0 || elsewhere === null || parts.some(({ texts }) => texts.length > 0))
+    return { line: { ...line, values }, items: [] };
   const name = line.name === line.sku ? product.name : line.name;
-  const alias = product.aliasColours.find(({ sku }) => sameText(sku, line.sku ?? ''));
-  const given = coloursOf(line).length > 0 ? coloursOf(line) : coloursOf(alias ?? {});
-  const colours = splitFor(library, product.parts, given);
   const priceCents = line.priceCents ?? product.priceCents;
   return {
     line: {
       ...line,
       ...colourFields(colours),
+      values,
       product: product.id,
       name,
       priceCents,
       ...(product.boughtParts.length > 0 && { boughtParts: product.boughtParts }),
     },
-    items: inColours(library, product.parts, colours).map((choice) =>
-      newItem(draft, choice, {
-        line: line.id,
-        name: findPart(library, choice.part)?.name ?? product.name,
-        perUnit: choice.quantity,
-      }),
-    ),
+    items: parts
+      .filter(({ part }) => !elsewhere.has(part))
+      .map((choice) =>
+        newItem(draft, choice, {
+          line: line.id,
+          name: findPart(library, choice.part)?.name ?? product.name,
+          perUnit: choice.quantity,
+        }),
+      ),
   };
 }
 
 function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
-  const { sku = null, quantity, priceCents = null } = given;
-  const line = { id, quantity, priceCents, sku, product: null };
+  const { sku = null, quantity, priceCents = null, values = [], contains } = given;
+  const line = { id, quantity, priceCents, sku, values, product: null, ...(contains && { contains }) };
   if (sku !== null)
     return expandSku(draft, {
       ...line,
@@ -141,6 +160,15 @@ function changesFilament(draft: Draft, choice: PartChoice, plate: FilePlate | un
   return plate !== undefined && keyOf({ ...choice, ...refOf(plate) }) !== keyOf(choice);
 }
 
+const plainValues = ({ values }: OrderLine) => values.map(({ option, value }) => ({ option, value }));
+
+function hasColoursFromValues(draft: Draft, { product: id, sku, values }: OrderLine): boolean {
+  const product = draft.get('products', id);
+  return (
+    product !== undefined && configure(optionContextIn(draft), product, { sku, values }).colours.length > 0
+  );
+}
+
 /** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
   const { quantity, name = old.name, priceCents = old.priceCents } = given;
@@ -162,13 +190,23 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const keepsColours =
     (given.colours === undefined && given.colour === undefined) ||
     sameText(colourText(given).replace(/ *\/ */g, '/'), colourText(old));
-  if (isSameThing && keepsColours && !changes(old, given, ['material'])) {
+  const keepsValues = given.values === undefined || isSameValue(given.values, plainValues(old));
+  if (isSameThing && keepsColours && keepsValues && !changes(old, given, ['material'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
     return { line: { ...old, quantity, name, priceCents }, items: [] };
   }
   const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
-  const colours = [...coloursOf(keepsColours ? old : given)];
-  return newLine(draft, nextId, { ...base, ...omitUndefined(given), colours, quantity });
+  const values = keepsValues ? [...old.values] : given.values;
+  const own = keepsValues || !hasColoursFromValues(draft, old) ? old : {};
+  const colours = [...coloursOf(keepsColours ? own : given)];
+  return newLine(draft, nextId, {
+    ...base,
+    ...omitUndefined(given),
+    colour: null,
+    colours,
+    values,
+    quantity,
+  });
 }
 
 /** Returns the order's lines and items after a create or edit command. */

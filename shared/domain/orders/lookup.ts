@@ -1,6 +1,7 @@
 import type { Order, State } from '../model.ts';
 import { Draft } from '../state/draft.ts';
-import { byExternalId } from '../state/keys.ts';
+import { byExternalId, bySku } from '../state/keys.ts';
+import { sameText } from '../text.ts';
 
 /** The order with this external id, live or archived, without a scan. */
 export function findByExternalId(shop: Draft | State, externalId: string | null): Order | undefined {
@@ -23,3 +24,8 @@ export function shopsExternalId(shop: Draft | State, externalId: string): string
   const order = findByExternalId(draft, externalId);
   return order && isSubmitters(draft, order) ? shopsExternalId(draft, `${externalId}+`) : externalId;
 }
+
+/** Whether the shop has said that it does not print this, and has not made a product of it since. */
+export const isIgnored = (draft: Draft, sku: string): boolean =>
+  draft.settings.ignoredSkus.some((ignored) => sameText(ignored, sku)) &&
+  draft.find('products', bySku(sku)).length === 0;

@@ -22,28 +22,38 @@ import { ChoiceInput, inLatestVersion, resolveChoice, withCurrentPart } from './
 import { resolveSkus } from './handlers.ts';
 import { keepApart } from './job-colours.ts';
 import { byPart, bySku } from '../state/keys.ts';
-import { AliasColours, MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields } from './schema.ts';
+import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields, skusOf } from './schema.ts';
+import { type OptionInput, OptionsInput, toOption } from './option-input.ts';
+import { positionsAfter, withMovedParts } from './option-parts.ts';
+import { MAX_OPTION_VALUES, MAX_OPTIONS } from './option-schema.ts';
 import { restock } from './stock.ts';
 
+export const ProductPart = ChoiceInput.extend({
+  quantity: PartsPerProduct.meta({ description: 'For one product.' }),
+  name: Name.optional().meta({ description: 'Renames a part that no product uses yet.' }),
+});
+
 const ProductParts = z
-  .array(
-    ChoiceInput.extend({
-      quantity: PartsPerProduct.meta({ description: 'For one product.' }),
-      name: Name.optional().meta({ description: 'Renames a part that no product uses yet.' }),
-    }),
-  )
+  .array(ProductPart)
   .min(1, 'must not be empty')
   .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
 
-/** A choice that is listed twice gets the sum of its quantities. */
-function resolveParts(draft: Draft, given: z.output<typeof ProductParts>): Pick<Product, 'parts'> | Refusal {
+/**
+ * A choice that is listed twice gets the sum of its quantities.
+ * @param keepsApart whether it stays twice instead, because options tell the two apart
+ */
+function resolveParts(
+  draft: Draft,
+  given: z.output<typeof ProductParts>,
+  keepsApart: boolean,
+): Pick<Product, 'parts'> | Refusal {
   const parts = new Map<string, Product['parts'][number]>();
   for (const entry of given) {
     const resolved = resolveChoice(draft, entry);
     if ('code' in resolved) return resolved;
     const { part } = resolved.choice;
     if (draft.find('products', byPart(part)).length === 0) edit(draft, 'parts', part, { name: entry.name });
-    const key = JSON.stringify(resolved.choice);
+    const key = JSON.stringify(keepsApart ? parts.size : resolved.choice);
     parts.set(key, { ...resolved.choice, quantity: entry.quantity + (parts.get(key)?.quantity ?? 0) });
   }
   return { parts: [...parts.values()] };
@@ -53,21 +63,24 @@ const BOUGHT_PARTS = {
   boughtParts: BoughtParts.optional().meta({ description: 'They may also be listed among `parts`.' }),
 };
 
-type Contents = Pick<Product, 'parts' | 'boughtParts'>;
+type Contents = Pick<Product, 'parts' | 'boughtParts' | 'options'>;
 
 /** Sorts the given parts into printed and bought ones. A list that gets nothing stays as it is in `old`. */
 function resolveContents(
   draft: Draft,
   parts: z.output<typeof ProductParts> | undefined,
   boughtParts: Contents['boughtParts'] | undefined,
+  options: readonly OptionInput[] | undefined,
   old: Contents,
 ): Contents | Refusal {
   const isBought = ({ part }: z.output<typeof ChoiceInput>) => Boolean(getPart(draft, part)?.bought);
   const listed = parts?.filter(isBought).map(({ part, quantity }) => ({ part: part ?? '', quantity })) ?? [];
+  const given = options?.map(toOption);
   const printed = parts
     ? resolveParts(
         draft,
         parts.filter((one) => !isBought(one)),
+        (given ?? old.options).some((option) => option.parts.length > 0),
       )
     : old;
   if ('code' in printed) return printed;
@@ -75,16 +88,37 @@ function resolveContents(
     ...listed,
     ...(boughtParts ?? (listed.length > 0 ? [] : old.boughtParts)),
   ]);
-  return 'code' in bought ? bought : { parts: printed.parts, boughtParts: bought };
+  if ('code' in bought) return bought;
+  const count = (parts ?? old.parts).length;
+  const stray = given?.find((option) => option.parts.some((position) => position >= count));
+  if (stray !== undefined) return { code: 'optionParts', params: { name: stray.name } };
+  const before = given && parts ? parts.filter((one) => !isBought(one)) : undefined;
+  const positions = before
+    ? (parts ?? []).map((one) => before.indexOf(one))
+    : positionsAfter(old.parts, printed.parts);
+  return {
+    parts: printed.parts,
+    boughtParts: bought,
+    options: withMovedParts(given ?? old.options, positions),
+  };
 }
 
 /** Returns a refusal if another live product has one of its SKUs, otherwise null. */
-function checkSkus(draft: Draft, { id, sku: own, aliases }: Product): CommandResult | null {
-  for (const sku of [own, ...aliases]) {
-    const other = draft.find('products', bySku(sku)).find((product) => product.id !== id);
+function checkSkus(draft: Draft, product: Product): CommandResult | null {
+  for (const sku of skusOf(product)) {
+    const other = draft.find('products', bySku(sku)).find(({ id }) => id !== product.id);
     if (other !== undefined) return refuse({ code: 'duplicateSku', params: { sku, name: other.name } });
   }
   return null;
+}
+
+/** Answers add to a product, so its commands' schemas cannot limit it. */
+function checkSize({ name, parts, options }: Product): CommandResult | null {
+  const isTooLarge =
+    parts.length > MAX_PRODUCT_PARTS ||
+    options.length > MAX_OPTIONS ||
+    options.some(({ values }) => values.length > MAX_OPTION_VALUES);
+  return isTooLarge ? refuse({ code: 'tooManyOptions', params: { name } }) : null;
 }
 
 /** Returns a refusal if a part that the product takes back into use has lost its plates, otherwise null. */
@@ -103,27 +137,36 @@ function checkFiles(draft: Draft, product: Product): CommandResult | null {
 export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandResult {
   const product = {
     ...given,
-    aliasColours: given.aliasColours.filter(({ sku }) => given.aliases.includes(sku)),
     parts: given.parts.map((choice) => inLatestVersion(draft, withCurrentPart(draft, choice))),
   };
-  const refusal = product.retired ? null : (checkSkus(draft, product) ?? checkFiles(draft, product));
+  const refusal = product.retired
+    ? null
+    : (checkSize(product) ?? checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;
   const old = draft.get('products', product.id);
   draft.put('products', product);
   for (const { part } of [...(old?.parts ?? []), ...product.parts]) keepApart(draft, part);
   if (product.retired) return accept(product.id);
-  resolveSkus(draft, [product.sku, ...product.aliases], meta);
+  resolveSkus(draft, skusOf(product), meta);
   for (const { part } of product.parts) restock(draft, part, meta);
   return accept(product.id);
 }
 
 export const createProduct = command(
   { permission: 'jobs.manage', summary: 'Add a product. Order lines that wait for its SKU are queued.' },
-  createSchema(productFields).extend({ parts: ProductParts, ...BOUGHT_PARTS }),
-  (draft, { id: requestedId, parts, boughtParts, ...fields }, meta) => {
+  createSchema(productFields).extend({
+    parts: ProductParts,
+    ...BOUGHT_PARTS,
+    options: OptionsInput.optional(),
+  }),
+  (draft, { id: requestedId, parts, boughtParts, options, ...fields }, meta) => {
     if (requestedId !== undefined && draft.isTaken('products', requestedId))
       return duplicateId('products', requestedId);
-    const resolved = resolveContents(draft, parts, boughtParts, { parts: [], boughtParts: [] });
+    const resolved = resolveContents(draft, parts, boughtParts, options, {
+      parts: [],
+      boughtParts: [],
+      options: [],
+    });
     if ('code' in resolved) return refuse(resolved);
     const id = requestedId ?? draft.newId('products');
     return saveProduct(
@@ -139,12 +182,12 @@ export const editProduct = command(
   editSchema(productFields).extend({
     parts: ProductParts.optional(),
     ...BOUGHT_PARTS,
-    aliasColours: AliasColours.optional(),
+    options: OptionsInput.optional(),
   }),
-  (draft, { id, parts, boughtParts, ...fields }, meta) => {
+  (draft, { id, parts, boughtParts, options, ...fields }, meta) => {
     const product = draft.get('products', id);
     if (product === undefined) return notFound('products', id);
-    const resolved = resolveContents(draft, parts, boughtParts, product);
+    const resolved = resolveContents(draft, parts, boughtParts, options, product);
     if ('code' in resolved) return refuse(resolved);
     return saveProduct(draft, { ...product, ...omitUndefined(fields), ...resolved }, meta);
   },

@@ -5,6 +5,7 @@ import { BoughtQuantity, DeliveredPart } from '../parts/bought-schema.ts';
 import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
 import { Count, Currency, Parts, Percent, Price, Priority, StockCount, Timestamp } from '../quantities.ts';
+import { LineValue, ProductOption } from './option-schema.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['quote', 'open', 'ready', 'delivered', 'cancelled'] as const;
@@ -14,7 +15,7 @@ export const MAX_ORDER_LINES = 1_000;
 /** How long a quote is valid, unless it says otherwise. */
 export const QUOTE_DAYS = 30;
 export const MAX_PRODUCT_PARTS = 20;
-export const MAX_SKU = 80;
+export const MAX_SKU = 255;
 
 /** A stock-keeping unit. SKUs are compared without regard to letter case. */
 export const Sku = requiredLine(MAX_SKU);
@@ -22,19 +23,29 @@ export const Colour = requiredLine(80);
 export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');
 
 /** What the customer asked for: a product, a part, or a SKU that no product has yet. */
-const OrderLine = PartChoice.extend({
+export const OrderLine = PartChoice.extend({
   id: Count.meta({ description: 'Unique within the order.' }),
   name: z.string().meta({ description: "By default, the product's or the part's name, or the unknown SKU." }),
   quantity: Count.meta({ description: 'Products or parts. Not plates.' }),
   priceCents: Count.nullable().meta({ description: 'For one unit. Null if it is not known.' }),
   sku: z.string().nullable().meta({ description: 'As it was ordered. Null for a part.' }),
-  product: z.string().nullable().meta({ description: 'Null for a part, and while the SKU is unknown.' }),
+  product: z
+    .string()
+    .nullable()
+    .meta({ description: 'Null for a part, and while the line waits for an answer.' }),
   part: z.string().nullable().meta({ description: 'Null for a SKU.' }),
   boughtParts: z
     .array(BoughtQuantity)
     .readonly()
     .optional()
     .meta({ description: 'For one unit, as the product had them when it was sold.' }),
+  values: z
+    .array(LineValue)
+    .readonly()
+    .meta({ description: 'What the buyer chose or typed, as it was ordered.' }),
+  contains: z.array(z.string()).readonly().optional().meta({
+    description: 'For a bundle: the SKUs that the order also lists as lines. Their parts are made for those.',
+  }),
   storeKey: z
     .string()
     .optional()
@@ -201,8 +212,6 @@ export const orderFields = {
 /** What one customer has asked for. Read its figures with `summariseOrder`. */
 export type Order = RecordOf<typeof orderFields>;
 
-export const AliasColours = z.array(z.object({ sku: Sku, colour: Colour })).max(100, 'must be at most 100');
-
 export const productFields = {
   id: managed(z.string()),
   sku: input(Sku, { csv: ['SKU'] }),
@@ -220,9 +229,6 @@ export const productFields = {
     description: 'Other SKUs that mean this product.',
     csv: ['Other SKUs'],
   }),
-  aliasColours: managed(AliasColours.default([]), {
-    description: 'The aliases that mean the product in one colour.',
-  }),
   colours: input(z.array(Colour).max(50, 'must be at most 50').default([]), {
     description:
       "The colours in which it is sold. A line's colour goes to the parts that have none of their own.",
@@ -234,6 +240,10 @@ export const productFields = {
   }),
   boughtParts: managed(z.array(BoughtQuantity).default([]), {
     description: 'How many of each bought part one product takes.',
+  }),
+  /** Commands set this through `toOption`. */
+  options: managed(z.array(ProductOption).default([]), {
+    description: 'What a buyer can choose or type, and what that changes.',
   }),
   retired: managed(z.boolean().default(false)),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
@@ -254,6 +264,14 @@ export const isOrdered = ({ state }: Pick<Order, 'state'>) => state !== 'quote' 
 export const isExpired = ({ state, expiresAt }: Pick<Order, 'state' | 'expiresAt'>, now: number) =>
   state === 'quote' && expiresAt !== null && expiresAt < now;
 
+/** Every SKU that means the product. */
+export const skusOf = ({ sku, aliases, options }: Pick<Product, 'sku' | 'aliases' | 'options'>): string[] => [
+  sku,
+  ...aliases,
+  ...options.flatMap(({ values }) => values.flatMap(({ skus }) => skus)),
+];
+
+/** Whether the line waits for an answer about its product, or about one of its values. */
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>
   line.sku !== null && line.product === null;
 

@@ -6,7 +6,7 @@ import type { Order } from './schema.ts';
 export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[] => [
   externalId ?? '',
   note,
-  ...lines.flatMap(({ name, sku }) => [name, sku ?? '']),
+  ...lines.flatMap(({ name, sku, values }) => [name, sku ?? '', ...values.map(({ value }) => value)]),
 ];
 
 /** Whether the order contains every lower-case term. The customer's name may be punctuated differently. */

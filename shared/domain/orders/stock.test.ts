@@ -165,9 +165,11 @@ describe('a product in several colours', () => {
     expect([shop.undo().order('A').state, shop.stockByColour()]).toEqual(['ready', { 'PLA/red': 1 }]);
   });
 
-  it("gives a line without a colour its plate's", () => {
+  it('lets a line without a colour wait for a person', () => {
     const shop = new OrderShop().do(product({ colours: ['Red', 'Blue'] }), lids('A', 1));
-    expect(queued(shop)).toEqual(['1 #000000']);
+    expect(queued(shop)).toEqual([]);
+    shop.do({ type: 'order.edit', id: 'A', lines: [{ id: 1, quantity: 1, colour: 'Blue' }] });
+    expect(queued(shop)).toEqual(['1 Blue']);
   });
 });
 

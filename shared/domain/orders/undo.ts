@@ -14,8 +14,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
-import { bySku } from '../state/keys.ts';
-import { withLines } from './lines.ts';
+import { expandSku, withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import { hasUnknownSku, isActive, isOrdered, type Order, type Product } from './schema.ts';
 import { withdrawStock } from './booking.ts';
@@ -44,14 +43,12 @@ export function undoOrderActivity(
   return result;
 }
 
-/** Makes the lines that the activity gave a product wait again, if no product has their SKU now. */
+/** Makes the lines that the activity gave a product wait again, unless they are still understood. */
 function forgetSkus(draft: Draft, { id, before }: ActivityChange): void {
   const order = draft.get('orders', id);
   if (order === undefined || !isActive(order)) return;
   const { lines: old = [] }: Partial<Order> = before ?? {};
-  const waiting = old.filter(
-    (line) => hasUnknownSku(line) && draft.find('products', bySku(line.sku)).length === 0,
-  );
+  const waiting = old.filter((line) => hasUnknownSku(line) && hasUnknownSku(expandSku(draft, line).line));
   const waitingLine = (lineId: number) => waiting.find((line) => line.id === lineId);
   const lines = order.lines.map((line) => ({ ...(waitingLine(line.id) ?? line), quantity: line.quantity }));
   // No line has the id 0.

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { WeeklyHours } from '../dispatch/schema.ts';
+import { requiredLine } from '../text.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
 import { Currency, Percent, Price, Watts } from '../quantities.ts';
 
@@ -12,6 +13,13 @@ export const TimeZone = z.string().regex(/^[\w+:/-]{1,64}$/, 'must be a time zon
 /** An order from one of these has the name and a colon at the start of its external id. */
 export const FEE_STORES = ['shopify', 'etsy', 'woocommerce'] as const;
 const StoreFee = z.object({ store: z.enum(FEE_STORES), percent: Percent, perOrderCents: Price });
+export const LeadDays = z
+  .int('must be a whole number')
+  .min(0, 'must not be negative')
+  .max(365, 'must be at most 365');
+
+export const MAX_IGNORED = 1_000;
+const Ignored = z.array(requiredLine(255)).max(MAX_IGNORED, `must be at most ${MAX_IGNORED}`);
 
 /** Every setting needs a default. */
 export const settingsFields = {
@@ -71,6 +79,16 @@ export const settingsFields = {
     description: 'What each kind of store keeps of an order. The fees of one that is not listed are unknown.',
   }),
   taxPercent: input(Percent.default(0), { description: 'What a new quote adds to its price.' }),
+  leadDays: input(LeadDays.default(3), {
+    description: "An order from a store's file is due this many days after it was placed.",
+  }),
+  ignoredSkus: input(Ignored.default([]), {
+    description:
+      'Items that are not printed, such as gift cards. Orders from stores and files leave them out.',
+  }),
+  ignoredOptions: input(Ignored.default([]), {
+    description: "Fields of a line that mean nothing for any product, such as a plugin's delivery date.",
+  }),
   v1Enabled: input(z.boolean().default(true), {
     description:
       'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential. Turning on sign-in turns it off.',

@@ -2,7 +2,7 @@
 import type { Entities, TableName } from '../entities.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
-import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
+import { hasUnknownSku, isActive, type Order, skusOf } from '../orders/schema.ts';
 import { fileIdsIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
@@ -46,8 +46,10 @@ export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs' | 'prints';
 
 const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {
   orders: orderKeys,
-  products: ({ retired, sku, aliases, parts }) =>
-    retired ? NONE : [...[sku, ...aliases].map(bySku), ...parts.map(({ part }) => byPart(part))],
+  products: (product) =>
+    product.retired
+      ? NONE
+      : [...new Set(skusOf(product).map(bySku)), ...product.parts.map(({ part }) => byPart(part))],
   parts: (part) => fileIdsIn(part).map(byFile),
   jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
   prints: ({ madeOf, collectedAt }) => (madeOf !== null && collectedAt === null ? [ON_PRINTERS] : NONE),

@@ -2,25 +2,42 @@
  * Carries a store's changes over to the lines of an order. Only what the store has changed since it was last read is
  * touched, so a person's own edits and answers stay.
  */
-import { colourText } from '../parts/schema.ts';
 import { isSameValue } from '../canonical.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { LineInput } from '../orders/lines.ts';
-import type { Order, OrderLine, SeenLine } from '../orders/schema.ts';
+import { hasUnknownSku, type Order, type OrderLine, type SeenLine } from '../orders/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import { sameText } from '../text.ts';
-import { checksum, toOrderLine } from './lines.ts';
-import type { Store, StoreLine } from './schema.ts';
+import { mayBeText } from '../orders/option-names.ts';
+import { colourText } from '../parts/schema.ts';
+import { buyersTexts, type OrderedValue } from '../orders/option-schema.ts';
+import { fnv1a } from '../state/fnv.ts';
+import { isIgnored } from '../orders/lookup.ts';
+import { toOrderLine } from './lines.ts';
+import type { StoreLine } from './schema.ts';
 
 /**
  * A store shows today's SKU and title in old orders too, so they do not say whether a line has changed. Null if the
  * store has deleted the product, and no longer knows.
  */
-function fingerprintOf({ sku, listing, options, personalised }: StoreLine): string | null {
-  const values = options.map(({ value }) => lowerCase(value));
-  return sku === null && listing === null ? null : checksum([listing, personalised, ...values].join());
+function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
+  if (sku === null && listing === null) return null;
+  return (fnv1a([listing, ...values.map(comparable)].join('\n')) >>> 0).toString(36);
 }
+
+/** A store may show a choice by its name or by its slug. */
+const comparable = ({ option, value }: OrderedValue) => (mayBeText(option) ? value : lowerCase(value));
+
+function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
+  const own = [...line.values.map(({ value }) => value), colourText(line)];
+  const has = ({ value }: OrderedValue) => own.some((one) => sameText(one, value));
+  return wanted.length === 0 ? own.join('') === '' : wanted.every(has);
+}
+
+/** Shopify's file lacks the buyer's text, so its line may have been taken for the plain product. */
+const lacksText = (line: OrderLine, { values }: StoreLine) =>
+  line.product !== null && buyersTexts(line).length === 0 && values.some(({ option }) => mayBeText(option));
 
 /** Units that were shipped before PrintRaft heard of a line are never made. Later ones are those that it has made. */
 function see(line: StoreLine, before?: SeenLine): SeenLine {
@@ -40,23 +57,26 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
     sameText(line.sku ?? '', sku) || draft.find('products', bySku(sku)).some(({ id }) => id === line.product);
   // A person may have given a line another SKU since, or replaced a personalised one.
   const likenesses: ((line: OrderLine, wanted: Wanted, from: StoreLine) => boolean)[] = [
-    (line, wanted) => hasItem(line, wanted) && sameText(colourText(line), colourText(wanted)),
+    (line, wanted) => hasItem(line, wanted) && hasValues(line, wanted.values),
+    (line, { name, values }) => line.name === name && hasValues(line, values),
+    (line, { name, values }) => line.name === `${name} - ${values.map(({ value }) => value).join(' / ')}`,
     (line, { name }) => line.name === name,
     (line, wanted, { sku }) => hasItem(line, wanted) || sameText(line.sku ?? '', sku ?? wanted.sku),
-    (line, _, { personalised }) => personalised || line.sku === null,
+    (line, { values }) => line.sku === null || values.some(({ option }) => mayBeText(option)),
   ];
   const pairs = new Map<OrderLine, StoreLine>();
-  let unpaired = given.map((from) => ({ from, wanted: toOrderLine(draft, from, order.externalId ?? '') }));
+  let unpaired = given.map((from) => ({ from, wanted: toOrderLine(draft, from) }));
   for (const isLike of likenesses)
     unpaired = unpaired.filter(({ from, wanted }) => {
       const line = order.lines.find((one) => !pairs.has(one) && isLike(one, wanted, from));
       if (line !== undefined) pairs.set(line, from);
       return line === undefined;
     });
-  const seen = [...pairs].map(([{ quantity }, from]) => ({
+  const seen = [...pairs].map(([line, from]) => ({
     ...see(from),
-    quantity,
-    shipped: Math.min(from.shipped, Math.max(0, from.quantity - quantity)),
+    ...(lacksText(line, from) && { item: '' }),
+    quantity: line.quantity,
+    shipped: Math.min(from.shipped, Math.max(0, from.quantity - line.quantity)),
   }));
   const lines = order.lines.map((line) => {
     const storeKey = pairs.get(line)?.key;
@@ -72,25 +92,25 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
  */
 export function followLines(
   draft: Draft,
-  { settings }: Store,
-  order: Pick<Order, 'externalId' | 'lines'>,
+  ours: readonly OrderLine[],
   before: readonly SeenLine[],
   given: readonly StoreLine[],
 ) {
-  const lines = new Map<number | string, LineInput>(
-    order.lines.map(({ id, quantity }) => [id, { id, quantity }]),
-  );
+  const lines = new Map<number | string, LineInput>(ours.map(({ id, quantity }) => [id, { id, quantity }]));
   const seen: SeenLine[] = [];
   let isChanged = false;
   let hasConflict = false;
   for (const key of new Set([...before, ...given].map((one) => one.key))) {
-    const old = before.find((one) => one.key === key);
+    const last = before.find((one) => one.key === key);
     const line = given.find((one) => one.key === key);
-    const now = line && see(line, old);
-    const own = order.lines.find(({ storeKey }) => storeKey === key);
-    const wanted = line && toOrderLine(draft, line, order.externalId ?? '');
-    if (own === undefined && settings.ignoredSkus.some((sku) => sameText(sku, wanted?.sku ?? ''))) continue;
+    const now = line && see(line, last);
+    const own = ours.find(({ storeKey }) => storeKey === key);
+    const wanted = line && toOrderLine(draft, line, given);
+    // A line without a fingerprint is taken to be unchanged, unless it still waits and so has nothing to lose.
+    const isWaiting = own !== undefined && hasUnknownSku(own);
+    const old = last?.item === null && now && !isWaiting ? { ...last, item: now.item } : last;
     if (now) seen.push(now);
+    if (own === undefined && wanted && isIgnored(draft, wanted.sku)) continue;
     if (isSameValue(old, now)) continue;
     isChanged = true;
     const { quantity = 0, priceCents = null } = now ?? {};

@@ -1,12 +1,16 @@
 /** Command handlers for stores. Those that need a store's keys are internal. */
 import { z } from 'zod';
-import { distinct } from '../../lib/arrays.ts';
+import { distinctBy } from '../../lib/arrays.ts';
 import { DAY_MS } from '../../lib/time.ts';
 import { logAccessEvent } from '../access/actor.ts';
 import { newRecord, omitUndefined } from '../fields.ts';
 import { accept, ById, command, edit, refuse } from '../handler.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
-import { isActive, Sku } from '../orders/schema.ts';
+import { lowerCase } from '../letter-case.ts';
+import { resolveSkusOf } from '../orders/handlers.ts';
+import { OptionName } from '../orders/option-input.ts';
+import { hasUnknownSku, isActive, Sku } from '../orders/schema.ts';
+import { MAX_IGNORED } from '../settings/schema.ts';
 import { Timestamp } from '../quantities.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import type { Draft } from '../state/draft.ts';
@@ -134,17 +138,29 @@ export const dismissNotices = command(
   },
 );
 
-export const ignoreSku = command(
+const withIgnored = (names: readonly string[], name: string | undefined) =>
+  name === undefined ? names : distinctBy([...names, name], lowerCase).slice(-MAX_IGNORED);
+
+export const ignoreInOrders = command(
   {
     permission: 'jobs.manage',
-    summary: 'Leave an item out of the orders that connected stores send from now on.',
+    summary: 'Ignore an item or a field in the orders of all stores and files.',
   },
-  z.object({ sku: Sku }),
-  (draft, { sku }) => {
-    for (const store of [...draft.all('stores')].sort(inIdOrder)) {
-      const ignoredSkus = distinct([...store.settings.ignoredSkus, sku]);
-      draft.put('stores', { ...store, settings: { ...store.settings, ignoredSkus } });
-    }
+  z.object({
+    sku: Sku.optional().meta({ description: 'An item that is not printed. Later orders leave it out.' }),
+    option: OptionName.optional().meta({
+      description: 'A field that means nothing for any product. The lines that waited for it are queued.',
+    }),
+  }),
+  (draft, { sku, option }, meta) => {
+    const { settings } = draft;
+    draft.put('settings', {
+      ...settings,
+      ignoredSkus: withIgnored(settings.ignoredSkus, sku),
+      ignoredOptions: withIgnored(settings.ignoredOptions, option),
+    });
+    const waiting = [...draft.all('orders')].filter((one) => isActive(one) && one.lines.some(hasUnknownSku));
+    for (const order of waiting.sort(inIdOrder)) resolveSkusOf(draft, order, meta);
     return accept('');
   },
 );

@@ -2,18 +2,16 @@
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
-import { MAX_ORDER_LINES, Sku } from '../orders/schema.ts';
 import { Count, Currency, Price, Timestamp } from '../quantities.ts';
+import { MAX_ORDER_LINES } from '../orders/schema.ts';
+import { ValuesInput } from '../orders/option-schema.ts';
+import { LeadDays } from '../settings/schema.ts';
 import { Id, line } from '../text.ts';
 
 export const MAX_TEXT = 1_000;
 const Text = line(MAX_TEXT);
 
-/** A choice of the buyer, such as a size. Its name is empty if the store gives only the value. */
-const Option = z.object({ name: Text, value: Text });
-export type Option = z.output<typeof Option>;
-
-/** One line of an order in a store or in a file. It never holds a text that the buyer typed. */
+/** One line of an order in a store or in a file. Its values have been through `keptValues`. */
 export const StoreLine = z.object({
   /** Tells the line from the others of its order. */
   key: Text,
@@ -22,8 +20,9 @@ export const StoreLine = z.object({
   listing: Text.nullable(),
   /** Without the options. */
   title: Text,
-  options: z.array(Option).max(20),
-  personalised: z.boolean(),
+  values: ValuesInput,
+  /** The key of the bundle that it is a part of. */
+  bundle: Text.optional(),
   /** Without refunded units. */
   quantity: Count.max(1_000_000),
   /** How many of `quantity` have been shipped. */
@@ -65,27 +64,20 @@ export type StoreOrder = z.output<typeof StoreOrder>;
 export const STORE_KINDS = ['woocommerce', 'shopify'] as const;
 
 export const StoreSettings = z.object({
-  leadDays: z
-    .int('must be a whole number')
-    .min(0, 'must not be negative')
-    .max(365, 'must be at most 365')
-    .meta({ description: 'An order is due this many days after its payment. By default, 3.' }),
+  leadDays: LeadDays.meta({
+    description: 'An order is due this many days after its payment. By default, 3.',
+  }),
   writeBack: z.boolean().meta({
     description:
       "Adds a private note or a tag to the store's order once its parts are ready. Off by default.",
   }),
   language: z.enum(['en', 'de']).meta({ description: 'Of that note or tag.' }),
-  ignoredSkus: z
-    .array(Sku)
-    .max(1_000)
-    .meta({ description: 'Items that are not printed, such as gift cards.' }),
 });
 
 export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
   leadDays: 3,
   writeBack: false,
   language: 'en',
-  ignoredSkus: [],
 });
 
 /**

@@ -87,7 +87,7 @@ function remember(
 }
 
 function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
-  if (followLines(draft, store, { externalId, lines: [] }, [], given.lines).lines.length === 0) return null;
+  if (followLines(draft, [], [], given.lines).lines.length === 0) return null;
   const order = newRecord(orderFields, {
     id: draft.newId('orders'),
     customer: given.customer || given.number,
@@ -105,7 +105,7 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   const adopted = source?.lines.length ? undefined : adoptLines(draft, stored, given.lines);
   const order = { ...stored, lines: adopted?.lines ?? stored.lines };
   const before = adopted?.seen ?? source?.lines ?? [];
-  const { lines, seen, isChanged, hasConflict } = followLines(draft, store, order, before, given.lines);
+  const { lines, seen, isChanged, hasConflict } = followLines(draft, order.lines, before, given.lines);
   const wasWithdrawn = isWithdrawn(stored);
   const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
   const facts = { customer: given.customer, lines: seen };

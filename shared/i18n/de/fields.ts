@@ -119,7 +119,7 @@ export const fields: Translation<typeof english> = {
     lines: 'Positionen',
     sku: 'SKU',
     aliases: 'weitere SKUs',
-    aliasColours: 'Farben weiterer SKUs',
+    options: 'Optionen',
     minimumStock: 'Mindestbestand',
     stock: 'Bestand',
     order: 'Bestellung',

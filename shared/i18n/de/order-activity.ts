@@ -24,6 +24,7 @@ export const orderActivity: Translation<typeof english> = {
     'order.import': 'eine Bestellung für {{name}} importiert',
     'product.create': 'das Produkt „{{name}}“ angelegt',
     'product.edit': 'das Produkt „{{name}}“ bearbeitet',
+    'product.answer': 'bestellte Angaben zum Produkt „{{name}}“ zugeordnet',
     'product.retire': 'das Produkt „{{name}}“ ausgemustert',
     'product.restore': 'das Produkt „{{name}}“ wiederhergestellt',
     'product.import': 'das Produkt „{{name}}“ importiert',

@@ -118,7 +118,7 @@ export const fields = {
     lines: 'items',
     sku: 'SKU',
     aliases: 'other SKUs',
-    aliasColours: 'colours of other SKUs',
+    options: 'options',
     minimumStock: 'minimum stock',
     stock: 'in stock',
     order: 'order',

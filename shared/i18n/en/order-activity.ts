@@ -22,6 +22,7 @@ export const orderActivity = {
     'order.import': 'imported an order for {{name}}',
     'product.create': 'added product “{{name}}”',
     'product.edit': 'edited product “{{name}}”',
+    'product.answer': 'explained what was ordered of product “{{name}}”',
     'product.retire': 'retired product “{{name}}”',
     'product.restore': 'restored product “{{name}}”',
     'product.import': 'imported product “{{name}}”',

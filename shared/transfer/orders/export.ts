@@ -35,6 +35,10 @@ function columnsOf(currency: string): Cells {
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),
     Currency: ({ order }) => order.currency ?? currency,
+    Variations: ({ part }) =>
+      part.line.values
+        .map(({ option, value }) => (option === '' ? value : `${option}: ${value}`))
+        .join(' | '),
     // The number of parts is unknown while the SKU is.
     Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
     'Good parts': ({ part }) => part.good,

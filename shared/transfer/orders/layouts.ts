@@ -10,7 +10,7 @@ import { orderFields } from '../../domain/orders/schema.ts';
 import { isCashOnDelivery } from '../../domain/stores/payment.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
-import { parseDate } from '../sheets/dates.ts';
+import { parseDate, provenOrder } from '../sheets/dates.ts';
 import { headerKey } from '../sheets/headers.ts';
 import { columnsFor, type TableLayout } from '../sheets/sheet.ts';
 
@@ -53,6 +53,11 @@ export type OrderRow = Readonly<
     item: string;
     variations: string;
     lineColour: string;
+    lineMaterial: string;
+    size: string;
+    finish: string;
+    personalised: string;
+    placedAt: number;
     quantity: number;
     priceCents: number;
     lineDiscount: number;
@@ -69,7 +74,6 @@ export type OrderRow = Readonly<
     paid: true;
     shipped: true;
     cancelled: true;
-    personalised: true;
     message: true;
     physical: boolean;
   }>
@@ -100,6 +104,17 @@ const dueDate: Reader = {
   read: (cell, format) => (cell === '' ? ok(undefined) : parseDate(cell, 'end', format)),
 };
 
+/** Etsy puts the month first in every country. A date that cannot be read only leaves the order without a due date. */
+const orderDate: Reader = {
+  read(cell, format) {
+    const result = parseDate(cell, 'start', {
+      ...format,
+      dateOrder: provenOrder(cell) ?? (cell.includes('.') ? 'dmy' : 'mdy'),
+    });
+    return result.ok ? result : ok(undefined);
+  },
+};
+
 const filledIn: Reader = { read: (cell) => ok(/^(?:|no|nein|false|0)$/i.test(cell) ? undefined : true) };
 
 /** Does not quote a bad cell, because a row whose cells have shifted may have an address in it. */
@@ -128,6 +143,10 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   item: ['Item', nonEmptyText],
   variations: ['Variations', nonEmptyText],
   lineColour: ['Colour', nonEmptyText],
+  lineMaterial: ['Material', nonEmptyText],
+  size: ['Size', nonEmptyText],
+  finish: ['Finish', nonEmptyText],
+  placedAt: ['Order date', orderDate],
   quantity: ['Quantity', number('whole')],
   priceCents: ['Unit price', number('cents')],
   lineDiscount: ['Line discount', number('cents')],
@@ -142,7 +161,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   paid: ['Date paid', filledIn],
   shipped: ['Date shipped', filledIn],
   cancelled: ['Date cancelled', filledIn],
-  personalised: ['Personalisation', filledIn],
+  personalised: ['Personalisation', nonEmptyText],
   message: ['Message', filledIn],
   physical: ['Requires shipping', yesNo],
 };
@@ -172,6 +191,7 @@ function layout(headers: Partial<Record<keyof OrderRow, string>>, readStatus = s
       ['order', 'item', 'quantity'],
     ],
     distinctiveColumns: ['customer'],
+    incidentalColumns: ['lineMaterial', 'size', 'finish'],
     hasPersonalData: true,
     flagField: 'onDelivery',
   };
@@ -182,6 +202,7 @@ export const PLAIN_ORDERS = layout({});
 const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
   shopify: layout({
     order: 'Name',
+    placedAt: 'Created at',
     customer: 'Billing Name',
     recipient: 'Shipping Name',
     sku: 'Lineitem sku',
@@ -198,6 +219,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
   }),
   etsy: layout({
     order: 'Order ID',
+    placedAt: 'Sale Date',
     customer: 'Buyer',
     recipient: 'Ship Name',
     item: 'Item Name',

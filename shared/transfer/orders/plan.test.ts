@@ -56,6 +56,12 @@ it.each([
   ['Lovelace, Ada', 'Lovelace, Ada'],
   ['Hill School, class 5b', 'Hill School, class 5b'],
   ['10234', '10234'],
+  ['Hill School, Class of 2031', 'Hill School, Class of 2031'],
+  ['Hill School, 2031 leavers', 'Hill School, 2031 leavers'],
+  ['Acme, PO 4471, room 12', 'Acme, PO 4471, room 12'],
+  ['Ada Lovelace, Seestrasse 5, 8002 Zürich', 'Ada Lovelace'],
+  ['Ada Lovelace, Springfield, IL 62704', 'Ada Lovelace'],
+  ['Ada Lovelace, Sydney NSW 2000', 'Ada Lovelace'],
 ])('keeps only the name or reference of the customer %j', (cell, customer) => {
   const shop = newShop();
   run(shop, `Order,Customer,SKU,Quantity\n7,"${cell}",LID,1\n`);
@@ -168,16 +174,21 @@ describe('Etsy', () => {
   it('holds a variation until a person has said what it is, and then remembers it', () => {
     const shop = newShop();
     expect(run(shop, etsyCsv({ Variations: 'Size:Large' })).warnings).toEqual([
-      '2: “LID (Size:Large)” is not a known product: it will wait in Today',
+      expect.stringMatching(/^2: “.+” has an option or a value to explain: it will wait in Today$/),
     ]);
     expect(shop.openJobs()).toEqual([]);
-    shop.do({ type: 'product.edit', id: 'PD', aliases: ['LID (Size:Large)'] });
+    shop.do({
+      type: 'product.answer',
+      id: 'PD',
+      options: [{ name: 'Size', kind: 'parts', values: [{ value: 'Large' }] }],
+    });
     expect(run(shop, etsyCsv({ 'Order ID': '2', Variations: 'Size:Large' })).warnings).toEqual([]);
     expect(shop.order('O-0002').wanted).toBe(1);
   });
 
   it.each([
-    ['BOX-XL', 'Size:XL,Colour:black', 1],
+    ['BOX-XL', 'Colour:black', 1],
+    ['BOX-XL', 'Size:XL', 0],
     ['BOX-XL', 'Size:L', 0],
     ['BOX-XL', 'Colour:Red', 1],
     ['BOX-XL', 'Colour:Sunset', 0],
@@ -200,9 +211,8 @@ describe('Etsy', () => {
   it('holds every personalised line, whatever was chosen for an earlier one', () => {
     const shop = newShop();
     run(shop, etsyCsv({ Variations: 'Personalization:Ada' }));
-    shop.do({ type: 'product.edit', id: 'PD', aliases: [...shop.order('O-0001').unknownSkus] });
-    const plan = run(shop, etsyCsv({ 'Order ID': '2', Variations: 'Personalization:Ada' }));
-    expect(plan.warnings).toEqual(['2: this line of 2 is personalised: it will wait in Today']);
+    shop.do({ type: 'product.answer', id: 'PD', options: [{ name: 'Personalization', kind: 'text' }] });
+    run(shop, etsyCsv({ 'Order ID': '2', Variations: 'Personalization:Ada' }));
     expect(shop.order('O-0002').openJobs).toEqual([]);
   });
 
@@ -218,23 +228,27 @@ describe('Etsy', () => {
 describe('what was ordered', () => {
   const asked = (shop: OrderShop) =>
     [...shop.orders.values()].flatMap(({ lines }) =>
-      lines.map(({ sku, product, colour }) => `${product ?? `? ${sku}`} ${colour}`),
+      lines.map(({ sku, product, colour, values }) =>
+        product
+          ? `${product} ${colour}`
+          : [`? ${sku}`, ...values.map(({ option, value }) => `${option}=${value}`)].join(' | '),
+      ),
     );
 
   it.each([
     ['Lid - Red', 'PD Red'],
     ['Lid - Hellblau', 'PD Hellblau'],
     ['Lid - for jars - Matte Black', 'PD Matte Black'],
-    ['Lid - Large / Red', '? LID (Large) Red'],
-    ['Lid - Red Panda', '? LID (Red Panda) null'],
-    ['Lid - Red / White', '? LID (Red,White) null'],
-    ['Lid - Red & White', '? LID (Red & White) null'],
-    ['Lid - Baby', '? LID (Baby) null'],
+    ['Lid - Large / Red', '? LID | =Large | =Red'],
+    ['Lid - Red Panda', '? LID | =Red Panda'],
+    ['Lid - Red / White', '? LID | =Red | =White'],
+    ['Lid - Red & White', '? LID | =Red & White'],
+    ['Lid - Baby', '? LID | =Baby'],
   ])("reads Shopify's %s", (name, expected) => {
     const shop = newShop();
     run(shop, shopifyCsv({ 'Lineitem name': name }));
     expect(asked(shop)).toEqual([expected]);
-    expect(shop.order('O-0001').lines[0]?.line.name).toBe(name);
+    expect(shop.order('O-0001').lines[0]?.line.name).toBe(name.slice(0, name.lastIndexOf(' - ')));
   });
 
   it.each([
@@ -246,13 +260,13 @@ describe('what was ordered', () => {
     ['Couleur principale:Rouge', 'PD Red'],
     ['Colour options:Red', 'PD Red'],
     ['Colour name:Red', 'PD Red'],
-    ['Text colour:Red', '? LID (Text colour:Red) null'],
-    ['Add personalization:No thanks', 'PD null'],
+    ['Text colour:Red', '? LID | Text colour=Red'],
+    ['Colour:Red,Add personalization:No thanks', 'PD Red'],
     ['Colour:Galaxy Black', 'PD Galaxy Black'],
     ['Colour:Ocean', 'PD Ocean'],
-    ['Size:100-150 mm', '? LID (Size:100-150 mm) null'],
-    ['Keyring:Silver', '? LID (Keyring:Silver) null'],
-    ['Size:1,5 cm,Colour:Red', '? LID (Size:1,5 cm) Red'],
+    ['Size:100-150 mm', '? LID | Size=100-150 mm'],
+    ['Keyring:Silver', '? LID | Keyring=Silver'],
+    ['Size:1,5 cm,Colour:Red', '? LID | Size=1,5 cm | Colour=Red'],
   ])("reads Etsy's %s", (Variations, expected) => {
     const shop = newShop().do(spool('G', {}, { colour: 'Galaxy Black' }), {
       type: 'product.edit',
@@ -263,11 +277,13 @@ describe('what was ordered', () => {
     expect(asked(shop)).toEqual([expected]);
   });
 
-  it.each(['Personnalisation', 'Name on tag'])('drops the text of the option %s', (name) => {
+  it.each(['Personnalisation', 'Name on tag'])('keeps the text of the option %s', (name) => {
     const shop = newShop();
-    run(shop, etsyCsv({ Variations: `${name}:Secret` }));
-    expect(asked(shop)).toEqual([expect.stringContaining('personalised')]);
-    expect([...exportShop(shop)].join('')).not.toMatch(PRIVATE);
+    run(shop, etsyCsv({ Variations: `${name}:Jo` }));
+    expect(shop.order('O-0001').lines.map(({ line }) => line.values)).toMatchObject([
+      [{ option: name, value: 'Jo' }],
+    ]);
+    expect(shop.openJobs()).toEqual([]);
   });
 
   it.each([
@@ -296,15 +312,18 @@ describe('what was ordered', () => {
       { fileId: BOX, colour: 'Black', quantity: 1 },
     ];
     const shop = newShop().do(product({ id: 'B', sku: 'BOX-L', parts }));
-    run(shop, shopifyCsv({ 'Lineitem name': 'Box - Large / Red', 'Lineitem sku': 'BOX-L' }));
+    run(shop, shopifyCsv({ 'Lineitem name': 'Box - Red', 'Lineitem sku': 'BOX-L' }));
     expect(shop.openJobs().map(({ colour }) => colour)).toEqual(['Red', 'Black']);
   });
 
   it('remembers the colour that a person gave for a variant', () => {
     const shop = newShop();
-    const sku = 'LID (Sunset)';
     run(shop, shopifyCsv({ 'Lineitem name': 'Lid - Sunset' }));
-    shop.do({ type: 'product.edit', id: 'PD', aliases: [sku], aliasColours: [{ sku, colour: 'Orange' }] });
+    shop.do({
+      type: 'product.answer',
+      id: 'PD',
+      options: [{ name: 'Option 1', kind: 'colour', values: [{ value: 'Sunset', colour: 'Orange' }] }],
+    });
     run(shop, shopifyCsv({ Name: '#2', 'Lineitem name': 'Lid - Sunset' }));
     expect(shop.openJobs().map(({ colour }) => colour)).toEqual(['Orange', 'Orange']);
   });
@@ -313,7 +332,7 @@ describe('what was ordered', () => {
     const shop = newShop();
     const row = (title: string) => ({ SKU: '', 'Listing ID': '7', 'Item Name': title, 'Order ID': title });
     run(shop, etsyCsv(row('Clip'), row('Cable clip')));
-    expect(asked(shop)).toEqual(['? etsy:7 null', '? etsy:7 null']);
+    expect(asked(shop)).toEqual(['? etsy:7', '? etsy:7']);
   });
 });
 
@@ -337,14 +356,14 @@ describe('WooCommerce', () => {
     );
     expect(plan).toMatchObject({ preset: 'woocommerce', errors: [], warnings: { length: 8 } });
     expect(ordersOf(shop)).toEqual([['woocommerce:1', 'Ada Lovelace', '3 LID 450']]);
-    expect(shop.order('O-0001').lines[0]?.line).toMatchObject({ name: 'Lid - Red', colour: 'Red' });
+    expect(shop.order('O-0001').lines[0]?.line).toMatchObject({ name: 'Lid', colour: 'Red' });
   });
 
-  it("holds a line with the buyer's text, and drops the text", () => {
+  it("holds a line with the buyer's text, and keeps the text without its price", () => {
     const shop = newShop();
-    run(shop, csv('1,Processing,Ada,Lovelace,1,LID,Lid,Colour: Red | Your text: Secret,1,1,4.5'));
-    expect(shop.order('O-0001').unknownSkus).toEqual([expect.stringContaining('personalised')]);
-    expect([...exportShop(shop)].join('')).not.toMatch(PRIVATE);
+    run(shop, csv('1,Processing,Ada,Lovelace,1,LID,Lid,Colour: Red | Your text: Jo (+ $2.00),1,1,4.5'));
+    expect(shop.order('O-0001').lines[0]?.line.values[1]).toEqual({ option: 'Your text', value: 'Jo' });
+    expect(shop.openJobs()).toEqual([]);
   });
 });
 
@@ -376,8 +395,8 @@ describe('personal details', () => {
     shopifyCsv({ Notes: 'Leave it at 1 Secret Lane' }, { Name: '#2', 'Billing Name': 'secret@example.com' }),
     shopifyCsv({ 'Lineitem quantity': '1 Secret Lane' }, { 'Lineitem price': '+44 5550142 99' }),
     etsyCsv(
-      { Variations: 'Size:S,Personalization:Rex,\n1 Secret Lane' },
-      { Variations: 'Tag text:Rex 5550142' },
+      { Variations: 'Size:S,Gift message:Rex,\n1 Secret Lane' },
+      { Variations: 'Phone number:5550142,Recipient:secret@example.com' },
     ),
     'Order,SKU,Qty,Address,E-Mail,Telefon,Deliver to\n1,LID,1,Secret,secret@a.de,5550142,Secret Lane\n',
   ])('keeps them out of the plan and the shop: file %#', (csv) => {

@@ -4,23 +4,17 @@
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
-import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { findByExternalId, shopsExternalId } from '../../domain/orders/lookup.ts';
+import { findByExternalId, isIgnored, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
-import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive, isOrdered } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { toOrderLine } from '../../domain/stores/lines.ts';
-import {
-  customerName,
-  parseOptions,
-  parseValues,
-  splitName,
-  withoutBuyersText,
-} from '../../domain/stores/options.ts';
-import type { StoreLine } from '../../domain/stores/schema.ts';
+import { customerName } from '../../domain/stores/customer.ts';
+import { configure, optionContext } from '../../domain/orders/configure.ts';
+import { bySku } from '../../domain/state/keys.ts';
+import { dueAfter, toStoreLine } from './lines.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
@@ -83,38 +77,13 @@ const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = {
   externalId: 'order',
   name: 'item',
   colour: 'lineColour',
+  values: 'variations',
 };
 
 /** Takes each of `OTHER_INPUTS` from the first of an order's rows that has a value. */
 function otherInputsOf(rows: readonly Fields[]): Fields {
   const firstValue = (field: string) => rows.find((row) => (row[field] ?? '') !== '')?.[field];
   return Object.fromEntries(OTHER_INPUTS.map(({ field }) => [field, firstValue(field)]));
-}
-
-/** @param row has a SKU or an item name */
-function toStoreLine(row: OrderRow, position: number, preset: OrderPreset | undefined): StoreLine {
-  const { item = '', variations } = row;
-  const split = splitName(preset === undefined ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2') : item);
-  // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
-  const hasVariant =
-    preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
-  const named = hasVariant ? split : { title: item, variant: '' };
-  const { options, personalised } =
-    variations === undefined
-      ? { options: parseValues(named.variant), personalised: false }
-      : withoutBuyersText(parseOptions(variations));
-  const endsInOptions = options.some(({ value }) => named.variant.includes(value));
-  return {
-    key: String(position),
-    sku: row.sku ?? null,
-    listing: row.listing === undefined ? null : `${preset ?? 'listing'}:${row.listing}`,
-    title: endsInOptions ? named.title : item,
-    options,
-    personalised: personalised || row.personalised === true,
-    quantity: row.quantity ?? 0,
-    shipped: 0,
-    priceCents: row.priceCents ?? null,
-  };
 }
 
 class OrderPlanner {
@@ -143,10 +112,14 @@ class OrderPlanner {
 
   plan(order: FileOrder): void {
     const { number, rows } = order;
-    const reasonOf = skipReasons(
+    const draft = new Draft(this.#dryRun.shop);
+    const byStatus = skipReasons(
       rows.map(({ given }) => given),
       this.#preset,
     );
+    const reasonOf = (row: OrderRow): SkipReason | null =>
+      byStatus(row) ??
+      (isIgnored(draft, toOrderLine(draft, toStoreLine(row, this.#preset)).sku) ? 'ignored' : null);
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const existing = this.#find(order);
     if (existing !== undefined) this.#followRefund(order, existing);
@@ -236,10 +209,11 @@ class OrderPlanner {
       type: 'order.create',
       externalId,
       customer: this.#customerOf(order),
-      dueAt: firstOf(values, 'dueAt'),
+      dueAt:
+        firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(firstOf(values, 'placedAt'), settingsOf(shop))),
       note: firstOf(values, 'note'),
-      lines: wanted.map(({ given }, n) => ({
-        ...toOrderLine(new Draft(shop), toStoreLine(given, n, this.#preset), externalId),
+      lines: wanted.map(({ given }) => ({
+        ...toOrderLine(new Draft(shop), toStoreLine(given, this.#preset)),
         ...(given.lineColour !== undefined && { colour: given.lineColour }),
       })),
     });
@@ -252,9 +226,10 @@ class OrderPlanner {
     for (const [n, line] of shop.orders.get(result.id)?.lines.entries() ?? []) {
       const row = wanted[n];
       if (row === undefined || !hasUnknownSku(line)) continue;
-      if (isPersonalisedSku(line.sku))
-        this.#warn(row, null, fileMessage('personalised', { number: order.number }));
-      else this.#warnOnce(row, null, fileMessage('unknownSku', { sku: line.sku }));
+      const [product] = new Draft(shop).find('products', bySku(line.sku));
+      if (product === undefined) this.#warnOnce(row, null, fileMessage('unknownSku', { sku: line.sku }));
+      else if (configure(optionContext(shop), product, line).unknown.length > 0)
+        this.#warnOnce(row, null, fileMessage('unknownValue', { name: product.name }));
     }
   }
 

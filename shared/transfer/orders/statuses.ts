@@ -24,7 +24,7 @@ export function skipReasons(
   const paymentOf = (row: OrderRow) => [row.payment ?? payment].find((value) => value !== 'shipped');
   return (row) => {
     const statuses = [row.status ?? status, row.lineStatus, paymentOf(row)];
-    const applies: Record<SkipReason, boolean> = {
+    const applies: Record<Exclude<SkipReason, 'ignored'>, boolean> = {
       cancelled: isCancelled,
       refunded: preset === 'woocommerce' && row.quantity === 0,
       shipped: row.shipped === true,

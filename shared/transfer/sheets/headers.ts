@@ -64,7 +64,10 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   refundedCents:
     'refunded amount, refund amount, amount refunded, total refunded, refund, erstattung, erstattet',
   feeCents: 'fees, fee, gebühren',
-  personalised: 'personalization, personalisierung',
+  lineMaterial: 'item material, filament type, filament, werkstoff',
+  size: 'item size, größe, groesse',
+  finish: 'style, ausführung',
+  personalised: 'personalization, personalisierung, custom text, engraving, gravur, wunschtext, text',
   cancelled: 'canceled at, cancelled at',
   shipped: 'shipped at, shipped on, versanddatum',
   status: 'order status, bestellstatus',

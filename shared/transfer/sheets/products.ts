@@ -8,12 +8,17 @@ import { bySku } from '../../domain/state/keys.ts';
 import { productFields } from '../../domain/orders/schema.ts';
 import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
+import { readOptions, withAliases, writeOptions } from './product-options.ts';
+import { type OptionInput, toOption } from '../../domain/orders/option-input.ts';
 import { planEdit } from './plan-edit.ts';
 import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
 /** `name` is the name or id of a part, or else of a library file. With a plate, it is always a file's. */
 type PartCell = Omit<Product['parts'][number], 'part' | 'fileId'> & Readonly<{ name: string }>;
-type ProductRow = Partial<Omit<Product, 'parts'> & Readonly<{ parts: readonly PartCell[] }>>;
+type ProductRow = Partial<
+  Omit<Product, 'parts' | 'options'> &
+    Readonly<{ parts: readonly PartCell[]; options: readonly OptionInput[] }>
+>;
 
 const whole = amount('whole');
 
@@ -98,7 +103,7 @@ const hasParts = (shop: State, { parts }: Product, cells: readonly PartCell[]) =
   });
 
 function plan(given: ProductRow, shop: State): RowPlan {
-  const { parts: cells = [], ...fields } = given;
+  const { parts: cells = [], options, ...fields } = given;
   const product = shop.products.get(given.id);
   const isKept = product !== undefined && (cells.length === 0 || hasParts(shop, product, cells));
   const { parts, issues } = resolveParts(shop, isKept ? [] : cells);
@@ -106,14 +111,24 @@ function plan(given: ProductRow, shop: State): RowPlan {
   if (product === undefined)
     return {
       issues,
-      create: { ...fields, name: given.name ?? given.sku, parts, type: 'product.create' },
+      create: { ...fields, name: given.name ?? given.sku, parts, options, type: 'product.create' },
       after: () => [],
     };
   const edit = planEdit('product.edit', fields, product);
+  const hasOptions =
+    options === undefined || writeOptions(options.map(toOption)) === writeOptions(product.options);
+  // Positions in the cell of options refer to that of parts, so the two go together.
+  const contents = {
+    ...(!isKept && { parts }),
+    ...(options && !(isKept && hasOptions) && { options: withAliases(options, product.options) }),
+  };
   return {
     issues: [...issues, ...edit.issues],
     create: null,
-    after: (id) => [...edit.commands, ...(isKept ? [] : [{ type: 'product.edit', id, parts } as const])],
+    after: (id) => [
+      ...edit.commands,
+      ...(isKept && hasOptions ? [] : [{ type: 'product.edit', id, ...contents } as const]),
+    ],
   };
 }
 
@@ -128,6 +143,14 @@ export const productSheet: Sheet = {
       computed: false,
       read: partsCodec.read,
       write: ({ parts = [] }: ProductRow) => partsCodec.write(parts),
+    },
+    {
+      field: 'options',
+      header: 'Options',
+      aliases: [],
+      computed: false,
+      read: readOptions,
+      write: ({ options = [] }: Partial<Product>) => writeOptions(options),
     },
   ],
   requiredColumns: [

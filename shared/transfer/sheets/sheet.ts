@@ -61,6 +61,8 @@ export type TableLayout = Readonly<{
   isSuggestedBy?: (headers: ReadonlyMap<string | undefined, string>) => boolean;
   /** Discards the columns that `isPersonalColumn` names, even if they are mapped, and gives no examples of the others. */
   hasPersonalData?: boolean;
+  /** Columns that other tables have too, and that so say nothing about what a file is. */
+  incidentalColumns?: readonly string[];
   /** The one field that may read such a column, because it keeps only a yes or no. */
   flagField?: string;
 }>;

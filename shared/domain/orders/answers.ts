@@ -1,0 +1,129 @@
+/** The command that answers the questions of `questions.ts` about one product. */
+import { z } from 'zod';
+import { distinct, distinctBy } from '../../lib/arrays.ts';
+import { omitUndefined } from '../fields.ts';
+import { ById, command, notFound, refuse, retired } from '../handler.ts';
+import type { Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { bySku } from '../state/keys.ts';
+import { resolveChoice } from './choices.ts';
+import { MAIN_COLOUR, optionsOf } from './configure.ts';
+import { OptionInput, OptionName, OptionValueInput, toOption, toValue } from './option-input.ts';
+import { isCalled, isSpelt } from './option-names.ts';
+import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionValue, type ProductOption } from './option-schema.ts';
+import { type Answered, withValueParts } from './option-parts.ts';
+import { ProductPart, saveProduct } from './product-handlers.ts';
+import { MAX_PRODUCT_PARTS, type Product, Sku, skusOf } from './schema.ts';
+
+const ValueAnswer = OptionValueInput.omit({ aliases: true }).extend({
+  sameAs: OptionValueInput.shape.value
+    .optional()
+    .meta({ description: 'The value that it is another spelling of.' }),
+  parts: z.array(ProductPart).max(MAX_PRODUCT_PARTS).optional().meta({
+    description:
+      'All that one product takes with this value, except what other options choose. By default, the parts that no option chooses.',
+  }),
+});
+type ValueAnswer = z.output<typeof ValueAnswer>;
+
+const OptionAnswer = OptionInput.omit({ aliases: true }).extend({
+  sameAs: OptionName.optional().meta({ description: 'The option that it is another name for.' }),
+  kind: OptionInput.shape.kind.optional().meta({ description: 'Required for a new option.' }),
+  values: z.array(ValueAnswer).max(MAX_OPTION_VALUES).default([]),
+});
+type OptionAnswer = z.output<typeof OptionAnswer>;
+
+type Parts = Product['parts'];
+
+const noSuchOption = (name: string): Refusal => ({ code: 'noSuchOption', params: { name } });
+const replaced = <T>(items: readonly T[], old: T | undefined, item: T) =>
+  old !== undefined && items.includes(old)
+    ? items.map((one) => (one === old ? item : one))
+    : [...items, item];
+
+function answerValue(
+  draft: Draft,
+  state: Answered,
+  answer: ValueAnswer,
+  elsewhere: readonly number[],
+): Answered | Refusal {
+  const { sameAs, parts, ...fields } = answer;
+  const { option } = state;
+  const old = option.values.find((one) => isSpelt(one, sameAs ?? fields.value));
+  if (old === undefined && sameAs !== undefined) return noSuchOption(sameAs);
+  const value: OptionValue = old
+    ? {
+        ...old,
+        ...omitUndefined(fields),
+        value: old.value,
+        aliases: isSpelt(old, fields.value) ? old.aliases : [...old.aliases, fields.value],
+        skus: distinct([...old.skus, ...(fields.skus ?? [])]),
+      }
+    : toValue(option.kind, fields);
+  const next = { ...state, option: { ...option, values: replaced(option.values, old, value) } };
+  if (parts === undefined || option.kind !== 'parts') return next;
+  const wanted: Parts[number][] = [];
+  for (const part of parts) {
+    const resolved = resolveChoice(draft, part);
+    if ('code' in resolved) return resolved;
+    wanted.push({ ...resolved.choice, quantity: part.quantity });
+  }
+  return withValueParts(next, value, wanted, elsewhere);
+}
+
+function answerOption(draft: Draft, product: Product, answer: OptionAnswer): Product | Refusal {
+  const { sameAs, values, name, ...fields } = answer;
+  const isMeant = (one: ProductOption) => isCalled(one, sameAs ?? name);
+  const stored = product.options.find(isMeant);
+  const old = stored ?? [...optionsOf(product), ...(fields.kind ? [] : [MAIN_COLOUR])].find(isMeant);
+  const kind = fields.kind ?? old?.kind;
+  if (kind === undefined || (old === undefined && sameAs !== undefined)) return noSuchOption(sameAs ?? name);
+  // The values that `colours` stands for stay there, unless one gets another spelling.
+  const isKept = (one: OptionValue) => values.some((given) => isSpelt(one, given.sameAs ?? given.value));
+  const implied = optionsOf(product).find(isMeant)?.values.filter(isKept) ?? [];
+  const option = old
+    ? {
+        ...old,
+        ...omitUndefined(fields),
+        aliases: isCalled(old, name) ? old.aliases : [...old.aliases, name],
+        values: distinct([...(stored?.values ?? []), ...implied]),
+      }
+    : toOption({ ...fields, name, kind });
+  if (option.parts.some((position) => position >= product.parts.length))
+    return { code: 'optionParts', params: { name } };
+  const elsewhere = product.options.flatMap((one) =>
+    one !== stored && one.kind === 'parts' ? one.parts : [],
+  );
+  let state: Answered = { parts: product.parts, option };
+  for (const value of values) {
+    const next = answerValue(draft, state, value, elsewhere);
+    if ('code' in next) return next;
+    state = next;
+  }
+  return { ...product, parts: state.parts, options: replaced(product.options, stored, state.option) };
+}
+
+export const answerProduct = command(
+  {
+    permission: 'jobs.manage',
+    summary:
+      'Say what SKUs, options and values in orders mean for a product. The lines that waited for that are queued.',
+  },
+  ById.extend({
+    skus: z.array(Sku).max(100).default([]).meta({ description: 'Further SKUs that mean it.' }),
+    options: z.array(OptionAnswer).max(MAX_OPTIONS).default([]),
+  }),
+  (draft, { id, skus, options }, meta) => {
+    let product = draft.get('products', id);
+    if (product === undefined) return notFound('products', id);
+    if (product.retired) return retired('products', id);
+    for (const answer of options) {
+      const answered: Product | Refusal = answerOption(draft, product, answer);
+      if ('code' in answered) return refuse(answered);
+      product = answered;
+    }
+    const known = new Set(skusOf(product).map(bySku));
+    const added = distinctBy(skus, bySku).filter((sku) => !known.has(bySku(sku)));
+    return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added] }, meta);
+  },
+);

@@ -1,0 +1,262 @@
+/** Works out what a product prints with the values of a line, or what a person must say first. */
+import { distinct } from '../../lib/arrays.ts';
+import { isPlainColour, materialFamily, normalizeColour } from '../filaments/matching.ts';
+import type { Filament } from '../filaments/schema.ts';
+import type { Shop } from '../model.ts';
+import { type Library, libraryOf } from '../parts/plates.ts';
+import { type Colours, coloursOf } from '../parts/schema.ts';
+import { settingsOf } from '../settings/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { sameText } from '../text.ts';
+import { wantedBy } from './colours.ts';
+import { inChosenColours, isVariantIn } from './option-colours.ts';
+import {
+  isCalled,
+  isColourName,
+  isMaterialName,
+  isPersonalisation,
+  isSpelt,
+  nameAt,
+  nameKey,
+  valueKey,
+} from './option-names.ts';
+import {
+  type Choice,
+  type LineValue,
+  type OptionValue,
+  type OrderedValue,
+  PLAIN_OPTION,
+  PLAIN_VALUE,
+  type ProductOption,
+} from './option-schema.ts';
+import type { Product } from './schema.ts';
+
+/** What the shop knows beyond the product. */
+export type OptionContext = Library &
+  Readonly<{
+    /** The colour that a value names, as the shop spells it. */
+    colourNamed: (value: string) => string | undefined;
+    ignoredOptions: readonly string[];
+  }>;
+
+function contextFor(
+  library: Library,
+  filaments: () => Iterable<Filament>,
+  ignoredOptions: readonly string[],
+) {
+  let colours: ReadonlySet<string> | undefined;
+  const colourNamed = (value: string) => {
+    const name = value.replace(/\s+/g, ' ').trim();
+    if (name === '' || name.length > 80) return undefined;
+    if (isPlainColour(name)) return name;
+    colours ??= new Set(Array.from(filaments(), ({ colour }) => normalizeColour(colour)));
+    return colours.has(normalizeColour(name)) ? name : undefined;
+  };
+  return { parts: library.parts, files: library.files, colourNamed, ignoredOptions };
+}
+
+export const optionContext = (
+  shop: Pick<Shop, 'parts' | 'files' | 'filaments' | 'settings'>,
+): OptionContext => contextFor(shop, () => shop.filaments.values(), settingsOf(shop).ignoredOptions);
+
+export const optionContextIn = (draft: Draft): OptionContext =>
+  contextFor(libraryOf(draft), () => draft.all('filaments'), draft.settings.ignoredOptions);
+
+export type Configurable = Pick<Product, 'parts' | 'colours' | 'options'>;
+
+/** What a line says. Its `colours` count for more than its values, and its `sku` may stand for some. */
+export type Ordered = Readonly<{
+  values: readonly OrderedValue[];
+  sku?: string | null;
+  colour?: string | null;
+  colours?: Colours;
+}>;
+
+/** Something that nobody has explained. An empty `value` means that the line has none, although it needs one. */
+export type Unknown =
+  | Readonly<{ type: 'option'; option: string; value: string }>
+  | Readonly<{ type: 'value'; option: ProductOption; value: string }>
+  | Readonly<{ type: 'combination' }>;
+
+export type ChosenPart = Product['parts'][number] &
+  Readonly<{
+    /** In the product's `parts`. */
+    position: number;
+    /** The buyer's text that goes on it, under the product's name for the option. */
+    texts: readonly OrderedValue[];
+    /** For its template: the texts and choices whose option has a `parameter`. */
+    parameters: readonly Readonly<{ name: string; value: string }>[];
+  }>;
+
+export type Configuration = Readonly<{
+  /** Empty once the line can be made. */
+  unknown: readonly Unknown[];
+  /** For one unit of the line. Empty while anything is unknown. */
+  parts: readonly ChosenPart[];
+  /** The line's values, with the buyer's text marked. */
+  values: readonly LineValue[];
+  /** The colours of the whole product, main one first. */
+  colours: Colours;
+}>;
+
+export const isMainColour = ({ kind, parts, filament }: ProductOption): boolean =>
+  kind === 'colour' && parts.length === 0 && filament === 0;
+
+const colourValue = (colour: string): OptionValue => ({ ...PLAIN_VALUE, value: colour, colour });
+
+/** A product's options, including the one that its `colours` stand for. */
+export function optionsOf({
+  options,
+  colours,
+}: Pick<Product, 'options' | 'colours'>): readonly ProductOption[] {
+  if (colours.length === 0) return options;
+  const main = options.find(isMainColour) ?? MAIN_COLOUR;
+  const added = colours.filter((colour) => !main.values.some((entry) => isSpelt(entry, colour)));
+  const merged = { ...main, values: [...main.values, ...added.map(colourValue)] };
+  return main === MAIN_COLOUR ? [merged, ...options] : options.map((one) => (one === main ? merged : one));
+}
+
+/** The options that every product has, unless it has its own of that kind. */
+export const MAIN_COLOUR: ProductOption = { ...PLAIN_OPTION, name: 'Colour', kind: 'colour' };
+const PERSONALISATION: ProductOption = { ...PLAIN_OPTION, name: 'Personalisation', kind: 'text' };
+const NOTHING: ProductOption = { ...PLAIN_OPTION, name: '', kind: 'nothing' };
+
+function listed({ kind, values }: ProductOption, value: string): OptionValue | undefined {
+  const isSameColour = (entry: OptionValue) =>
+    kind === 'colour' && value !== '' && normalizeColour(entry.value) === normalizeColour(value);
+  return values.find((entry) => isSpelt(entry, value)) ?? values.find(isSameColour);
+}
+
+const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
+
+/** Finds the option that each value is for. Their order counts only once a person has said so. */
+function assign(context: OptionContext, product: Configurable, values: readonly OrderedValue[]) {
+  const options = optionsOf(product);
+  const found = new Map<OrderedValue, ProductOption>();
+  const isFree = (option: ProductOption) => ![...found.values()].includes(option);
+  const ofKind = (kind: ProductOption['kind'], fallback: ProductOption) =>
+    options.some((one) => one.kind === kind) ? options.filter((one) => one.kind === kind) : [fallback];
+  const isColour = (one: OrderedValue) =>
+    one.option === '' ? context.colourNamed(one.value) !== undefined : isColourName(one.option);
+  const rules: ((one: OrderedValue, position: number) => ProductOption | undefined | false)[] = [
+    ({ option }) => option !== '' && options.find((one) => isCalled(one, option)),
+    ({ option }) => context.ignoredOptions.map(nameKey).includes(nameKey(option)) && NOTHING,
+    ({ option, value }) => option === '' && only(options.filter((one) => listed(one, value) !== undefined)),
+    ({ option }, position) => option === '' && options.find((one) => isCalled(one, nameAt(position))),
+    ({ option }) => isPersonalisation(option) && (only(ofKind('text', PERSONALISATION)) ?? PERSONALISATION),
+    // Only a person can say which of two colours goes where.
+    (one) =>
+      one === only(values.filter((other) => !found.has(other) && isColour(other))) &&
+      only(ofKind('colour', MAIN_COLOUR)),
+    ({ option, value }) =>
+      isMaterialName(option) &&
+      (only(options.filter(({ kind }) => kind === 'material')) ??
+        (isMadeOf(context, product, value) && NOTHING)),
+  ];
+  for (const rule of rules)
+    for (const [position, one] of values.entries()) {
+      const option = found.has(one) ? undefined : rule(one, position);
+      // A store lists each ticked box of a field by itself, under the same name.
+      if (option && (isFree(option) || option.kind === 'nothing' || isCalled(option, one.option)))
+        found.set(one, option);
+    }
+  return { options, found };
+}
+
+/** Whether a value names just the material that all the parts are in anyway. */
+const isMadeOf = (library: Library, { parts }: Configurable, value: string) =>
+  parts.every((part) => {
+    const material = wantedBy(library, part, false)[0]?.material ?? null;
+    return material !== null && [material, materialFamily(material)].some((one) => sameText(one, value));
+  });
+
+function meaningOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
+  const entry = listed(option, value);
+  if (entry !== undefined || option.kind !== 'colour') return entry;
+  const own = product.parts
+    .flatMap((part) => wantedBy(context, part, false).flatMap(({ colour }) => colour ?? []))
+    .find((colour) => normalizeColour(colour) === normalizeColour(value));
+  const colour = context.colourNamed(value) ?? own;
+  if (colour && option === MAIN_COLOUR && isVariantIn(product.parts, colour))
+    return { ...PLAIN_VALUE, value };
+  return colour === undefined ? undefined : colourValue(colour);
+}
+
+/** Whether leaving the option out would be a guess. */
+function needsValue(option: ProductOption, colours: Colours): boolean {
+  const { kind, parts, values, parameter, filament } = option;
+  if (kind === 'text' || kind === 'nothing') return false;
+  if (kind === 'parts') return parts.length > 0 || parameter !== null;
+  if (kind === 'quantity') return values.some(({ quantity }) => quantity > 1);
+  if (kind === 'colour' && (colours[filament] ?? null) !== null) return false;
+  return distinct(values.map((entry) => entry[kind])).length > 1;
+}
+
+export function configure(context: OptionContext, product: Configurable, ordered: Ordered): Configuration {
+  const { options, found } = assign(context, product, ordered.values);
+  const own = coloursOf(ordered);
+  const unknown: Unknown[] = [];
+  const choices: Choice[] = [];
+  const values = ordered.values.map((one, position): LineValue => {
+    const { value } = one;
+    const option = found.get(one);
+    if (option === undefined) unknown.push({ type: 'option', option: one.option || nameAt(position), value });
+    else if (option.kind === 'text') choices.push({ option, entry: { ...PLAIN_VALUE, value } });
+    else if (option.kind !== 'nothing') {
+      const entry = meaningOf(context, product, option, value);
+      if (entry === undefined) unknown.push({ type: 'value', option, value });
+      else choices.push({ option, entry });
+    }
+    return { option: one.option, value, ...(option?.kind === 'text' && { isText: true }) };
+  });
+  // An unknown option may turn out to be one that seems to be left out.
+  const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
+  for (const option of options.filter((one) => !given.has(one))) {
+    const sku = valueKey(ordered.sku ?? '');
+    const entry = option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, '');
+    if (entry !== undefined) choices.push({ option, entry });
+    else if (needsValue(option, own)) unknown.push({ type: 'value', option, value: '' });
+  }
+  if (unknown.length === 0 && !isPossible(product, choices)) unknown.push({ type: 'combination' });
+  if (unknown.length > 0) return { unknown, parts: [], values, colours: own };
+  return { unknown, values, ...inChosenColours(context, partsFor(product, choices), choices, own) };
+}
+
+const ofKind = (choices: readonly Choice[], kind: ProductOption['kind']) =>
+  choices.filter(({ option }) => option.kind === kind);
+
+function isMade(choices: readonly Choice[], position: number): boolean {
+  const deciding = ofKind(choices, 'parts').filter(({ option }) => option.parts.includes(position));
+  const wanting = deciding.filter(({ entry }) => entry.parts.includes(position));
+  return deciding.every(({ option }) => wanting.some((one) => one.option === option));
+}
+
+/** False if the values contradict each other, or if one asks for parts of which the others leave none. */
+function isPossible({ parts }: Configurable, choices: readonly Choice[]): boolean {
+  const single = choices.filter(({ option }) => !['parts', 'text'].includes(option.kind));
+  const isClear = ({ option, entry }: Choice) =>
+    single.every((one) => one.option !== option || one.entry.value === entry.value);
+  const hasParts = ({ entry }: Choice) =>
+    entry.parts.length === 0 ||
+    entry.parts.some((position) => position < parts.length && isMade(choices, position));
+  return single.every(isClear) && ofKind(choices, 'parts').every(hasParts);
+}
+
+function partsFor({ parts }: Configurable, choices: readonly Choice[]): ChosenPart[] {
+  const packs = new Map(ofKind(choices, 'quantity').map(({ option, entry }) => [option, entry.quantity]));
+  const factor = [...packs.values()].reduce((product, quantity) => product * quantity, 1);
+  return parts.flatMap((part, position) => {
+    if (!isMade(choices, position)) return [];
+    const own = choices.filter(({ option }) => option.parts.length === 0 || option.parts.includes(position));
+    return {
+      ...part,
+      position,
+      quantity: part.quantity * factor,
+      material: ofKind(own, 'material').at(-1)?.entry.material ?? part.material,
+      texts: ofKind(own, 'text').map(({ option, entry }) => ({ option: option.name, value: entry.value })),
+      parameters: own.flatMap(({ option: { parameter: name }, entry }) =>
+        name === null ? [] : { name, value: entry.argument ?? entry.value },
+      ),
+    };
+  });
+}

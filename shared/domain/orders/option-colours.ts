@@ -1,0 +1,43 @@
+/** Gives a product's parts the colours that its options choose. */
+import { colourMatches } from '../filaments/matching.ts';
+import type { Library } from '../parts/plates.ts';
+import { type Colours, coloursOf, type PartChoice } from '../parts/schema.ts';
+import { inColours, splitFor, withColours } from './colours.ts';
+import type { Choice } from './option-schema.ts';
+
+const at = (filament: number, colour: string): Colours => [...Array<null>(filament).fill(null), colour];
+
+const overlay = (below: Colours, above: Colours): Colours =>
+  Array.from({ length: Math.max(below.length, above.length) }, (_, n) => above[n] ?? below[n] ?? null);
+
+/** Whether the parts are the variant in this colour. Giving it to them would only recolour those that go with it. */
+export const isVariantIn = (parts: readonly PartChoice[], wanted: string): boolean =>
+  parts.every(({ colour }) => colour !== null) &&
+  parts.flatMap(coloursOf).some((colour) => colour !== null && colourMatches(wanted, { colour, hex: null }));
+
+/**
+ * @param own the line's colours, which count for more than those of options for the whole product
+ * @returns the parts, and the colours of the whole product
+ */
+export function inChosenColours<T extends PartChoice & Readonly<{ position: number }>>(
+  library: Library,
+  parts: readonly T[],
+  choices: readonly Choice[],
+  own: Colours,
+): Readonly<{ parts: T[]; colours: Colours }> {
+  const chosen = choices.flatMap(({ option, entry: { colour } }) =>
+    option.kind === 'colour' && colour !== null
+      ? { positions: option.parts, colours: at(option.filament, colour) }
+      : [],
+  );
+  const whole = chosen.filter(({ positions }) => positions.length === 0).map((one) => one.colours);
+  const colours = [...whole, own].map((one) => splitFor(library, parts, one)).reduce(overlay);
+  return {
+    colours,
+    parts: inColours(library, parts, colours).map((part) =>
+      chosen
+        .filter(({ positions }) => positions.includes(part.position))
+        .reduce((one, choice) => withColours(one, splitFor(library, [one], choice.colours)), part),
+    ),
+  };
+}

@@ -1,0 +1,94 @@
+/** Turns the options of a command into a product's. */
+import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
+import { MaterialName } from '../filaments/schema.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
+import { Count } from '../quantities.ts';
+import { line, requiredLine } from '../text.ts';
+import { nameKey, valueKey } from './option-names.ts';
+import {
+  MAX_OPTION_NAME,
+  MAX_OPTION_VALUES,
+  MAX_OPTIONS,
+  OPTION_KINDS,
+  type OptionKind,
+  OptionValue,
+  PLAIN_OPTION,
+  PLAIN_VALUE,
+  ProductOption,
+} from './option-schema.ts';
+import { Colour, MAX_PRODUCT_PARTS, PartsPerProduct, Sku } from './schema.ts';
+import { omitUndefined } from '../fields.ts';
+
+export const OptionName = requiredLine(MAX_OPTION_NAME);
+const upTo = <S extends z.ZodType>(item: S, max: number) => z.array(item).max(max, `must be at most ${max}`);
+const Positions = upTo(Count, MAX_PRODUCT_PARTS);
+
+/** An optional input with the description of the stored field. */
+const like = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
+  schema.optional().meta({ description });
+
+const value = OptionValue.shape;
+export const OptionValueInput = z.object({
+  value: line(MAX_OPTION_NAME).meta({ description: value.value.description }),
+  aliases: like(value.aliases, upTo(line(MAX_OPTION_NAME), MAX_OPTION_VALUES)),
+  skus: like(value.skus, upTo(Sku, MAX_OPTION_VALUES)),
+  colour: Colour.nullish().meta({ description: "By default, the value itself. Null for the parts' own." }),
+  material: MaterialName.nullish().meta({
+    description: "By default, the value itself. Null for the parts' own.",
+  }),
+  parts: like(value.parts, Positions),
+  quantity: like(value.quantity, PartsPerProduct),
+  argument: like(value.argument, line(MAX_OPTION_NAME).nullable()),
+});
+export type OptionValueInput = z.output<typeof OptionValueInput>;
+
+const isUnique = (keys: readonly (readonly string[])[]) => {
+  const all = keys.flatMap((own) => distinct(own));
+  return distinct(all).length === all.length;
+};
+
+const option = ProductOption.shape;
+export const OptionInput = z.object({
+  name: OptionName,
+  aliases: like(option.aliases, upTo(OptionName, MAX_OPTION_VALUES)),
+  kind: z.enum(OPTION_KINDS),
+  parts: like(option.parts, Positions),
+  filament: like(option.filament, Count.max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`)),
+  parameter: like(option.parameter, requiredLine(80).nullable()),
+  values: upTo(OptionValueInput, MAX_OPTION_VALUES)
+    .refine(
+      (values) => isUnique(values.map((one) => [one.value, ...(one.aliases ?? [])].map(valueKey))),
+      'must not repeat a value',
+    )
+    .optional(),
+});
+export type OptionInput = z.output<typeof OptionInput>;
+
+export const OptionsInput = upTo(OptionInput, MAX_OPTIONS).refine(
+  (options) => isUnique(options.map(({ name, aliases = [] }) => [name, ...aliases].map(nameKey))),
+  'must not repeat a name',
+);
+
+export function toValue(kind: OptionKind, given: OptionValueInput): OptionValue {
+  const itself = kind === 'colour' ? Colour : MaterialName;
+  const implied = (kind === 'colour' || kind === 'material') && {
+    [kind]: itself.safeParse(given.value).data ?? null,
+  };
+  return { ...PLAIN_VALUE, ...implied, ...omitUndefined(given), value: given.value };
+}
+
+/** An option that chooses between parts has at least those of its values. */
+export function toOption({ values: given = [], ...fields }: OptionInput): ProductOption {
+  const { name, kind, parts = [] } = fields;
+  const values = given.map((one) => toValue(kind, one));
+  const chosen = kind === 'parts' ? values.flatMap((one) => one.parts) : [];
+  return {
+    ...PLAIN_OPTION,
+    ...omitUndefined(fields),
+    name,
+    kind,
+    values,
+    parts: distinct([...parts, ...chosen]),
+  };
+}

@@ -1,0 +1,44 @@
+/** What the names of options say by themselves, and when two spellings are the same. */
+import { lowerCase } from '../letter-case.ts';
+import type { OptionValue, ProductOption } from './option-schema.ts';
+
+/** Equal for `Base colour`, `base-color` and WooCommerce's `pa_base_color`. */
+export const nameKey = (name: string): string =>
+  lowerCase(name)
+    .replace(/^(?:attribute_)?pa_/, '')
+    .replace(/[\s_-]+/g, ' ')
+    .replace(/colour/g, 'color')
+    .replace(/^ | ?[:?*]* ?$/g, '');
+
+/** Punctuation counts, since 1.5 is not 15. */
+export const valueKey = (value: string): string => lowerCase(value).replace(/\s+/g, ' ').trim();
+
+export const isCalled = (option: ProductOption, name: string): boolean =>
+  [option.name, ...option.aliases].map(nameKey).includes(nameKey(name));
+
+export const isSpelt = (entry: OptionValue, value: string): boolean =>
+  [entry.value, ...entry.aliases].map(valueKey).includes(valueKey(value));
+
+/** What an option goes by if the store gives only values, as Shopify's own files call it. */
+export const nameAt = (position: number): string => `Option ${position + 1}`;
+
+/** "Text colour" and "Secondary colour" are not among them, since they concern only some of the product. */
+const COLOUR =
+  /^(?:(?:primary|primär|main|filament|print|haupt|druck|(?:choose|select|pick)(?: an?| your)?) ?)?(?:colors?|farb(?:en?)?|couleur|colore|kleur)(?: ?(?:options?|choice|name|wählen|(?:aus)?wahl|principale?))?$/;
+
+/** Whether it can only mean the colour of the whole product. */
+export const isColourName = (name: string): boolean => COLOUR.test(nameKey(name));
+
+export const isMaterialName = (name: string): boolean =>
+  /^(?:material|filament|filament type|werkstoff|matière|matériau)$/.test(nameKey(name));
+
+/** Whether it is a store's own field for the buyer's text. */
+export const isPersonalisation = (name: string): boolean =>
+  /^(?:personn?ali[sz](?:ation|ierung|ación|atie)|personalizzazione)$/.test(nameKey(name));
+
+/** Whether the buyer probably types its value. */
+export const mayBeText = (name: string): boolean =>
+  !isColourName(name) &&
+  /personn?ali[sz]|engrav|gravur|monogram|initial|message|nachricht|(?:text|names?)(?:$| \d| (?:on|for|to|auf|für) )/.test(
+    nameKey(name),
+  );

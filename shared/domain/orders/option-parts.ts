@@ -1,0 +1,71 @@
+/** Keeps the positions by which options name their product's parts. */
+import { distinct } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
+import { isSamePlate } from '../parts/schema.ts';
+import type { OptionValue, ProductOption } from './option-schema.ts';
+import type { Product } from './schema.ts';
+
+type Parts = Product['parts'];
+export type Answered = Readonly<{ parts: Parts; option: ProductOption }>;
+
+const NO_PLATE = { fileId: null, plateIndex: null };
+const isSame = (a: Parts[number], b: Parts[number]) =>
+  (a.fileId === null || b.fileId === null || isSamePlate(a, b)) &&
+  isSameValue({ ...a, ...NO_PLATE }, { ...b, ...NO_PLATE });
+
+/**
+ * Makes a value print exactly these parts. Those that every value had so far stay with the others.
+ * @param elsewhere the positions that other options choose between
+ */
+export function withValueParts(
+  { parts: before, option }: Answered,
+  value: OptionValue,
+  wanted: Parts,
+  elsewhere: readonly number[],
+): Answered {
+  const parts = [...before];
+  const positions = wanted.map((one) => {
+    const position = parts.findIndex((part) => isSame(part, one));
+    return position < 0 ? parts.push(one) - 1 : position;
+  });
+  const common = [...before.keys()].filter((one) => !option.parts.includes(one) && !elsewhere.includes(one));
+  const dropped = common.filter((one) => !positions.includes(one));
+  const own = positions.filter((one) => option.parts.includes(one) || one >= before.length);
+  const values = option.values.map((one) => ({
+    ...one,
+    parts: one === value ? distinct(own) : [...one.parts, ...dropped],
+  }));
+  return { parts, option: { ...option, values, parts: distinct([...option.parts, ...dropped, ...own]) } };
+}
+
+/**
+ * Follows a product's parts to their new positions.
+ * @param positions for each old position, the new one or -1
+ */
+export function withMovedParts(
+  options: readonly ProductOption[],
+  positions: readonly number[],
+): ProductOption[] {
+  const move = (parts: readonly number[]) =>
+    distinct(parts.map((old) => positions[old] ?? -1)).filter((one) => one >= 0);
+  return options.map((one) => ({
+    ...one,
+    parts: move(one.parts),
+    values: one.values.map((entry) => ({ ...entry, parts: move(entry.parts) })),
+  }));
+}
+
+/** Where each of the parts is after an edit. One that was replaced by another is where that is. */
+export function positionsAfter(before: Parts, after: Parts): number[] {
+  const positions = before.map(() => -1);
+  const likenesses = [
+    (old: Parts[number], one: Parts[number]) => isSame(old, one),
+    (old: Parts[number], one: Parts[number]) => old.part === one.part,
+    (old: Parts[number], one: Parts[number]) => before.indexOf(old) === after.indexOf(one),
+  ];
+  for (const isLike of likenesses)
+    for (const [position, old] of before.entries())
+      if (positions[position] === -1)
+        positions[position] = after.findIndex((one, n) => !positions.includes(n) && isLike(old, one));
+  return positions;
+}

@@ -1,0 +1,106 @@
+/** A product's options, and the values that a line was ordered with. */
+import { z } from 'zod';
+import { Count } from '../quantities.ts';
+import { line } from '../text.ts';
+
+export const MAX_OPTIONS = 20;
+export const MAX_OPTION_VALUES = 100;
+export const MAX_OPTION_NAME = 255;
+/** Etsy allows a buyer 1,024 characters. */
+export const MAX_VALUE = 2_000;
+
+/** All control characters but tabs and line breaks, and the bidirectional overrides. */
+export const NOT_IN_VALUE =
+  /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/u;
+
+/** It is not trimmed, since it may be the buyer's text. */
+export const ValueText = z
+  .string()
+  .max(MAX_VALUE, `must be at most ${MAX_VALUE} characters`)
+  .refine((text) => !NOT_IN_VALUE.test(text), {
+    error: 'must not contain control characters',
+    params: { reason: 'controls' },
+  })
+  .refine((text) => text.isWellFormed(), {
+    error: 'must be well-formed Unicode',
+    params: { reason: 'illFormed' },
+  });
+
+export const ValueInput = z.object({
+  option: line(MAX_OPTION_NAME).meta({ description: 'Empty if the store gives only the value.' }),
+  value: ValueText,
+});
+export type OrderedValue = Readonly<z.output<typeof ValueInput>>;
+
+export const ValuesInput = z
+  .array(ValueInput)
+  .max(MAX_OPTIONS, `must be at most ${MAX_OPTIONS}`)
+  .meta({ description: "What the buyer chose or typed for the product's options." });
+
+export const LineValue = z.strictObject({
+  option: z.string().meta({ description: 'As the store names it. Empty if it gives only the value.' }),
+  value: z.string(),
+  isText: z.literal(true).optional().meta({
+    description: "Present once it is known to be the buyer's text. That is empty if it was a contact detail.",
+  }),
+});
+export type LineValue = Readonly<z.output<typeof LineValue>>;
+
+type WithValues = Readonly<{ values: readonly LineValue[] }>;
+
+/** What the buyer typed, exactly. It must never reach a notification or a log file. */
+export const buyersTexts = ({ values }: WithValues): LineValue[] => values.filter(({ isText }) => isText);
+
+export const OPTION_KINDS = ['colour', 'material', 'parts', 'quantity', 'text', 'nothing'] as const;
+export type OptionKind = (typeof OPTION_KINDS)[number];
+
+const Texts = z.array(z.string()).readonly();
+const Positions = z.array(Count).readonly();
+
+/** What one value of an option means. Only the field for the option's kind counts. */
+export const OptionValue = z.strictObject({
+  value: z.string().meta({ description: 'An empty one applies to the lines that have no value.' }),
+  aliases: Texts.meta({ description: 'Other spellings.' }),
+  skus: Texts.meta({ description: 'The SKUs that mean the product with this value.' }),
+  colour: z.string().nullable().meta({ description: "Null for the parts' own." }),
+  material: z.string().nullable().meta({ description: "Null for the parts' own." }),
+  parts: Positions.meta({ description: "Those of the option's `parts` that are made." }),
+  quantity: Count.meta({ description: 'Multiplies every part.' }),
+  argument: z.string().nullable().meta({ description: "For the option's `parameter`. Null for `value`." }),
+});
+export type OptionValue = Readonly<z.output<typeof OptionValue>>;
+
+export const ProductOption = z.strictObject({
+  name: z.string(),
+  aliases: Texts.meta({ description: 'Its other names in stores and files.' }),
+  kind: z.enum(OPTION_KINDS),
+  parts: Positions.meta({
+    description:
+      "Positions in the product's `parts`, from 0: those that it chooses between, or to which its colour, material or text goes. If it is empty, a material or text goes to all, and a colour where a line's does.",
+  }),
+  filament: Count.meta({ description: 'The filament that a colour is for. 0 is the main one.' }),
+  parameter: z.string().nullable().meta({ description: 'The parameter of a template that it fills.' }),
+  values: z.array(OptionValue).readonly(),
+});
+export type ProductOption = Readonly<z.output<typeof ProductOption>>;
+
+export const PLAIN_VALUE: Omit<OptionValue, 'value'> = {
+  aliases: [],
+  skus: [],
+  colour: null,
+  material: null,
+  parts: [],
+  quantity: 1,
+  argument: null,
+};
+
+export const PLAIN_OPTION: Omit<ProductOption, 'name' | 'kind'> = {
+  aliases: [],
+  parts: [],
+  filament: 0,
+  parameter: null,
+  values: [],
+};
+
+/** An option with the value that a line has for it. */
+export type Choice = Readonly<{ option: ProductOption; entry: OptionValue }>;

@@ -1,0 +1,116 @@
+/** What a person must say before the lines that wait can be made. Each product, option and value is asked about once. */
+import { distinct, distinctBy } from '../../lib/arrays.ts';
+import { getOrAdd } from '../../lib/maps.ts';
+import type { Shop } from '../model.ts';
+import { bySku } from '../state/keys.ts';
+import { byId, type Id } from '../text.ts';
+import { configure, optionContext, type Unknown } from './configure.ts';
+import { nameKey, valueKey } from './option-names.ts';
+import type { OptionKind, OrderedValue } from './option-schema.ts';
+import { hasUnknownSku, isActive, type OrderLine, type Product, skusOf } from './schema.ts';
+import {
+  type OptionSuggestion,
+  optionSuggester,
+  type Suggestion,
+  suggestValue,
+  type ValueSuggestion,
+} from './suggestions.ts';
+
+type Asked =
+  /** No product has this SKU. Answer with `product.create`, the `skus` of `product.answer`, or `store.ignore`. */
+  | ({ type: 'product'; sku: string; name: string; values: OrderedValue[] } & Suggestion<Id>)
+  /** The product has no such option. `values` are those that were ordered, and may be buyers' texts. */
+  | ({ type: 'option'; product: Id; option: string; values: string[] } & Suggestion<OptionSuggestion>)
+  /**
+   * The option has no such value. An empty one means that the lines have none: give each its own with `order.edit`, or
+   * answer for all such lines.
+   */
+  | ({
+      type: 'value';
+      product: Id;
+      option: string;
+      kind: OptionKind;
+      value: string;
+    } & Suggestion<ValueSuggestion>)
+  /** The values are known, but do not go together. The product or the line has to be edited. */
+  | ({ type: 'combination'; product: Id; values: readonly OrderedValue[] } & Suggestion<never>);
+
+/** `lines` are those that wait for the answer, oldest order first. */
+export type Question = Readonly<Asked & { id: string; lines: Readonly<{ order: Id; line: number }>[] }>;
+
+export type QuestionShop = Pick<Shop, 'orders' | 'products' | 'parts' | 'files' | 'filaments' | 'settings'>;
+
+const NO_SUGGESTION = { suggestion: null, certain: false };
+const keyOf = ({ option, value }: OrderedValue) => `${nameKey(option)}/${valueKey(value)}`;
+
+/** An answer can raise further questions, such as those about the values of a new option. */
+export function openQuestions(shop: QuestionShop): Question[] {
+  const orders = [...shop.orders.values()]
+    .filter((order) => isActive(order) && order.lines.some(hasUnknownSku))
+    .sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
+  if (orders.length === 0) return [];
+  const live = [...shop.products.values()].filter(({ retired }) => !retired);
+  const products = new Map(live.flatMap((product) => skusOf(product).map((sku) => [bySku(sku), product])));
+  const named = Map.groupBy(live, ({ name }) => valueKey(name));
+  const context = optionContext(shop);
+  const suggestOption = optionSuggester(context, live);
+  const questions = new Map<string, Question>();
+
+  const isUnknownIn = ({ contains = [] }: OrderLine, { sku }: OrderLine) =>
+    sku !== null && contains.includes(sku) && !products.has(bySku(sku));
+
+  function aboutSku({ name, values }: OrderLine, sku: string, known: Product | undefined): Question {
+    const id = `product/${bySku(sku)}`;
+    const suggestion = (known ?? named.get(valueKey(name))?.[0])?.id ?? null;
+    const asked = { type: 'product', sku, name, suggestion, certain: known !== undefined } as const;
+    const question = getOrAdd(questions, id, () => ({ ...asked, id, values: [], lines: [] }));
+    if (question.type === 'product') question.values.push(...values);
+    return question;
+  }
+
+  function about(product: Product, { values }: OrderLine, unknown: Unknown): Question {
+    const ask = (key: string, asked: () => Asked) => {
+      const id = `${unknown.type}/${product.id}/${key}`;
+      return getOrAdd(questions, id, () => ({ ...asked(), id, lines: [] }));
+    };
+    const base = { product: product.id, ...NO_SUGGESTION };
+    if (unknown.type === 'combination')
+      return ask(values.map(keyOf).join(), () => ({ ...base, type: 'combination', values }));
+    if (unknown.type === 'value') {
+      const { option, value } = unknown;
+      return ask(keyOf({ option: option.name, value }), () => ({
+        ...base,
+        ...suggestValue(context, option, value),
+        type: 'value',
+        option: option.name,
+        kind: option.kind,
+        value,
+      }));
+    }
+    const { option, value } = unknown;
+    const question = ask(nameKey(option), () => ({ ...base, type: 'option', option, values: [] }));
+    if (question.type === 'option') question.values.push(value);
+    return question;
+  }
+
+  for (const order of orders)
+    for (const line of order.lines.filter(hasUnknownSku)) {
+      const product = products.get(bySku(line.sku));
+      const asked = product
+        ? configure(context, product, line).unknown.map((one) => about(product, line, one))
+        : [];
+      // A bundle waits for the answers about its contents.
+      if (product && asked.length === 0 && order.lines.some((other) => isUnknownIn(line, other))) continue;
+      // A line can become clear in other ways, as when its colour is bought. Confirming its product then queues it.
+      for (const question of asked.length > 0 ? distinct(asked) : [aboutSku(line, line.sku, product)])
+        question.lines.push({ order: order.id, line: line.id });
+    }
+
+  return [...questions.values()].map((question) => {
+    if (question.type === 'product') return { ...question, values: distinctBy(question.values, keyOf) };
+    if (question.type !== 'option') return question;
+    const values = distinctBy(question.values, valueKey);
+    const product = shop.products.get(question.product) as Product;
+    return { ...question, values, ...suggestOption(product, question.option, values) };
+  });
+}

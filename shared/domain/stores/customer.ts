@@ -1,0 +1,25 @@
+/** Reads a customer's name, and leaves out how to reach them. */
+
+/** A guest may be known only by an e-mail address or a phone number. */
+const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);
+
+/** A house number before a street. A class such as "5 B" has too few letters. */
+const HOUSE = /^ ?(?!20[2-4]\d \p{L}+ ?$)\d{1,5}[a-z]? \p{L}{2}/iu;
+/** Five digits, or four before a town or after a state. A year at the end, as in "Class of 2031", is none. */
+const POSTCODE =
+  /(?<![#\d-])\d{5}(?!\d)|(?:^|[,\d] ?|[A-Z]-)(?<!\d)(?!20[2-4]\d)\d{4} \p{L}|\b(?:NSW|VIC|QLD|TAS|ACT|NT|[SW]A) \d{4}\b|\b[A-Z]{1,2}\d[A-Z\d]? \d[A-Z]{2}\b/u;
+const STREET = /(?:str\.|straße|strasse|gasse|weg|platz|straat|laan) ?\d/i;
+
+/** A shop's own sheet may have the name and the address in one cell. */
+function withoutAddress(cell = ''): string {
+  const fields = (cell.split(/[\r\n]/, 1)[0] ?? '').slice(0, 500).split(',');
+  const isAddress = (field: string) => HOUSE.test(field) || POSTCODE.test(`,${field}`) || STREET.test(field);
+  return (fields.slice(1).some(isAddress) ? (fields[0] ?? '') : fields.join()).trim();
+}
+
+/** The first of the texts that has a name or a reference, without any address. Empty if none has. */
+export const customerName = (...texts: readonly (string | undefined)[]): string =>
+  texts
+    .map((text) => withoutAddress(text))
+    .find(isName)
+    ?.replace(/\s+/g, ' ') ?? '';

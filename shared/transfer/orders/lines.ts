@@ -1,0 +1,56 @@
+/** Reads what a row of an order file orders, and when that is due. */
+import type { OrderPreset } from '../../contract/import-export.ts';
+import { isPlainColour } from '../../domain/filaments/matching.ts';
+import type { Settings } from '../../domain/settings/schema.ts';
+import type { StoreLine } from '../../domain/stores/schema.ts';
+import {
+  decodeEntities,
+  keptValues,
+  parseOptions,
+  parseValues,
+  splitName,
+  withoutPrices,
+} from '../../domain/stores/values.ts';
+import { dayOf, parseZonedTime } from '../../i18n/zoned-time.ts';
+import { DAY_MS } from '../../lib/time.ts';
+import type { OrderRow } from './layouts.ts';
+
+/** The columns that are options by themselves. */
+const OPTION_COLUMNS = [
+  ['lineMaterial', 'Material'],
+  ['size', 'Size'],
+  ['finish', 'Finish'],
+  ['personalised', 'Personalisation'],
+] as const;
+
+/** @param row has a SKU or an item name */
+export function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine {
+  const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
+  const item = decode(row.item ?? '');
+  const split = splitName(preset === undefined ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2') : item);
+  // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
+  const hasVariant =
+    preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
+  const named = hasVariant ? split : { title: item, variant: '' };
+  const chosen =
+    row.variations === undefined ? parseValues(named.variant) : parseOptions(decode(row.variations));
+  const columns = OPTION_COLUMNS.map(([field, option]) => ({ option, value: row[field] ?? '' }));
+  const values = keptValues([...(preset === 'etsy' ? chosen : chosen.map(withoutPrices)), ...columns]);
+  return {
+    key: '',
+    sku: row.sku ?? null,
+    listing: row.listing === undefined ? null : `${preset ?? 'listing'}:${row.listing}`,
+    title: chosen.some(({ value }) => value !== '' && named.variant.includes(value)) ? named.title : item,
+    values,
+    quantity: row.quantity ?? 0,
+    shipped: 0,
+    priceCents: row.priceCents ?? null,
+  };
+}
+
+/** The end of the last day of the shop's lead time. */
+export function dueAfter(placedAt: number | undefined, { leadDays, timeZone }: Settings): number | undefined {
+  if (placedAt === undefined) return undefined;
+  const day = Date.parse(dayOf(placedAt, timeZone)) + leadDays * DAY_MS;
+  return parseZonedTime(dayOf(day, 'UTC'), timeZone, 'end') ?? undefined;
+}
