@@ -104,7 +104,7 @@ const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 
 /** The features in shared/domain/, highest row first. A feature imports logic only from lower rows. */
 const DOMAIN_ROWS = [
-  ['bookkeeping', 'notifications', 'undo'],
+  ['bookkeeping', 'buying', 'notifications', 'undo'],
   ['slicing'],
   ['stores'],
   ['folder', 'orders', 'power', 'spoolman'],

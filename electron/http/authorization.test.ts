@@ -161,6 +161,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   ]);
   check('profit', 'viewer', [...(await both('profit', {})), await rest('GET', '/api/v2/reports/profit')]);
   check('report', 'viewer', [...(await both('report', {})), await rest('GET', '/api/v2/reports')]);
+  check('supplies', 'viewer', [
+    ...(await both('recentUse', {})),
+    await rest('GET', '/api/v2/to-buy'),
+    await rest('GET', '/api/v2/pick-list'),
+  ]);
   check('export', 'operator', [
     await rest('GET', '/api/v2/reports/csv'),
     await rest('GET', '/api/v2/reports/profit/csv'),

@@ -51,6 +51,7 @@ const CHANGE_KEYS = {
   'spool.move': 'moved',
   'spool.retire': 'retired',
   'spool.restore': 'restored',
+  'order.deliver': 'delivered',
   'activity.undo': 'undone',
 } as const;
 

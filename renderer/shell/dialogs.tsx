@@ -2,6 +2,7 @@
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
 import type { DialogDefinition } from '../components/define-dialog.tsx';
+import { BUYING_DIALOGS } from '../features/buying/dialogs.tsx';
 import { DISPATCH_DIALOGS } from '../features/dispatch/dialogs.tsx';
 import { EJECTION_DIALOGS } from '../features/ejection/dialogs.tsx';
 import { FILAMENT_DIALOGS } from '../features/filament/dialogs.tsx';
@@ -12,6 +13,7 @@ import { LABEL_DIALOGS } from '../features/labels/dialogs.tsx';
 import { MAINTENANCE_DIALOGS } from '../features/maintenance/dialogs.tsx';
 import { ONBOARDING_DIALOGS } from '../features/onboarding/dialogs.tsx';
 import { ORDER_DIALOGS } from '../features/orders/dialogs.tsx';
+import { PACKING_DIALOGS } from '../features/packing/dialogs.tsx';
 import { PRINTER_DIALOGS } from '../features/printers/dialogs.tsx';
 import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
 import { PRODUCT_DIALOGS } from '../features/products/dialogs.tsx';
@@ -23,6 +25,7 @@ import { useReplica } from '../store/replica/replica-store.ts';
 import { type OpenDialog, useUiStore } from '../store/ui-store.ts';
 
 const DIALOGS = {
+  ...BUYING_DIALOGS,
   ...DISPATCH_DIALOGS,
   ...EJECTION_DIALOGS,
   ...FILAMENT_DIALOGS,
@@ -33,6 +36,7 @@ const DIALOGS = {
   ...MAINTENANCE_DIALOGS,
   ...ONBOARDING_DIALOGS,
   ...ORDER_DIALOGS,
+  ...PACKING_DIALOGS,
   ...PRINTER_DIALOGS,
   ...PRINT_DIALOGS,
   ...PRODUCT_DIALOGS,

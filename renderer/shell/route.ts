@@ -17,7 +17,7 @@ export type Section = (typeof SECTIONS)[number];
 
 export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;
 
-export const ORDER_TABS = ['orders', 'products'] as const;
+export const ORDER_TABS = ['orders', 'products', 'bought'] as const;
 
 export const SETTINGS_SECTIONS = [
   'general',
@@ -31,11 +31,11 @@ export const SETTINGS_SECTIONS = [
 ] as const;
 export type SettingsSection = (typeof SETTINGS_SECTIONS)[number];
 
-export const SCREENS = [...SECTIONS, 'products', 'prints', 'activity'] as const;
+export const SCREENS = [...SECTIONS, 'products', 'bought', 'prints', 'activity'] as const;
 export type Screen = (typeof SCREENS)[number];
 
 export const sectionOf = (screen: Screen): Section =>
-  SECTIONS.find((one) => one === screen) ?? (screen === 'products' ? 'orders' : 'reports');
+  SECTIONS.find((one) => one === screen) ?? (ORDER_TABS.some((tab) => tab === screen) ? 'orders' : 'reports');
 
 /** `item` is the id of the record being viewed, or null for the screen itself. */
 export type Route = Readonly<{ screen: Screen; item: string | null }>;

@@ -171,6 +171,13 @@ export const ITEM_SCHEMAS = [
   item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
     customers: z.array(z.string()).meta({ description: 'Whose parts are on it. Orders share plates.' }),
+    destinations: z
+      .object({
+        orders: z.array(z.object({ order: z.string(), customer: z.string(), parts: z.int() })).readonly(),
+        toStock: z.int(),
+      })
+      .nullable()
+      .meta({ description: 'Where its good parts go. Null if they are for neither orders nor stock.' }),
     after: z.string().nullable().meta({ description: 'For `printer.clear`.' }),
     unconfirmed: z
       .enum(['missing', 'unobserved', 'restarted', 'controlOff'])
@@ -320,7 +327,8 @@ export const ITEM_SCHEMAS = [
         }),
     },
   ),
-  item('stock', ['reorder'], 'Filament to buy.', {
+  item('stock', ['reorder'], 'Filament and bought parts to buy.', {
+    parts: z.array(Named).meta({ description: 'Bought parts that are low, and not on order.' }),
     filaments: z.array(Named).meta({ description: 'Below their reorder level.' }),
     shortages: z
       .array(Content.extend({ shortMg: z.number() }))

@@ -305,7 +305,7 @@ describe('orders', () => {
       ).detail;
     expect(detail()).toMatch(/^Other filament: for stock/);
     shop.do({ type: 'print.accept', id: 'P-0001' });
-    expect(detail()).toMatch(/^Zed Ltd/);
+    expect(detail()).toMatch(/^4 for Zed Ltd/);
   });
 
   it('lists an unknown SKU once for all its orders, until a product has it', () => {

@@ -1,4 +1,5 @@
 /** Puts an item into words, for the screens, the tray, notifications and the API. */
+import type { Destinations } from '../domain/orders/destinations.ts';
 import { formatBlocker, formatBlockers, formatMaterial } from '../contract/blocker-messages.ts';
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
@@ -31,6 +32,19 @@ const MAX_LISTED = 3;
 function formatNames({ t, andList }: Translator, names: readonly string[]): string {
   const more = names.length - MAX_LISTED;
   return andList(more > 0 ? [...names.slice(0, MAX_LISTED), t('attention.more', { count: more })] : names);
+}
+
+/** Such as `6 for Ada (O-0012) and 18 to stock`. It names every order, since a person sorts the parts by it. */
+export function formatDestinations(
+  { t, andList, number }: Translator,
+  { orders, toStock }: Destinations,
+): string {
+  return andList([
+    ...orders.map(({ order, customer, parts }) =>
+      t('packing.forOrder', { number: number(parts), customer, order }),
+    ),
+    ...(toStock > 0 ? [t('packing.toStock', { number: number(toStock) })] : []),
+  ]);
 }
 
 const namesOf = (list: readonly Named[]) => list.map(({ name }) => name);
@@ -176,7 +190,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),
           item.noFilament && t('attention.noFilament'),
-          item.substitute ? t('jobs.substitute.mark') : formatNames(translator, item.customers),
+          item.substitute && t('jobs.substitute.mark'),
+          item.destinations
+            ? formatDestinations(translator, item.destinations)
+            : formatNames(translator, item.customers),
           item.spoolFirst && t('attention.spoolFirst'),
         ]
           .filter(Boolean)
@@ -268,7 +285,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           ...item.shortages.map(
             (one) => `${formatMaterial(translator, one)} (${translator.roundedWeight(one.shortMg)})`,
           ),
-          ...namesOf(item.filaments),
+          ...namesOf([...item.filaments, ...item.parts]),
         ]),
       ];
     case 'usage':

@@ -3,6 +3,7 @@ import { type Agenda, agenda, type Forecast, forecast } from '../dispatch/foreca
 import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
+import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { shortagesOf, stockOf } from '../domain/spools/stock.ts';
 import { colourItems } from './colours.ts';
 import type { ItemOf } from './item.ts';
@@ -27,6 +28,7 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
     colours,
     filaments: stockOf(shop)
       .filter(({ filament, missingMg, shortMg }) => !filament.retired && shortMg === 0 && missingMg > 0)
+      .filter(({ filament }) => spoolsOnOrder(shop, filament) === 0)
       .map(({ filament }) => ({ id: filament.id, name: productName(filament) })),
     shortages: shortagesOf(shop)
       .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => asked.has(id)))

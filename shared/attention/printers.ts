@@ -11,6 +11,7 @@ import { obstacleOf } from '../domain/ejection/rules.ts';
 import { dueTasks } from '../domain/maintenance/due.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';
 import { asIfOn, shutdownOf } from '../domain/machines/power.ts';
+import { destinationsOf } from '../domain/orders/destinations.ts';
 import { customersOf } from '../domain/orders/plate-customers.ts';
 import { SETUP_PROBLEMS } from '../domain/printers/connection-schema.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
@@ -288,6 +289,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     action: 'clearPlate',
     print: onPlate ? summarise(shop, onPlate) : null,
     customers: onPlate ? customersOf(shop, onPlate) : [],
+    destinations: onPlate ? destinationsOf(shop, onPlate) : null,
     after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
     stopped: onPlate?.outcome === 'failed' || onPlate?.outcome === 'cancelled' ? onPlate.outcome : null,

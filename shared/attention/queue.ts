@@ -1,4 +1,6 @@
 /** What the queue and its settings need. Jobs with the same problem share an item, so that they bury nothing. */
+import { NO_USE } from '../domain/buying/recent-use.ts';
+import { partsToBuy } from '../domain/buying/to-buy.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
 import type { Shop } from '../domain/model.ts';
@@ -49,7 +51,7 @@ export function queueItems(
     // The count is that of the filter on Jobs, so it includes the jobs with an item of their own.
     ...group('held', 'notice', held.some(({ id }) => !wanted.has(id)) ? held.map(({ id }) => id) : []),
     ...(plan.stock?.colours ?? []),
-    ...stockItems(plan),
+    ...stockItems(shop, plan),
     ...(hasPrinters ? settingsItems(shop) : []),
   ];
 }
@@ -68,11 +70,14 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   };
 }
 
-function stockItems({ stock }: AttentionPlan): AttentionItem[] {
-  if (!stock || stock.filaments.length + stock.shortages.length === 0) return [];
+function stockItems(shop: Shop, { stock }: AttentionPlan): AttentionItem[] {
+  if (!stock) return [];
   const { filaments, shortages } = stock;
-  const severity = shortages.length > 0 ? 'task' : 'notice';
-  return [{ ...about('stock', severity, SHOP), action: 'reorder', filaments, shortages }];
+  const low = partsToBuy(shop, NO_USE).filter(({ packsToOrder }) => packsToOrder > 0);
+  const parts = low.map(({ part: { id, name } }) => ({ id, name }));
+  if (filaments.length + shortages.length + parts.length === 0) return [];
+  const severity = shortages.length > 0 || low.some(({ free }) => free < 0) ? 'task' : 'notice';
+  return [{ ...about('stock', severity, SHOP), action: 'reorder', filaments, shortages, parts }];
 }
 
 function settingsItems(shop: Shop): AttentionItem[] {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { LID, order, OrderShop, product } from '../domain/testing/orders.ts';
+import { withoutIsolates } from '../i18n/bidi.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { formatItem } from './messages.ts';
 import { printerItems } from './printers.ts';
@@ -10,21 +11,22 @@ function finishedPlate(quantity: number, ...customers: string[]) {
     { type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 24 },
     product(),
   );
-  for (const customer of customers) shop.do(order(customer, [{ sku: 'LID', quantity }], { customer }));
+  for (const customer of customers) shop.do(order(`O-${customer}`, [{ sku: 'LID', quantity }], { customer }));
   return shop.start('J-0001').do({ type: 'job.finish', id: 'J-0001' });
 }
 
 const details = (shop: OrderShop) =>
   printerItems(shop, new Map(), null, shop.now)
     .filter(({ kind }) => kind === 'plate')
-    .map((item) => formatItem(ENGLISH, item).detail);
+    .map((item) => withoutIsolates(formatItem(ENGLISH, item).detail));
 
-it('names everyone whose parts are on a plate to clear', () => {
-  expect(details(finishedPlate(12, 'Ann', 'Bo', 'Cy'))).toEqual(['Ann and Bo']);
-  expect(details(finishedPlate(24, 'Ann', 'Bo'))).toEqual(['Ann']);
+it('says where the parts on a plate to clear go', () => {
+  expect(details(finishedPlate(12, 'Ann', 'Bo', 'Cy'))).toEqual(['12 for Ann (O-Ann) and 12 for Bo (O-Bo)']);
+  expect(details(finishedPlate(24, 'Ann', 'Bo'))).toEqual(['24 for Ann (O-Ann)']);
+  expect(details(finishedPlate(6, 'Kit'))).toEqual(['6 for Kit (O-Kit) and 18 to stock']);
 });
 
 it('names the customer who gets the parts of a cancelled order', () => {
-  const shop = finishedPlate(24, 'Ann', 'Bo').do({ type: 'order.cancel', id: 'Ann' });
-  expect(details(shop)).toEqual(['Bo']);
+  const shop = finishedPlate(24, 'Ann', 'Bo').do({ type: 'order.cancel', id: 'O-Ann' });
+  expect(details(shop)).toEqual(['24 for Bo (O-Bo)']);
 });

@@ -34,6 +34,7 @@ import type { PageActionId } from './actions.ts';
 import { BackupAction, type BackupResult } from './backups.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './import-export.ts';
+import type { RecentUse } from '../domain/buying/recent-use.ts';
 import type { PrinterJournal, SpoolLedger } from './journal.ts';
 import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
@@ -179,6 +180,13 @@ export const CONNECTION_REQUESTS = {
   journal: connectionRequest({
     params: z.object({ id: Id, limit: z.int().min(1).optional() }),
     result: returns<PrinterJournal | null>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
+  /** The use per week of each filament and bought part. It reads the archives. */
+  recentUse: connectionRequest({
+    params: z.object({}),
+    result: returns<RecentUse>(),
     permission: 'shop.view',
     isLarge: true,
   }),

@@ -237,3 +237,21 @@ it("keeps a submitter's revision away from the shop's part with the same file, a
   expect(into.parts.get(part)?.plates).toMatchObject([{ fileId: LID, replacedBy: null }]);
   expect(liveParts(into).map(({ submittedBy }) => submittedBy)).not.toContain(SUBMITTER.id);
 });
+
+it('restores bought parts, and takes none from stock a second time', () => {
+  const shop = new OrderShop().do(
+    { type: 'part.create', name: 'Magnet', bought: { priceCents: 10, stock: 3 } },
+    product({ boughtParts: [{ part: 'PT-0003', quantity: 4 }] }),
+    { type: 'part.count', id: 'PT-0001', stock: 3 },
+    order('A', [{ sku: 'LID', quantity: 1 }]),
+    { type: 'order.deliver', id: 'A' },
+    { type: 'part.edit', id: 'PT-0003', bought: { priceCents: 99 } },
+  );
+  // Its id is taken here.
+  const into = laterShop(file('box'), LID_FILE, file('other'));
+  expect(restore(exported(shop), into).errors).toEqual([]);
+  const magnet = liveParts(into).find(({ name }) => name === 'Magnet');
+  expect(magnet?.bought).toMatchObject({ priceCents: 99, stock: -1 });
+  expect(into.products.get('PD')?.boughtParts).toEqual([{ part: magnet?.id, quantity: 4 }]);
+  expect(into.order('A').cost.cents).toBe(40);
+});

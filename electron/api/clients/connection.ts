@@ -33,6 +33,7 @@ import { fileToSave, previewImport, recordingToSave, type Saver } from './files.
 import { chooseWatchedFolder } from './folder.ts';
 import { readPage } from './pages.ts';
 import { readProfit, readReport } from './reports.ts';
+import { readRecentUse } from './recent-use.ts';
 import { searchJobs, searchOrders } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
 import { type PathChooser, runBackupAction } from './backups.ts';
@@ -171,6 +172,7 @@ export function createClientConnection(
     ledger: (params) => (workstation) => Promise.resolve(workstation.ledger(params.id)),
     journal: (params) => (workstation) => Promise.resolve(workstation.journal(params.id, params.limit)),
     profit: (query) => (workstation) => readProfit(workstation, query, closing.signal),
+    recentUse: () => (workstation) => readRecentUse(workstation, closing.signal),
     report: (query) => (workstation) => readReport(workstation, query, closing.signal),
     session(params) {
       const { switchUser } = session;

@@ -21,11 +21,13 @@ import { KIND_OF, findRecord } from './collections.ts';
 import { readDispatch, readForecast } from './dispatch.ts';
 import { readOrder, readOrders, registerEstimates } from './orders.ts';
 import { listQuery, PAGING, readPage } from './pagination/list.ts';
+import { PickListQuery, PickListResponse, readPickList } from './pick-list.ts';
 import { readPreflight } from './preflight.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
 import { Shortage, Stock, StockQuery, readShortages, readStock } from './stock.ts';
+import { readToBuy, ToBuy } from './to-buy.ts';
 
 const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string }>>> = {
   filaments: { list: 'List filaments, oldest first.', get: 'Get a filament.' },
@@ -231,5 +233,24 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       response: pageResponses(Shortage),
     },
     handler: ({ query }, reply) => sendPage(reply, query, readShortages),
+  });
+
+  app.get('/api/v2/to-buy', {
+    schema: {
+      summary: 'List the filament and bought parts that will run out, the most urgent first.',
+      querystring: ReadQuery,
+      response: pageResponses(ToBuy),
+    },
+    handler: ({ workstation, query }, reply) => sendPage(reply, query, () => readToBuy(workstation)),
+  });
+
+  app.get('/api/v2/pick-list', {
+    schema: {
+      summary: 'Add up what to fetch for several orders.',
+      description: 'To deliver them together, send a batch of `order.deliver`.',
+      querystring: PickListQuery,
+      response: { 200: PickListResponse, ...problems(404) },
+    },
+    handler: ({ query }, reply) => sendPage(reply, query, readPickList),
   });
 }

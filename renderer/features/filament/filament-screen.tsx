@@ -15,7 +15,7 @@ import { setView, useSpoolList, type View, VIEWS } from './spool-list-store.ts';
 import { anyRetired, formatStock, stock } from './selectors.ts';
 import { SpoolList } from './list/spool-list.tsx';
 import { FilamentGrid } from './filament-grid.tsx';
-import { ReorderList } from './reorder-list.tsx';
+import { ToBuyList } from '../buying/to-buy-list.tsx';
 import { SpoolPage } from './spool-page.tsx';
 import { useRoute } from '../../shell/route.ts';
 
@@ -39,7 +39,7 @@ function Inventory() {
       <>
         <ScreenHeader title={t('filament.title')} />
         {saving}
-        <ReorderList />
+        <ToBuyList />
         <EmptyState
           icon={<Layers size={32} />}
           title={t('filament.empty.title')}
@@ -60,7 +60,7 @@ function Inventory() {
     <>
       <Header />
       {saving}
-      <ReorderList />
+      <ToBuyList />
       <Spools />
     </>
   );

@@ -9,7 +9,6 @@ import {
   freeMg,
   getSpoolWarning,
   materialsOf,
-  shortages,
   spoolsOf,
   stock,
 } from './selectors.ts';
@@ -115,24 +114,4 @@ describe('material and colour options', () => {
     expect(coloursOf(filaments, 'PLA').map((colour) => colour.toLowerCase())).toEqual(['black', 'red']);
     expect(coloursOf(filaments, 'ABS')).toEqual([]);
   });
-});
-
-it('lists filament below its reorder level, scarcest first', () => {
-  const filaments = table(
-    aFilament({ id: 'F-1', reorderBelowMg: 500_000 }),
-    aFilament({ id: 'F-2', reorderBelowMg: 500_000, colour: 'Red' }),
-    aFilament({ id: 'F-3' }),
-    aFilament({ id: 'F-4', reorderBelowMg: 500_000, retired: true }),
-  );
-  const spools = table(
-    aSpool({ id: 'S-1', filament: 'F-1', remainingMg: 800_000, reservedMg: 400_000 }),
-    aSpool({ id: 'S-2', filament: 'F-1', remainingMg: 900_000, retired: true }),
-  );
-  const found = shortages({ filaments, spools, jobs: new Map(), printers: new Map() });
-  expect(found.map(({ filament, freeMg: free }) => [filament.id, free])).toEqual([
-    ['F-2', 0],
-    ['F-1', 400_000],
-  ]);
-  const more = table(...spools.values(), aSpool({ id: 'S-3', filament: 'F-1', remainingMg: 100_000 }));
-  expect(shortages({ filaments, spools: more, jobs: new Map(), printers: new Map() })).toHaveLength(1);
 });

@@ -1,7 +1,6 @@
 /** Selectors for filament and spools. */
 import { productName } from '#shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
-import { type FilamentStock, needsReorder, stockOf } from '#shared/domain/spools/stock.ts';
 import { colourMatches, materialFamily, normalizeColour } from '#shared/domain/filaments/matching.ts';
 import { familyOf, fullMaterial } from '#shared/domain/filaments/materials.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -85,17 +84,6 @@ export function coloursOf(filaments: Shop['filaments'], material: string): reado
     if (!colours.has(key)) colours.set(key, filament.colour);
   }
   return [...colours.values()].sort((a, b) => a.localeCompare(b));
-}
-
-/** Returns the filament to reorder, scarcest first. */
-export function shortages(
-  tables: Pick<Shop, 'filaments' | 'spools' | 'jobs' | 'printers'>,
-): readonly FilamentStock[] {
-  const ratio = ({ freeMg, shortMg, filament: { reorderBelowMg } }: FilamentStock) =>
-    (freeMg - shortMg) / (reorderBelowMg ?? 1);
-  return stockOf(tables)
-    .filter(needsReorder)
-    .sort((a, b) => ratio(a) - ratio(b) || byId(a.filament, b.filament));
 }
 
 export type FilamentFilter = Readonly<{ search: string; retired: boolean }>;

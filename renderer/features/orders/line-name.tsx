@@ -7,6 +7,7 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { LineParts } from '../buying/line-parts.tsx';
 import { partHref } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { type Catalogue, contentsOf } from './colours.ts';
@@ -56,6 +57,7 @@ export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'lin
               <Colours item={item} onSlip={onSlip} />
             </p>
           ))}
+        <LineParts line={line} />
       </div>
     </div>
   );

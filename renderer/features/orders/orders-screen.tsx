@@ -9,6 +9,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
+import { PackButton } from '../packing/pack-button.tsx';
 import { NewOrderButton } from './new-order-button.tsx';
 import { useOlderOrders, withOlder } from './older-orders.ts';
 import { OrderTable } from './order-table.tsx';
@@ -27,6 +28,7 @@ export function OrdersScreen() {
   return (
     <>
       <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>
+        <PackButton />
         <NewOrderButton primary />
         <ImportExportMenu exports={{ orders: t('jobs.export') }} />
       </OrdersHeader>

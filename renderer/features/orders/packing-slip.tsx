@@ -44,7 +44,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
 }
 
 /** The slip itself. The customer reads it, so it shows neither money nor the order's note. */
-function PackingSlip({ order }: OrderProps) {
+export function PackingSlip({ order }: OrderProps) {
   const { t, day, number } = useTranslator();
   const now = useNow();
   const shop = useShopName();

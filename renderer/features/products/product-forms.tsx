@@ -22,6 +22,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { BoughtPartFields, useBoughtSchema, useBoughtValues } from '../buying/product-parts.tsx';
 import { useLibrary } from '../files/parts.ts';
 import { useFormUploads } from '../files/uploads/form-uploads.tsx';
 import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
@@ -38,7 +39,7 @@ function useProductSchema() {
   const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, 'noParts', PartsPerProduct).transform(
     ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part) }),
   );
-  return formSchema(productFields, decimal).and(parts);
+  return formSchema(productFields, decimal).and(parts).and(useBoughtSchema());
 }
 
 /** The newest line that waits for this SKU. It may have a name and a price from the online shop. */
@@ -60,6 +61,7 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
   const { decimal } = useSchemas();
   const schema = useProductSchema();
   const isWaiting = useFormUploads().some(isUploading);
+  const bought = useBoughtValues();
   const [defaults] = useState(() => {
     const { tables } = useReplica.getState();
     const line = waitingLine(tables, sku);
@@ -69,6 +71,7 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
       name: line ? nameWithoutColour(line) : (tables.parts.get(parts[0])?.name ?? ''),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
+      ...bought,
       ...addLines(
         {},
         parts.map((part) => ({ part, quantity: '1' })),
@@ -95,6 +98,7 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
   const { decimal } = useSchemas();
   const schema = useProductSchema();
   const isWaiting = useFormUploads().some(isUploading);
+  const bought = useBoughtValues(product.boughtParts);
   const rows = storedLineValues(
     product.parts.map((part, id) => ({ ...part, id, sku: null, priceCents: null })),
     decimal,
@@ -108,12 +112,16 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
       wide
       schema={schema}
       isBlocked={() => isWaiting}
-      defaults={{ ...formValues(productFields, decimal, product), ...rows }}
+      defaults={{ ...formValues(productFields, decimal, product), ...rows, ...bought }}
       command={(body, changed) => ({
         type: 'product.edit',
         id: product.id,
         ...pickChanged(body, (field) =>
-          field === 'parts' ? Object.keys(rows).some(changed) : changed(field),
+          field === 'parts'
+            ? Object.keys(rows).some(changed)
+            : field === 'boughtParts'
+              ? Object.keys(bought).some(changed)
+              : changed(field),
         ),
       })}
     >
@@ -133,6 +141,7 @@ function ProductFields() {
       <TextField name="labourMinutes" label={t('sales.fields.labourMinutes')} width={3} numeric />
       <AddLines inProduct />
       <LineRows inProduct />
+      <BoughtPartFields />
       <ColoursField />
       <MoreFields label={t('products.fields.aliases')} names={['aliases']}>
         <TextField name="aliases" label={t('products.fields.aliases')} hint={t('products.aliasHint')} />

@@ -130,7 +130,7 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
       }}
     >
       <AlreadyDone when={current?.after !== after} />
-      {print && <PrintSummary print={print} />}
+      {print && <PlateSummary print={print} parts={parts} />}
       {parts > 0 && <PartsFields parts={parts} />}
       <div className="task-next">{isAutomatic(printer) && <NextStart printer={id} />}</div>
       {byHand && <CheckboxField name="start" label={t('tasks.actions.startJob', { name: byHand.name })} />}
@@ -154,10 +154,17 @@ function PlateLabel({ printer, resumes, startOf }: LabelProps) {
   return startsAgain ? translator.t('tasks.failure.clearStart') : clearLabel(translator, resumes, start);
 }
 
+const useBadParts = (parts: number) =>
+  clamp(Math.trunc(Number(useWatch<Values>({ name: 'badParts' }))) || 0, 0, parts);
+
+function PlateSummary({ print, parts }: Readonly<{ print: Print; parts: number }>) {
+  return <PrintSummary print={print} badParts={useBadParts(parts)} />;
+}
+
 function PartsFields({ parts }: Readonly<{ parts: number }>) {
   const { t } = useTranslator();
   const { setValue } = useFormContext<Values>();
-  const bad = clamp(Math.trunc(Number(useWatch<Values>({ name: 'badParts' }))) || 0, 0, parts);
+  const bad = useBadParts(parts);
   const step = (by: number, Icon: typeof Plus, label: string) => (
     <button
       type="button"

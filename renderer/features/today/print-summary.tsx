@@ -1,5 +1,7 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
+import { formatDestinations } from '#shared/attention/messages.ts';
 import type { Print } from '#shared/domain/model.ts';
+import { destinationsOf } from '#shared/domain/orders/destinations.ts';
 import { customersOf } from '#shared/domain/orders/plate-customers.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -26,12 +28,17 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
 }
 
 /** What is on the plate, and for whom. */
-export function PrintSummary({ print }: Readonly<{ print: Print }>) {
+export function PrintSummary({ print, badParts = 0 }: Readonly<{ print: Print; badParts?: number }>) {
   const translator = useTranslator();
   const { t } = translator;
   const job = useRecord('jobs', print.job);
   const name = useReplica(({ tables }) => nameOfPrint(tables, print)) || t('history.unnamed');
-  const customers = useReplica(({ tables }) => translator.andList(customersOf(tables, print)));
+  const customers = useReplica(({ tables }) => {
+    const destinations = destinationsOf(tables, print, badParts);
+    return destinations
+      ? formatDestinations(translator, destinations)
+      : translator.andList(customersOf(tables, print));
+  });
   return (
     <div className="task-print">
       <PrintPhoto print={print} />

@@ -9,6 +9,7 @@ const plate = (id: string): AttentionItem => ({
   action: 'clearPlate',
   print: null,
   customers: [],
+  destinations: null,
   after: null,
   unconfirmed: null,
   stopped: null,

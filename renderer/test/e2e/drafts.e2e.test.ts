@@ -272,6 +272,7 @@ type FormsWithoutInput =
   | `part.${'merge' | 'approve'}`
   | 'spool.scan'
   | 'spools.label'
+  | 'orders.pack'
   | `order.${'cancel' | 'quote' | 'slip'}`
   | `${'file' | 'files'}.delete`
   | 'member.remove'
@@ -284,9 +285,26 @@ type ConnectionForm = 'printer.connect' | 'printer.plug';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
 type TaskForm = `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
 
+/** It has the fields of `bought.create`, and a bought part would add one to the product's forms. */
+type BoughtForm = 'bought.edit';
+
+const BOUGHT_INPUTS = {
+  name: 'Magnet',
+  priceCents: '3.5',
+  packSize: '0',
+  stock: '7',
+  reorderBelow: '5',
+  onOrder: '9',
+};
+
 /** The type requires an entry for every form with fields. */
 const FORMS: {
-  [F in Exclude<OpenDialog['form'], FormsWithoutInput | OnboardingForm | ConnectionForm | TaskForm>]: Form;
+  [
+    F in Exclude<
+      OpenDialog['form'],
+      FormsWithoutInput | OnboardingForm | ConnectionForm | TaskForm | BoughtForm
+    >
+  ]: Form;
 } & Readonly<Record<string, Form>> = {
   'printer.create': {
     title: 'Add printer',
@@ -378,6 +396,12 @@ const FORMS: {
       openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
     refused: { 'PT-0001/PLA': '-1' },
     expectedError: /Enter 0 or more/,
+  },
+  'bought.create': {
+    title: 'New bought part',
+    open: (page) => openAfterReload(page, 'bought.create', 'New bought part'),
+    refused: BOUGHT_INPUTS,
+    expectedError: /or more/,
   },
   'files.move': {
     title: 'Move 1 file',

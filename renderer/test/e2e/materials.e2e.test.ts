@@ -41,7 +41,7 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   await expectText(row, 'PLA Grey', '100 g', '20 g short of PETG Red');
 
   await goTo(page, 'Filament');
-  const reorder = page.getByRole('region', { name: 'To reorder' });
+  const reorder = page.getByRole('region', { name: 'To buy' });
   await expectText(reorder, 'PETG Red', '20 g short for queued jobs');
   const delivery = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
   await fill(delivery, { Material: 'PET-G', Colour: 'Rot', ID: 'S-RED' });

@@ -42,10 +42,6 @@ export const filament: Translation<typeof english> = {
     full: '{{number}} volle Spulen',
     each: 'je {{weight}}',
   },
-  reorder: {
-    title: 'Nachzubestellen',
-    left: '{{free}} frei, {{missing}} fehlen bis {{below}}',
-  },
   spool: {
     name: 'Spule {{id}}',
     spool: 'Spule',

@@ -35,6 +35,7 @@ import { orderScreens } from './order-screens.ts';
 import { membership } from './membership.ts';
 import { blockers } from './blockers.ts';
 import { buying } from './buying.ts';
+import { packing } from './packing.ts';
 import { connect } from './connect.ts';
 import { checklist } from './checklist.ts';
 import { components } from './components.ts';
@@ -98,6 +99,7 @@ export const de = {
   membership,
   blockers,
   buying,
+  packing,
   checklist,
   components,
   connect,

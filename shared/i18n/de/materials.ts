@@ -13,7 +13,7 @@ export const materials: Translation<typeof english> = {
   inAnyColour: '{{material}}, beliebige Farbe',
   insteadOf: 'Statt {{colour}}',
   asFirstCopy: 'Farbe wie beim ersten Exemplar',
-  notStocked: 'Nicht auf Lager. Der Auftrag wartet und erscheint unter „Nachzubestellen“.',
+  notStocked: 'Nicht auf Lager. Der Auftrag wartet und erscheint unter „Einzukaufen“.',
   preferred: '{{material}} (Farbe bevorzugt)',
   fromSpool: '{{weight}} von {{spool}}',
   spoolFor: 'Spule für Material {{number}}',

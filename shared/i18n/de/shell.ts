@@ -16,6 +16,7 @@ export const shell: Translation<typeof english> = {
     jobs: 'Aufträge',
     orders: 'Bestellungen',
     products: 'Produkte',
+    bought: 'Zukaufteile',
     prints: 'Drucke',
     reports: 'Berichte',
     files: 'Bibliothek',

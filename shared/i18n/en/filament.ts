@@ -40,10 +40,6 @@ export const filament = {
     full: '{{number}} full spools',
     each: '{{weight}} each',
   },
-  reorder: {
-    title: 'To reorder',
-    left: '{{free}} free, {{missing}} short of {{below}}',
-  },
   spool: {
     name: 'Spool {{id}}',
     spool: 'Spool',

@@ -11,7 +11,7 @@ export const materials = {
   inAnyColour: '{{material}}, any colour',
   insteadOf: 'Instead of {{colour}}',
   asFirstCopy: 'Same colour as the first copy',
-  notStocked: 'Not in stock. The job will wait, and appear in the reorder list.',
+  notStocked: 'Not in stock. The job will wait, and appear in the list to buy.',
   preferred: '{{material}} (colour preferred)',
   fromSpool: '{{weight}} from {{spool}}',
   spoolFor: 'Spool for material {{number}}',

@@ -15,6 +15,7 @@ export const shell = {
     jobs: 'Jobs',
     orders: 'Orders',
     products: 'Products',
+    bought: 'Bought parts',
     prints: 'Prints',
     reports: 'Reports',
     files: 'Library',

@@ -53,7 +53,7 @@ const partsCodec = list(partCodec);
 function meaningsOf({ parts, files }: Shop, { name, plateIndex }: PartCell) {
   const isNamed = (record: Part | LibraryFile) => record.id === name || record.name === name;
   const named = [...parts.values()].filter(
-    (part) => plateIndex === null && isNamed(part) && part.plates.length > 0,
+    (part) => plateIndex === null && isNamed(part) && (part.plates.length > 0 || part.bought !== null),
   );
   return named.length > 0
     ? named.map(({ id }) => ({ part: id, fileId: null }))
@@ -80,6 +80,21 @@ function cellOf(shop: State, entry: Product['parts'][number]): PartCell {
   return [byPart, ...byFile].find((cell) => describes(shop, cell, entry)) ?? byPart;
 }
 
+/** Bought parts follow the printed ones, by name unless another part has that too. */
+function cellsOf(shop: State, { parts, boughtParts }: Product): PartCell[] {
+  const bought = boughtParts.map(({ part, quantity }) => {
+    const cell = {
+      name: shop.parts.get(part)?.name ?? part,
+      quantity,
+      plateIndex: null,
+      colour: null,
+      material: null,
+    };
+    return meaningsOf(shop, cell).length === 1 ? cell : { ...cell, name: part };
+  });
+  return [...parts.map((entry) => cellOf(shop, entry)), ...bought];
+}
+
 function resolveParts(shop: Shop, cells: readonly PartCell[]) {
   const issues: RowIssue[] = [];
   const parts = cells.map((cell) => {
@@ -93,14 +108,16 @@ function resolveParts(shop: Shop, cells: readonly PartCell[]) {
 }
 
 /** Whether the cells describe the parts that a product has, even if their files are not in the library. */
-const hasParts = (shop: State, { parts }: Product, cells: readonly PartCell[]) =>
-  cells.length === parts.length &&
-  parts.every((entry, n) => {
-    const cell = cells[n];
-    return (
-      cell && (describes(shop, cell, entry) || partCodec.write(cell) === partCodec.write(cellOf(shop, entry)))
-    );
-  });
+function hasParts(shop: State, product: Product, cells: readonly PartCell[]): boolean {
+  const written = cellsOf(shop, product).map(partCodec.write);
+  return (
+    cells.length === written.length &&
+    cells.every((cell, n) => {
+      const entry = product.parts[n];
+      return partCodec.write(cell) === written[n] || (entry !== undefined && describes(shop, cell, entry));
+    })
+  );
+}
 
 function plan(given: ProductRow, shop: State): RowPlan {
   const { parts: cells = [], options, ...fields } = given;
@@ -127,7 +144,7 @@ function plan(given: ProductRow, shop: State): RowPlan {
     create: null,
     after: (id) => [
       ...edit.commands,
-      ...(isKept && hasOptions ? [] : [{ type: 'product.edit', id, ...contents } as const]),
+      ...(isKept && hasOptions ? [] : [{ type: 'product.edit', id, ...contents, ...(!isKept && { boughtParts: [] }) } as const]),
     ],
   };
 }
@@ -161,7 +178,7 @@ export const productSheet: Sheet = {
   records: ({ products }) => inIdOrder(products).filter(({ retired }) => !retired),
   rowOf: (product, shop) => ({
     ...product,
-    parts: (product as Product).parts.map((entry) => cellOf(shop, entry)),
+    parts: cellsOf(shop, product as Product),
   }),
   expander: (shop) => (given: ProductRow) => {
     const key = bySku(given.sku ?? '');

@@ -153,5 +153,11 @@ export const ORDER_FORMS = {
     screen: 'orders/O-0001',
     act: ({ menu }) => menu('O-0001', 'Reject parts…'),
   },
+  'orders.pack': {
+    name: 'orders-pack',
+    stage: 'orders',
+    screen: 'orders',
+    act: ({ page }) => page.locator('.screen-head button:has(.lucide-package-open)').click(),
+  },
   'order.slip': { name: 'orders-slip', ...onPage, act: press('Packing slip') },
 } as const satisfies Readonly<Record<string, Scene>>;

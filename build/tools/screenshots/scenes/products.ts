@@ -3,16 +3,25 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import type { SampleFiles } from '../library-shop.ts';
 import { menu, press, type Scene } from './scene.ts';
 
+const MAGNET = 'Magnet 6 × 3 mm';
 const BOX = 'Parts box with lid';
 
 /** Follows the sample orders. */
 export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] => [
+  {
+    type: 'part.create',
+    id: 'M6',
+    name: MAGNET,
+    bought: { priceCents: 350, packSize: 100, stock: 12, reorderBelow: 50 },
+  },
+  { type: 'part.create', id: 'C1', name: 'Carton', bought: { priceCents: 80, stock: 3, onOrder: 25 } },
   {
     type: 'product.create',
     sku: 'SHELF-KIT-REINFORCED-PETG-BLACK',
     name: 'Shelf kit with four reinforced corner brackets and a dozen cable clips, black',
     priceCents: 129_900,
     minimumStock: 3,
+    boughtParts: [{ part: 'M6', quantity: 4 }],
     colours: ['Black', 'Orange'],
     parts: [
       { fileId: bracket, quantity: 4 },
@@ -31,14 +40,19 @@ export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] 
 
 const onList = { stage: 'orders', screen: 'products' } as const;
 
+const onBought = { stage: 'orders', screen: 'bought' } as const;
+
 export const PRODUCTS: readonly Scene[] = [
   { name: 'products-list', ...onList },
+  { name: 'bought-list', ...onBought },
   { name: 'products-empty', stage: 'library', screen: 'products' },
 ];
 
 export const PRODUCT_FORMS = {
   'product.create': { name: 'products-new', ...onList, act: press('New product') },
   'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
+  'bought.create': { name: 'bought-new', ...onBought, act: press('New bought part') },
+  'bought.edit': { name: 'bought-edit', ...onBought, act: menu(MAGNET, 'Edit') },
   'part.count': { name: 'parts-count', stage: 'orders', screen: 'files/PT-0007', act: press('Count…') },
   'product.count': { name: 'products-count', ...onList, act: press(`Count stock of ${BOX}`) },
 } as const satisfies Readonly<Record<string, Scene>>;

@@ -5,6 +5,7 @@ import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { Money } from '../figures.tsx';
+import { ShortParts } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
@@ -28,6 +29,7 @@ export function OrderLines({ order, summary }: Readonly<{ order: Order; summary:
           ))}
         </tbody>
       </table>
+      <ShortParts order={order} />
     </section>
   );
 }

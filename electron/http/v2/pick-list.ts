@@ -1,0 +1,79 @@
+/** `GET /api/v2/pick-list` adds up what to fetch for several orders. */
+import { z } from 'zod';
+import type { State } from '#shared/domain/model.ts';
+import { byUrgency } from '#shared/domain/orders/booking.ts';
+import { MAX_PACKED_ORDERS, pickList } from '#shared/domain/orders/pick-list.ts';
+import { StockEntry } from '#shared/domain/parts/schema.ts';
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { refusalToHttpError } from './errors.ts';
+import { ReadQuery } from './schemas.ts';
+
+export const PickListQuery = ReadQuery.extend({
+  orders: z
+    .string()
+    .refine(
+      (ids) => ids.split(',').length <= MAX_PACKED_ORDERS,
+      `must be at most ${MAX_PACKED_ORDERS} orders`,
+    )
+    .optional()
+    .meta({
+      description: `IDs, separated by commas. By default, the ${MAX_PACKED_ORDERS} most urgent ready ones.`,
+    }),
+});
+
+const ids = z.array(z.string());
+const part = { part: z.string(), name: z.string(), quantity: z.int() };
+
+export const PickListResponse = z
+  .object({
+    orders: ids,
+    lines: z.array(
+      z.object({
+        name: z.string(),
+        sku: z.string().nullable(),
+        quantity: z.int(),
+        orders: ids,
+        parts: z.array(z.object({ ...part, held: z.array(StockEntry).readonly() })),
+      }),
+    ),
+    boughtParts: z
+      .array(z.object({ ...part, short: z.int().meta({ description: 'How many the stock lacks.' }) }))
+      .readonly(),
+  })
+  .meta({ id: 'PickList' });
+
+function ordersIn(shop: State, listed: string | undefined) {
+  if (listed === undefined)
+    return [...shop.orders.values()]
+      .filter(({ state }) => state === 'ready')
+      .sort(byUrgency)
+      .slice(0, MAX_PACKED_ORDERS);
+  return distinct(listed.split(',')).map((id) => {
+    const order = liveOrArchived(shop, 'orders', id);
+    if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
+    return order;
+  });
+}
+
+/** @throws HttpError 404 for an unknown order */
+export function readPickList(shop: State, _index: number, query: z.output<typeof PickListQuery>): string {
+  const chosen = ordersIn(shop, query.orders);
+  const { rows, boughtParts } = pickList(shop, chosen);
+  return JSON.stringify({
+    orders: chosen.map(({ id }) => id),
+    lines: rows.map(({ line: { name, sku, quantity }, items, orders }) => ({
+      name,
+      sku,
+      quantity,
+      orders: orders.map(({ id }) => id),
+      parts: items.map((item) => ({
+        part: item.part,
+        name: item.name,
+        quantity: item.wanted,
+        held: item.held,
+      })),
+    })),
+    boughtParts,
+  } satisfies z.input<typeof PickListResponse>);
+}

@@ -1,0 +1,129 @@
+import { Printer, Truck } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
+import { SelectAll } from '../../components/table-controls.tsx';
+import { idOf } from '../../components/virtual-list.tsx';
+import { EMPTY_SELECTION, type Selection, toggleRow, withAll } from '../../lib/selection.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
+import { closeDialog } from '../../store/ui-store.ts';
+import { asOneCommand } from '../files/queue-plates.ts';
+import { formatContents } from '../orders/format-order.ts';
+import { PackingSlip } from '../orders/packing-slip.tsx';
+import { customerReferenceOf } from '../orders/selectors.ts';
+import { PickListSheet } from './pick-list-sheet.tsx';
+
+/** The orders whose slips were printed last. Others become ready during the packing, and must not be delivered with them. */
+let lastPrinted: ReadonlySet<string> = new Set();
+
+/** @param ids the orders that were ready when it opened */
+export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const table = useTable('orders');
+  const ready = useMemo(
+    () => ids.flatMap((id) => table.get(id) ?? []).filter(({ state }) => state === 'ready'),
+    [ids, table],
+  );
+  const [printed] = useState(() => ids.filter((id) => lastPrinted.has(id)));
+  const [selection, update] = useState(() => withAll(EMPTY_SELECTION, printed.length > 0 ? printed : ids));
+  const orders = useMemo(() => ready.filter(({ id }) => selection.ids.has(id)), [ready, selection]);
+  const isEmpty = orders.length === 0;
+  const print = () => {
+    lastPrinted = selection.ids;
+    window.print();
+  };
+  const deliver = () => {
+    runCommand(asOneCommand(orders.map(({ id }) => ({ type: 'order.deliver', id }))), 'page');
+    closeDialog();
+  };
+  return (
+    <Modal
+      wide
+      title={t('packing.title')}
+      description={t(
+        printed.length > 0 && printed.length < ids.length ? 'packing.printedBefore' : 'packing.text',
+      )}
+      onClose={closeDialog}
+    >
+      <OrderChoice ready={ready} selection={selection} update={update} />
+      {!isEmpty && (
+        <div className="slip-preview">
+          <PickListSheet orders={orders} />
+        </div>
+      )}
+      <footer className="modal-foot">
+        <CloseButton />
+        <button type="button" className="button primary" disabled={isEmpty} onClick={print}>
+          <Printer size={15} />
+          {t('packing.print', { count: orders.length })}
+        </button>
+        <Allowed needs="order.deliver">
+          <button type="button" className="button" disabled={isEmpty} onClick={deliver}>
+            <Truck size={15} />
+            {t('packing.deliver', { count: orders.length })}
+          </button>
+        </Allowed>
+      </footer>
+      {createPortal(
+        <div className="print-pages">
+          <style>{'@page { margin: 18mm }'}</style>
+          <PickListSheet orders={orders} />
+          {orders.map((order) => (
+            <PackingSlip key={order.id} order={order} />
+          ))}
+        </div>,
+        document.body,
+      )}
+    </Modal>
+  );
+}
+
+type ChoiceProps = Readonly<{
+  ready: readonly Order[];
+  selection: Selection;
+  update: (change: (selection: Selection) => Selection) => void;
+}>;
+
+function OrderChoice({ ready, selection, update }: ChoiceProps) {
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const products = useTable('products');
+  const chosen = ready.filter(({ id }) => selection.ids.has(id)).length;
+  return (
+    <div role="group" className="pack-orders" aria-label={t('shell.screens.orders')}>
+      <p>
+        <SelectAll
+          label={t('packing.all')}
+          shown={ready.map(idOf)}
+          selected={selection.ids}
+          update={update}
+        />
+        <strong>{t('packing.chosen', { chosen: number(chosen), ready: number(ready.length) })}</strong>
+      </p>
+      <ul>
+        {ready.map((order) => (
+          <li key={order.id}>
+            <label className="check">
+              <input
+                type="checkbox"
+                checked={selection.ids.has(order.id)}
+                onChange={() => update((last) => toggleRow(last, order.id))}
+              />
+              <span className="wrap">
+                {order.customer}{' '}
+                <span className="muted">
+                  {customerReferenceOf(order) ?? order.id} · {formatContents(translator, { products }, order)}
+                </span>
+              </span>
+            </label>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, useMemo } from 'react';
+import { pickList, wasDelivered } from '#shared/domain/orders/pick-list.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { useNow } from '../../components/time.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
+import { LineName } from '../orders/line-name.tsx';
+import { customerReferenceOf } from '../orders/selectors.ts';
+
+/** The same on paper and on a phone, where its boxes can be ticked. */
+export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>) {
+  const { t, day, number } = useTranslator();
+  const now = useNow();
+  const parts = useTable('parts');
+  const { rows, boughtParts } = useMemo(() => pickList({ parts }, orders), [parts, orders]);
+  return (
+    <div className="slip pick-list">
+      <div className="slip-head">
+        <h3>{t('packing.pickList')}</h3>
+        <p>{joinFacts(t('packing.orders', { count: orders.length }), day(now))}</p>
+      </div>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('orderScreens.item')}</th>
+            <th scope="col">{t('orderScreens.quantity')}</th>
+            <th scope="col">{t('packing.picked')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ line, items, orders: own }) => (
+            <Row key={`${own[0]?.id}/${line.id}`} name={line.name} quantity={line.quantity}>
+              <LineName line={line} items={items} onSlip />
+              <ForOrders orders={own} />
+            </Row>
+          ))}
+          {boughtParts.map(({ part, name, quantity, short }) => (
+            <Row key={part} name={name} quantity={quantity}>
+              <strong>{name}</strong>
+              <p className="pick-for">
+                {joinFacts(t('packing.bought'), short > 0 && t('buying.short', { amount: number(short) }))}
+              </p>
+            </Row>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Row({
+  name,
+  quantity,
+  children,
+}: Readonly<{ name: string; quantity: number; children: ReactNode }>) {
+  const { t, number } = useTranslator();
+  return (
+    <tr>
+      <th scope="row">{children}</th>
+      <td>{number(quantity)}</td>
+      <td>
+        <label className="select-box">
+          <input type="checkbox" aria-label={t('packing.pickedOne', { name })} />
+        </label>
+      </td>
+    </tr>
+  );
+}
+
+function ForOrders({ orders }: Readonly<{ orders: readonly Order[] }>) {
+  const { t } = useTranslator();
+  const [only] = orders;
+  return (
+    <p className="pick-for">
+      {only && orders.length === 1
+        ? joinFacts(
+            only.customer,
+            customerReferenceOf(only) ?? only.id,
+            wasDelivered(only) && t('packing.replaced'),
+          )
+        : t('packing.orders', { count: orders.length })}
+    </p>
+  );
+}

@@ -1,0 +1,82 @@
+/** How fast the shop has lately used each filament and bought part. */
+import { addTo } from '../../lib/maps.ts';
+import { clamp } from '../../lib/numbers.ts';
+import { DAY_MS } from '../../lib/time.ts';
+import type { Archive, State } from '../model.ts';
+import type { Id } from '../text.ts';
+
+const WEEK_MS = 7 * DAY_MS;
+const WINDOW_MS = 4 * WEEK_MS;
+/** An archive is only roughly in order of time, since corrections and imports add old records to its end. */
+const MAX_OLD_IN_A_ROW = 2_000;
+
+type Rates = readonly (readonly [id: Id, perWeek: number])[];
+/** Filament is in milligrams. */
+export type RecentUse = Readonly<{ filaments: Rates; parts: Rates }>;
+export const NO_USE: RecentUse = { filaments: [], parts: [] };
+
+/** Yields the latest version of each record, and of archived ones only until they have become old. */
+function* latest<R extends Readonly<{ id: Id }>>(
+  live: Iterable<R>,
+  archive: Archive<R>,
+  isRecent: (record: R) => boolean,
+): Generator<R> {
+  const seen = new Set<Id>();
+  for (const record of live) {
+    seen.add(record.id);
+    yield record;
+  }
+  for (let position = archive.length - 1, old = 0; position >= 0 && old < MAX_OLD_IN_A_ROW; position--) {
+    const record = archive.at(position);
+    if (record === undefined || seen.has(record.id)) continue;
+    seen.add(record.id);
+    old = isRecent(record) ? 0 : old + 1;
+    yield record;
+  }
+}
+
+class Meter {
+  readonly #used = new Map<Id, number>();
+  readonly #since = new Map<Id, number>();
+
+  add(id: Id, amount: number, since: number): void {
+    addTo(this.#used, id, amount);
+    this.#since.set(id, Math.min(since, this.#since.get(id) ?? since));
+  }
+
+  /** Something new is averaged over its own time, but over at least a week. */
+  rates(now: number): Rates {
+    return [...this.#used].map(([id, used]) => [
+      id,
+      (used * WEEK_MS) / clamp(now - (this.#since.get(id) ?? 0), WEEK_MS, WINDOW_MS),
+    ]);
+  }
+}
+
+/** Averages the prints and deliveries of the last four weeks. It yields often, so that it can run in time slices. */
+export function* recentUse(shop: State, now: number): Generator<undefined, RecentUse> {
+  const isRecent = (at: number | null): at is number => at !== null && at > now - WINDOW_MS;
+  const filaments = new Meter();
+  for (const { endedAt, usage } of latest([...shop.prints.values()], shop.archive.prints, (one) =>
+    isRecent(one.endedAt),
+  )) {
+    yield;
+    if (!isRecent(endedAt)) continue;
+    for (const { spool, usedMg } of usage) {
+      const filament = shop.filaments.get(shop.spools.get(spool)?.filament);
+      if (filament) filaments.add(filament.id, usedMg, Math.min(endedAt, filament.createdAt));
+    }
+  }
+  const parts = new Meter();
+  for (const { deliveredAt, deliveredParts } of latest(
+    [...shop.orders.values()],
+    shop.archive.orders,
+    (one) => isRecent(one.deliveredAt),
+  )) {
+    yield;
+    if (!isRecent(deliveredAt)) continue;
+    for (const { part, quantity } of deliveredParts)
+      parts.add(part, quantity, Math.min(deliveredAt, shop.parts.get(part)?.createdAt ?? now));
+  }
+  return { filaments: filaments.rates(now), parts: parts.rates(now) };
+}

@@ -1,0 +1,107 @@
+/** The filament and bought parts that will run out, and how many to order. */
+import type { Filament, Part, Shop } from '../model.ts';
+import { boughtPartsNeeded } from '../orders/bought.ts';
+import { shortagesOf, stockOf } from '../spools/stock.ts';
+import type { RecentUse } from './recent-use.ts';
+
+/** Something is listed once it lasts less than the first, and an order makes it last for the second. */
+const WARNING_WEEKS = 2;
+const SUPPLY_WEEKS = 4;
+const USUAL_SPOOL_MG = 1_000_000;
+
+type Level = Readonly<{
+  /** What open work leaves of the stock. Negative if it lacks some. */
+  free: number;
+  perWeek: number;
+  reorderBelow: number;
+  /** A spool or a pack. */
+  packSize: number;
+  onOrder: number;
+}>;
+
+type Subject =
+  | Readonly<{ kind: 'filament'; filament: Filament }>
+  | Readonly<{ kind: 'part'; part: Part }>
+  /** Waiting jobs want it, and the shop has never had it. */
+  | Readonly<{ kind: 'material'; material: string; colour: string | null }>;
+
+/** Amounts are pieces for a part, and otherwise milligrams. */
+export type Purchase<S extends Subject = Subject> = S &
+  Level &
+  Readonly<{
+    /** How long `free` lasts. Null if none has been used lately. */
+    daysLeft: number | null;
+    /** Whole spools or packs, beyond those on order. */
+    packsToOrder: number;
+  }>;
+
+function purchaseOf<const S extends Subject>(subject: S, level: Level): Purchase<S>[] {
+  const { free, perWeek, reorderBelow, packSize, onOrder } = level;
+  const lacksFor = (weeks: number) => Math.max(reorderBelow, perWeek * weeks) - free - onOrder;
+  const packsToOrder = lacksFor(WARNING_WEEKS) > 0 ? Math.ceil(lacksFor(SUPPLY_WEEKS) / packSize) : 0;
+  if (packsToOrder === 0 && onOrder === 0) return [];
+  const daysLeft = free < 0 ? 0 : perWeek > 0 ? Math.floor((7 * free) / perWeek) : null;
+  return [{ ...subject, ...level, daysLeft, packsToOrder }];
+}
+
+/** The spools that were ordered, less those that have been added since. */
+export const spoolsOnOrder = ({ spools }: Pick<Shop, 'spools'>, { id, ordered }: Filament): number => {
+  if (ordered === null) return 0;
+  const arrived = [...spools.values()].filter(
+    ({ filament, createdAt }) => filament === id && createdAt > ordered.at,
+  );
+  return Math.max(0, ordered.spools - arrived.length);
+};
+
+type Inventory = Pick<Shop, 'filaments' | 'spools' | 'jobs' | 'printers'>;
+
+function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
+  const rates = new Map(use.filaments);
+  const stocked = stockOf(shop).flatMap(({ filament, freeMg, shortMg }) => {
+    if (filament.retired) return [];
+    const packSize = filament.netMg ?? USUAL_SPOOL_MG;
+    return purchaseOf(
+      { kind: 'filament', filament },
+      {
+        free: shortMg > 0 ? -shortMg : Math.max(0, freeMg),
+        perWeek: rates.get(filament.id) ?? 0,
+        reorderBelow: filament.reorderBelowMg ?? 0,
+        packSize,
+        onOrder: spoolsOnOrder(shop, filament) * packSize,
+      },
+    );
+  });
+  const others = shortagesOf(shop).flatMap(({ filament, material, colour, shortMg }) =>
+    filament === null
+      ? purchaseOf(
+          { kind: 'material', material, colour },
+          { free: -shortMg, perWeek: 0, reorderBelow: 0, packSize: USUAL_SPOOL_MG, onOrder: 0 },
+        )
+      : [],
+  );
+  return [...others, ...stocked];
+}
+
+export function partsToBuy(shop: Pick<Shop, 'parts' | 'orders'>, use: RecentUse) {
+  const rates = new Map(use.parts);
+  let needed: ReadonlyMap<string, number> | undefined;
+  return [...shop.parts.values()].flatMap((part) => {
+    if (part.bought === null || part.bought.retired) return [];
+    const { stock, reorderBelow, packSize, onOrder } = part.bought;
+    const free = stock - ((needed ??= boughtPartsNeeded(shop.orders.values())).get(part.id) ?? 0);
+    const perWeek = rates.get(part.id) ?? 0;
+    return purchaseOf({ kind: 'part', part }, { free, perWeek, reorderBelow, packSize, onOrder });
+  });
+}
+
+const lasts = ({ daysLeft, free }: Purchase) => (free < 0 ? -1 : (daysLeft ?? 7 * WARNING_WEEKS));
+const fullness = ({ free, reorderBelow }: Purchase) => Math.max(0, free) / (reorderBelow || Infinity);
+
+/** The most urgent first. What has been ordered in full comes last. */
+export const toBuy = (shop: Inventory & Pick<Shop, 'parts' | 'orders'>, use: RecentUse): Purchase[] =>
+  [...filamentToBuy(shop, use), ...partsToBuy(shop, use)].sort(
+    (a, b) =>
+      Number(a.packsToOrder === 0) - Number(b.packsToOrder === 0) ||
+      lasts(a) - lasts(b) ||
+      fullness(a) - fullness(b),
+  );

@@ -1,0 +1,67 @@
+import * as fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { clearPlate } from '../testing/connected.ts';
+import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
+import { printer, spool } from '../testing/shop-fixture.ts';
+import { destinationsOf } from './destinations.ts';
+import { pickList } from './pick-list.ts';
+
+it('adds up lines for the same thing, and the bought parts of all', () => {
+  const shop = new OrderShop().do(
+    { type: 'part.create', id: 'magnet', name: 'Magnet', bought: { stock: 20 } },
+    product({ boughtParts: [{ part: 'magnet', quantity: 4 }] }),
+    { type: 'part.count', id: 'PT-0001', stock: 9 },
+    { type: 'part.count', id: 'PT-0001', stock: 9, colour: 'Red' },
+    { type: 'part.count', id: 'PT-0002', stock: 9 },
+    order('A', [{ sku: 'LID', quantity: 2, colour: 'Black' }]),
+    order('B', [
+      { sku: 'LID', quantity: 3, colour: 'Black' },
+      { sku: 'LID', quantity: 1, colour: 'Red' },
+      { fileId: BOX, quantity: 1 },
+    ]),
+  );
+  const { rows, boughtParts } = pickList(shop, [...shop.orders.values()]);
+  expect(
+    rows.map(({ line, items, orders }) => [
+      line.name,
+      line.quantity,
+      items[0]?.held[0]?.quantity,
+      orders.length,
+    ]),
+  ).toEqual([
+    ['box', 1, 1, 1],
+    ['Lid', 5, 5, 2],
+    ['Lid', 1, 1, 1],
+  ]);
+  expect(boughtParts).toEqual([{ part: 'magnet', name: 'Magnet', quantity: 24, short: 4 }]);
+});
+
+it('says beforehand what clearing a plate gives each order and the stock', () => {
+  const wish = fc.record({
+    quantity: fc.integer({ min: 1, max: 14 }),
+    colour: fc.constantFrom(null, 'Black', 'Red'),
+  });
+  const property = fc.property(
+    fc.array(wish, { minLength: 2, maxLength: 5 }),
+    fc.boolean(),
+    (wishes, isBusy) => {
+      const shop = new OrderShop().do(
+        { type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 10 },
+        printer('P2'),
+        spool('S2'),
+        ...wishes.map((one, n) => order(`O${n}`, [{ fileId: LID, ...one }])),
+      );
+      shop.start('J-0001');
+      if (isBusy) shop.try({ type: 'job.start', id: 'J-0002', printer: 'P2', spool: 'S2', anyway: true });
+      shop.do({ type: 'job.finish', id: 'J-0001' });
+      const said = destinationsOf(shop, shop.print('P-0001'));
+      shop.do(clearPlate(shop, 'P1'));
+      const got = wishes.map((_, n) => [`O${n}`, shop.order(`O${n}`).good]).filter(([, good]) => good !== 0);
+      expect(Object.fromEntries(said?.orders.map((one) => [one.order, one.parts]) ?? [])).toEqual(
+        Object.fromEntries(got),
+      );
+      expect(said?.toStock).toBe(shop.stock());
+    },
+  );
+  fc.assert(property, { numRuns: 60 });
+});

@@ -1,0 +1,23 @@
+/** Packing several orders, and where the parts of a plate go. */
+export const packing = {
+  title: 'Pack orders',
+  text: 'Print the pick list and the slips, and mark the orders as delivered once they have left.',
+  printedBefore: 'Only the orders whose slips you printed last are selected.',
+  pack_one: 'Pack 1 order',
+  pack_other: 'Pack {{count}} orders',
+  all: 'Select all ready orders',
+  chosen: '{{chosen}} of {{ready}} selected',
+  print_one: 'Print list and 1 slip',
+  print_other: 'Print list and {{count}} slips',
+  deliver_one: 'Mark 1 as delivered',
+  deliver_other: 'Mark {{count}} as delivered',
+  pickList: 'Pick list',
+  orders_one: '1 order',
+  orders_other: '{{count}} orders',
+  picked: 'Picked',
+  pickedOne: 'Picked {{name}}',
+  bought: 'Bought part',
+  replaced: 'Delivered before: send only the replaced parts',
+  forOrder: '{{number}} for {{customer}} ({{order}})',
+  toStock: '{{number}} to stock',
+} as const;
