@@ -29,7 +29,7 @@ export function examples(): readonly Example[] {
   const tables = new Tables();
   let index = 0;
   return WALKTHROUGH.map((step, position) => {
-    const label = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
+    const label = { name: `step${String(position + 1).padStart(3, '0')}`, summary: step.summary };
     if ('stock' in step) return { ...label, ...stockExample(tables, index, step) };
     index += 1;
     const meta = { at: START + position * MINUTE_MS, index, actor: ACTOR };

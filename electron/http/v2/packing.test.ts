@@ -12,7 +12,8 @@ it('takes a bought part from its creation to the pick list and the list of thing
   onTestFinished(() => served.http.close());
   const send = (method: 'GET' | 'POST' | 'PATCH', path: string, body?: object) =>
     call(served, method, `/api/v2/${path}`, body, { 'idempotency-key': randomUUID() });
-  const toBuy = async () => ToBuy.array().parse(((await send('GET', 'to-buy')).body as { items: unknown }).items);
+  const toBuy = async () =>
+    ToBuy.array().parse(((await send('GET', 'to-buy')).body as { items: unknown }).items);
 
   served.solo.report(file('lid'));
   const bought = { packSize: 50, stock: 6 };

@@ -45,7 +45,7 @@ parameter, is a 400 that names it in \`errors\`.
 channels, profiles, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
-**Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
+**Examples.** Run them in order (step001, step002, ...) against an empty shop to get the responses shown.`;
 
 export function registerV2(
   app: FastifyInstance,

@@ -28,10 +28,11 @@ const fixture = setupE2e([
     boughtParts: [{ part: 'carton', quantity: 1 }],
     createdAt: 0,
   },
-  ...Array.from(
-    { length: ORDERS },
-    (_, n): CommandInput => ({ type: 'order.create', customer: `<b>${n}</b>`, lines: [{ sku: 'BOX', quantity: 1 }] }),
-  ),
+  ...Array.from({ length: ORDERS }, (_, n): CommandInput => ({
+    type: 'order.create',
+    customer: `<b>${n}</b>`,
+    lines: [{ sku: 'BOX', quantity: 1 }],
+  })),
 ]);
 
 it('picks, slips and delivers 25 orders in three clicks, and undoes that', async () => {
@@ -44,7 +45,9 @@ it('picks, slips and delivers 25 orders in three clicks, and undoes that', async
   await button(dialog, 'Print list and 25 slips').click();
   await page.locator('body[data-printed]').waitFor();
   for (const format of ['A4', 'Letter'])
-    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1 + ORDERS);
+    expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
+      1 + ORDERS,
+    );
   await button(dialog, 'Mark 25 as delivered').click();
 
   await expectText(page.getByRole('main'), '0 open, 0 ready');

@@ -26,8 +26,7 @@ type Subject =
   | Readonly<{ kind: 'material'; material: string; colour: string | null }>;
 
 /** Amounts are pieces for a part, and otherwise milligrams. */
-export type Purchase<S extends Subject = Subject> = S &
-  Level &
+type Figures = Level &
   Readonly<{
     /** How long `free` lasts. Null if none has been used lately. */
     daysLeft: number | null;
@@ -35,13 +34,16 @@ export type Purchase<S extends Subject = Subject> = S &
     packsToOrder: number;
   }>;
 
-function purchaseOf<const S extends Subject>(subject: S, level: Level): Purchase<S>[] {
+export type Purchase = Subject & Figures;
+
+function purchaseOf<const S extends Subject>(subject: S, level: Level) {
   const { free, perWeek, reorderBelow, packSize, onOrder } = level;
   const lacksFor = (weeks: number) => Math.max(reorderBelow, perWeek * weeks) - free - onOrder;
   const packsToOrder = lacksFor(WARNING_WEEKS) > 0 ? Math.ceil(lacksFor(SUPPLY_WEEKS) / packSize) : 0;
   if (packsToOrder === 0 && onOrder === 0) return [];
   const daysLeft = free < 0 ? 0 : perWeek > 0 ? Math.floor((7 * free) / perWeek) : null;
-  return [{ ...subject, ...level, daysLeft, packsToOrder }];
+  const figures: Figures = { ...level, daysLeft, packsToOrder };
+  return [{ ...subject, ...figures }];
 }
 
 /** The spools that were ordered, less those that have been added since. */

@@ -5,8 +5,10 @@ import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import type { Job, Print, Shop } from '../model.ts';
 import { countOf, madeOf, suiting } from '../parts/stock.ts';
+import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
+import { isUndecided } from './colours.ts';
 import { neededParts, type Order } from './schema.ts';
 
 export type Destinations = Readonly<{
@@ -14,16 +16,25 @@ export type Destinations = Readonly<{
   toStock: number;
 }>;
 
-type Records = Pick<Shop, 'jobs' | 'orders' | 'prints'>;
+type Records = Pick<Shop, 'jobs' | 'orders' | 'prints' | 'parts' | 'files' | 'settings'>;
 type JobClaim = Claim & Readonly<{ order: Order; job: Job }>;
 
-function claimOf({ orders }: Records, job: Job): JobClaim[] {
-  const order = orders.get(job.order);
+function claimOf(shop: Records, job: Job): JobClaim[] {
+  const order = shop.orders.get(job.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job.id));
   if (order === undefined || item === undefined) return [];
   const lacks = Math.max(0, neededParts(order, item));
   const takes = job.completedAt !== null || awaitsApproval(job) ? 'nothing' : 'anything';
-  return [{ order, job, lacks, takes, suits: (made) => suiting(job.materials)(made) }];
+  return [
+    {
+      order,
+      job,
+      lacks,
+      takes,
+      suits: suiting(job.materials),
+      isUndecided: isUndecided(shop, item, settingsOf(shop).anyColour),
+    },
+  ];
 }
 
 /** The other plates on printers that serve these claims first. */

@@ -44,8 +44,10 @@ it('says beforehand what clearing a plate gives each order and the stock', () =>
   const property = fc.property(
     fc.array(wish, { minLength: 2, maxLength: 5 }),
     fc.boolean(),
-    (wishes, isBusy) => {
+    fc.boolean(),
+    (wishes, isBusy, anyColour) => {
       const shop = new OrderShop().do(
+        { type: 'settings.edit', anyColour },
         { type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 10 },
         printer('P2'),
         spool('S2'),

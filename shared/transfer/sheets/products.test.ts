@@ -60,7 +60,10 @@ it.each([
 it('lists bought parts among the others', () => {
   const shop = new OrderShop().do({ type: 'part.create', id: 'M', name: 'Magnet', bought: {} });
   importCsv('products', 'SKU,Parts\nKIT,box; Magnet | 4\n', shop);
-  expect(shop.products.get('PD-0001')).toMatchObject({ parts: [{ part: 'PT-0002' }], boughtParts: [{ part: 'M', quantity: 4 }] });
+  expect(shop.products.get('PD-0001')).toMatchObject({
+    parts: [{ part: 'PT-0002' }],
+    boughtParts: [{ part: 'M', quantity: 4 }],
+  });
   expect(csvOf('products', shop)).toContain('Magnet');
   expect(importCsv('products', csvOf('products', shop), shop)).toMatchObject({ errors: [], commands: [] });
   importCsv('products', 'SKU,Parts\nKIT,box\n', shop);
