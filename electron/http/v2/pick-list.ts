@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { State } from '#shared/domain/model.ts';
 import { byUrgency } from '#shared/domain/orders/booking.ts';
+import { LineValue } from '#shared/domain/orders/option-schema.ts';
 import { MAX_PACKED_ORDERS, pickList } from '#shared/domain/orders/pick-list.ts';
 import { StockEntry } from '#shared/domain/parts/schema.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';
@@ -32,6 +33,7 @@ export const PickListResponse = z
       z.object({
         name: z.string(),
         sku: z.string().nullable(),
+        values: z.array(LineValue).readonly(),
         quantity: z.int(),
         orders: ids,
         parts: z.array(z.object({ ...part, held: z.array(StockEntry).readonly() })),
@@ -62,9 +64,10 @@ export function readPickList(shop: State, _index: number, query: z.output<typeof
   const { rows, boughtParts } = pickList(shop, chosen);
   return JSON.stringify({
     orders: chosen.map(({ id }) => id),
-    lines: rows.map(({ line: { name, sku, quantity }, items, orders }) => ({
+    lines: rows.map(({ line: { name, sku, values, quantity }, items, orders }) => ({
       name,
       sku,
+      values,
       quantity,
       orders: orders.map(({ id }) => id),
       parts: items.map((item) => ({

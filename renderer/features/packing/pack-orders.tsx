@@ -1,4 +1,4 @@
-import { Printer, Truck } from 'lucide-react';
+import { ChevronRight, Printer, Truck } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Order } from '#shared/domain/orders/schema.ts';
@@ -56,6 +56,7 @@ export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
           <PickListSheet orders={orders} />
         </div>
       )}
+      {!isEmpty && <SlipPreviews orders={orders} />}
       <footer className="modal-foot">
         <CloseButton />
         <button type="button" className="button primary" disabled={isEmpty} onClick={print}>
@@ -83,6 +84,26 @@ export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
   );
 }
 
+/** What goes into each parcel, for packing without paper. */
+function SlipPreviews({ orders }: Readonly<{ orders: readonly Order[] }>) {
+  const { t } = useTranslator();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="more-fields" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <ChevronRight size={15} />
+        {t('packing.slips')}
+      </summary>
+      {isOpen &&
+        orders.map((order) => (
+          <div key={order.id} className="slip-preview">
+            <PackingSlip order={order} />
+          </div>
+        ))}
+    </details>
+  );
+}
+
 type ChoiceProps = Readonly<{
   ready: readonly Order[];
   selection: Selection;
@@ -95,7 +116,7 @@ function OrderChoice({ ready, selection, update }: ChoiceProps) {
   const products = useTable('products');
   const chosen = ready.filter(({ id }) => selection.ids.has(id)).length;
   return (
-    <div role="group" className="pack-orders" aria-label={t('shell.screens.orders')}>
+    <fieldset className="pack-orders" aria-label={t('shell.screens.orders')}>
       <p>
         <SelectAll
           label={t('packing.all')}
@@ -124,6 +145,6 @@ function OrderChoice({ ready, selection, update }: ChoiceProps) {
           </li>
         ))}
       </ul>
-    </div>
+    </fieldset>
   );
 }

@@ -99,3 +99,16 @@ it.each([
 ] satisfies [CommandInput, string][])('keeps bought and printed parts apart: %j', (command, code) => {
   expect(shopWith().try(command)).toMatchObject({ refusal: { code } });
 });
+
+it('multiplies them by the size of a pack that was ordered', () => {
+  const shop = shopWith().do(
+    { type: 'order.cancel', id: 'O' },
+    {
+      type: 'product.edit',
+      id: 'PD',
+      options: [{ name: 'Pack', kind: 'quantity', values: [{ value: 'Five', quantity: 5 }] }],
+    },
+    order('P', [{ sku: 'LID', quantity: 2, values: [{ option: 'Pack', value: 'Five' }] }]),
+  );
+  expect(needed(shop)).toEqual({ magnet: 40, carton: 10 });
+});

@@ -89,6 +89,8 @@ export type ChosenPart = Product['parts'][number] &
   }>;
 
 export type Configuration = Readonly<{
+  /** By how much its values multiply every part. */
+  factor: number;
   /** Empty once the line can be made. */
   unknown: readonly Unknown[];
   /** For one unit of the line. Empty while anything is unknown. */
@@ -218,8 +220,13 @@ export function configure(context: OptionContext, product: Configurable, ordered
     else if (needsValue(option, own)) unknown.push({ type: 'value', option, value: '' });
   }
   if (unknown.length === 0 && !isPossible(product, choices)) unknown.push({ type: 'combination' });
-  if (unknown.length > 0) return { unknown, parts: [], values, colours: own };
-  return { unknown, values, ...inChosenColours(context, partsFor(product, choices), choices, own) };
+  if (unknown.length > 0) return { unknown, parts: [], values, colours: own, factor: 1 };
+  return {
+    unknown,
+    values,
+    factor: factorOf(choices),
+    ...inChosenColours(context, partsFor(product, choices), choices, own),
+  };
 }
 
 const ofKind = (choices: readonly Choice[], kind: ProductOption['kind']) =>
@@ -242,9 +249,13 @@ function isPossible({ parts }: Configurable, choices: readonly Choice[]): boolea
   return single.every(isClear) && ofKind(choices, 'parts').every(hasParts);
 }
 
-function partsFor({ parts }: Configurable, choices: readonly Choice[]): ChosenPart[] {
+function factorOf(choices: readonly Choice[]): number {
   const packs = new Map(ofKind(choices, 'quantity').map(({ option, entry }) => [option, entry.quantity]));
-  const factor = [...packs.values()].reduce((product, quantity) => product * quantity, 1);
+  return [...packs.values()].reduce((product, quantity) => product * quantity, 1);
+}
+
+function partsFor({ parts }: Configurable, choices: readonly Choice[]): ChosenPart[] {
+  const factor = factorOf(choices);
   return parts.flatMap((part, position) => {
     if (!isMade(choices, position)) return [];
     const own = choices.filter(({ option }) => option.parts.length === 0 || option.parts.includes(position));

@@ -186,7 +186,10 @@ const Line = Choice.extend({
     .default([]),
   contains: z.array(Sku).max(MAX_ORDER_LINES).optional(),
   part: Id.nullable(),
-  boughtParts: BoughtParts.optional(),
+  boughtParts: z
+    .array(z.object({ part: Id, quantity: Amount }))
+    .max(MAX_ITEMS)
+    .optional(),
 });
 
 const Item = Choice.extend({

@@ -92,7 +92,9 @@ function bundledParts(draft: Draft, { contains = [] }: OrderLine): ReadonlySet<I
   const products = contains
     .filter((sku) => !isIgnored(draft, sku))
     .map((sku) => draft.find('products', bySku(sku))[0]);
-  const parts = products.flatMap((product) => product?.parts.map(({ part }) => part) ?? []);
+  const parts = products.flatMap((product) =>
+    product ? [...product.parts, ...product.boughtParts].map(({ part }) => part) : [],
+  );
   return products.includes(undefined) ? null : new Set(parts);
 }
 
@@ -101,13 +103,16 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
-  const { unknown, parts, values, colours } = configure(optionContextIn(draft), product, line);
+  const { unknown, parts, values, colours, factor } = configure(optionContextIn(draft), product, line);
   const elsewhere = bundledParts(draft, line);
   // The plain product is not what a buyer with a text has ordered.
   if (unknown.length > 0 || elsewhere === null || parts.some(({ texts }) => texts.length > 0))
     return { line: { ...line, values }, items: [] };
   const name = line.name === line.sku ? product.name : line.name;
   const priceCents = line.priceCents ?? product.priceCents;
+  const boughtParts = product.boughtParts
+    .filter(({ part }) => !elsewhere.has(part))
+    .map(({ part, quantity }) => ({ part, quantity: quantity * factor }));
   return {
     line: {
       ...line,
@@ -116,7 +121,7 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
       product: product.id,
       name,
       priceCents,
-      ...(product.boughtParts.length > 0 && { boughtParts: product.boughtParts }),
+      ...(boughtParts.length > 0 && { boughtParts }),
     },
     items: parts
       .filter(({ part }) => !elsewhere.has(part))

@@ -36,6 +36,30 @@ it('adds up lines for the same thing, and the bought parts of all', () => {
   expect(boughtParts).toEqual([{ part: 'magnet', name: 'Magnet', quantity: 24, short: 4 }]);
 });
 
+it("keeps lines with other values apart, and each buyer's text", () => {
+  const options = [
+    { name: 'Wrap', kind: 'nothing' },
+    { name: 'Name', kind: 'text' },
+  ];
+  const shop = new OrderShop().do(product({ options }));
+  const chosen = [
+    ['Wrap', 'Yes'],
+    ['Wrap', 'Yes'],
+    ['Wrap', 'No'],
+    ['Name', 'Emma'],
+    ['Name', 'Emma'],
+  ] as const;
+  for (const [n, [option, value]] of chosen.entries())
+    shop.do(order(`O${n}`, [{ sku: 'LID', name: 'Lid', quantity: 1, values: [{ option, value }] }]));
+  const { rows } = pickList(shop, [...shop.orders.values()]);
+  expect(rows.map(({ line }) => `${line.quantity} ${line.values[0]?.value}`)).toEqual([
+    '2 Yes',
+    '1 No',
+    '1 Emma',
+    '1 Emma',
+  ]);
+});
+
 it('says beforehand what clearing a plate gives each order and the stock', () => {
   const wish = fc.record({
     quantity: fc.integer({ min: 1, max: 14 }),

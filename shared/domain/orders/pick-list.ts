@@ -4,6 +4,7 @@ import type { Shop } from '../model.ts';
 import { stockKey, withEntries } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 import { boughtPartsNeeded } from './bought.ts';
+import { buyersTexts } from './option-schema.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
 
 /** The most orders on one pick list. */
@@ -22,7 +23,9 @@ export const wasDelivered = ({ state, deliveredAt }: Order) => state !== 'delive
 
 function keyOf(order: Order, line: OrderLine, items: readonly OrderItem[]): string {
   const parts = items.map(({ part, perUnit, held }) => [part, perUnit, held.map(stockKey)]);
-  return JSON.stringify([line.product ?? line.sku, parts, wasDelivered(order) && order.id]);
+  // What carries a buyer's text is for one order only.
+  const isOwn = wasDelivered(order) || buyersTexts(line).some(({ value }) => value !== '');
+  return JSON.stringify([line.product ?? line.sku, line.values, parts, isOwn && order.id]);
 }
 
 const addRows = (a: PickRow, b: PickRow): PickRow => ({

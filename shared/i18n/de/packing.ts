@@ -13,6 +13,7 @@ export const packing: Translation<typeof english> = {
   print_other: 'Liste und {{count}} Lieferscheine drucken',
   deliver_one: '1 als geliefert markieren',
   deliver_other: '{{count}} als geliefert markieren',
+  slips: 'Lieferscheine',
   pickList: 'Pickliste',
   orders_one: '1 Bestellung',
   orders_other: '{{count}} Bestellungen',

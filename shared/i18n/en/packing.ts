@@ -11,6 +11,7 @@ export const packing = {
   print_other: 'Print list and {{count}} slips',
   deliver_one: 'Mark 1 as delivered',
   deliver_other: 'Mark {{count}} as delivered',
+  slips: 'Packing slips',
   pickList: 'Pick list',
   orders_one: '1 order',
   orders_other: '{{count}} orders',

@@ -144,7 +144,9 @@ function plan(given: ProductRow, shop: State): RowPlan {
     create: null,
     after: (id) => [
       ...edit.commands,
-      ...(isKept && hasOptions ? [] : [{ type: 'product.edit', id, ...contents, ...(!isKept && { boughtParts: [] }) } as const]),
+      ...(isKept && hasOptions
+        ? []
+        : [{ type: 'product.edit', id, ...contents, ...(!isKept && { boughtParts: [] }) } as const]),
     ],
   };
 }
