@@ -43,7 +43,7 @@ export function* reportCsv({ by, currency, rows }: FullReport): Generator<string
 }
 
 const PROFIT_HEADERS = { product: 'Product', customer: 'Customer', month: 'Month' };
-const FIGURE_NAMES = { income: 'Income', cost: 'Cost', profit: 'Profit', profitPerHour: 'Profit per hour' };
+const FIGURE_NAMES = { income: 'Income', cost: 'Cost', profit: 'Profit', profitPerHour: 'Hourly profit' };
 
 /** Unknown values are empty. Another currency gets a row with only its number of orders, so that columns can be added up. */
 export function* profitCsv({

@@ -3,7 +3,7 @@ import type { sales as english } from '../en/sales.ts';
 
 export const sales: Translation<typeof english> = {
   fields: {
-    title: 'Gebühren und Konditionen',
+    title: 'Preis und Angebot',
     setupCents: 'Einrichtungsgebühr',
     discountCents: 'Rabatt',
     refundedCents: 'Erstattet',

@@ -1,7 +1,7 @@
 /** Quotes, the amounts of an order, and profit. */
 export const sales = {
   fields: {
-    title: 'Fees and terms',
+    title: 'Price and quote',
     setupCents: 'Set-up fee',
     discountCents: 'Discount',
     refundedCents: 'Refunded',

@@ -39,6 +39,9 @@ const STATUSES = new Map(
   ),
 );
 
+/** Cents, or a share of the price. */
+export type Reduction = number | Readonly<{ percent: number }>;
+
 /** A row's values. A key is absent if the file has no such column, and its value undefined if the cell is empty. */
 export type OrderRow = Readonly<
   Partial<{
@@ -60,9 +63,9 @@ export type OrderRow = Readonly<
     placedAt: number;
     quantity: number;
     priceCents: number;
-    lineDiscount: number;
-    discountCents: number;
-    refundedCents: number;
+    lineDiscount: Reduction;
+    discountCents: Reduction;
+    refundedCents: Reduction;
     subtotal: number;
     currency: string;
     status: Status;
@@ -130,6 +133,18 @@ function number(quantity: 'whole' | 'cents'): Reader {
   };
 }
 
+/** Also takes `10%`, and `yes` for all of the price. */
+const reduction: Reader = {
+  quantity: 'cents',
+  read(cell, format) {
+    if (/^(?:no|nein|false|none|-)$/i.test(cell)) return ok(undefined);
+    const percent = /^(?:yes|ja|true)$/i.test(cell)
+      ? '100'
+      : /^-?(\d{1,3}(?:[.,]\d{1,3})?)\s?%$/.exec(cell)?.[1];
+    return percent ? ok({ percent: Number(percent.replace(',', '.')) }) : number('cents').read(cell, format);
+  },
+};
+
 /** The plain format's headers. Other names for them are in `sheets/headers.ts`. */
 const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]>> = {
   order: ['Order', nonEmptyText],
@@ -149,9 +164,9 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   placedAt: ['Order date', orderDate],
   quantity: ['Quantity', number('whole')],
   priceCents: ['Unit price', number('cents')],
-  lineDiscount: ['Line discount', number('cents')],
-  discountCents: ['Discount', number('cents')],
-  refundedCents: ['Refunded', number('cents')],
+  lineDiscount: ['Line discount', reduction],
+  discountCents: ['Discount', reduction],
+  refundedCents: ['Refunded', reduction],
   subtotal: ['Store subtotal', number('cents')],
   currency: ['Currency', nonEmptyText],
   status: ['Status', status],

@@ -40,6 +40,12 @@ it.each([
   ['an amount refunded in WooCommerce', `${WOO}7,Processing,Ada,6.00,30.00,4.00,LID,3,8.00\n`, 2_000],
   ['a repeated discount', 'Order,SKU,Quantity,Unit price,Discount\n7,LID,1,10,2\n7,LID,1,10,2\n', 1_800],
   ['discounts by line', 'Order,SKU,Quantity,Unit price,Line discount\n7,LID,1,10,2\n7,LID,1,10,2\n', 1_600],
+  [
+    'a percentage',
+    'Order,SKU,Quantity,Unit price,Discount,Refunded\n7,LID,1,10,10%,no\n7,LID,2,10,10%,no\n',
+    2_700,
+  ],
+  ['one line refunded', 'Order,SKU,Quantity,Unit price,Refunded\n7,LID,1,10,yes\n7,LID,2,10,\n', 2_000],
   ["the product's price", 'Order;SKU;Menge;Rabatt;Erstattung\n7;LID;2;-1,50;0,50\n', 800],
 ])('takes what was paid, with %s', (_, csv, cents) => {
   const shop = imported(csv);

@@ -1,18 +1,29 @@
 /** Works out from an order's rows what was paid for it. */
 import type { OrderPreset } from '../../contract/import-export.ts';
+import { isSameValue } from '../../domain/canonical.ts';
 import type { Order } from '../../domain/model.ts';
-import { distinct, sumBy } from '../../lib/arrays.ts';
+import { sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
-import type { OrderRow } from './layouts.ts';
+import type { OrderRow, Reduction } from './layouts.ts';
 import { firstOf } from './statuses.ts';
 
 const totalOf = (rows: readonly Readonly<{ priceCents?: number | null; quantity?: number }>[]) =>
   sumBy(rows, ({ priceCents, quantity = 0 }) => (priceCents ?? 0) * quantity);
 
+const centsOf = (reduction: Reduction, price: number) =>
+  typeof reduction === 'number' ? reduction : Math.round((price * reduction.percent) / 100);
+
 /** An order's amount is in one of its rows, repeated in each, or split among them. */
 function amountOf(rows: readonly OrderRow[], field: 'discountCents' | 'refundedCents'): number {
-  const amounts = rows.flatMap((row) => (row[field] === undefined ? [] : row[field]));
-  const total = sumBy(distinct(amounts).length === 1 ? amounts.slice(0, 1) : amounts, (cents) => cents);
+  const given = rows.flatMap((row) => row[field] ?? []);
+  const [first = 0] = given;
+  // A percentage or a yes that stands in some rows only is for those.
+  const isOnce =
+    given.every((one) => isSameValue(one, first)) &&
+    (typeof first === 'number' || given.length === rows.length);
+  const total = isOnce
+    ? centsOf(first, totalOf(rows))
+    : sumBy(rows, (row) => centsOf(row[field] ?? 0, totalOf([row])));
   // Some files give it a minus sign. Our own export does so only for what rounding took off the unit prices.
   return -total <= sumBy(rows, ({ quantity = 0 }) => quantity) / 2 ? total : -total;
 }
@@ -22,7 +33,7 @@ function paymentOf(rows: readonly OrderRow[], preset: OrderPreset | undefined) {
   const total = totalOf(rows);
   const subtotal = firstOf(rows, 'subtotal');
   const discount = amountOf(rows, 'discountCents');
-  const lineDiscounts = sumBy(rows, ({ lineDiscount = 0 }) => Math.abs(lineDiscount));
+  const lineDiscounts = sumBy(rows, (row) => Math.abs(centsOf(row.lineDiscount ?? 0, totalOf([row]))));
   const refunded = amountOf(rows, 'refundedCents');
   // Its unit prices are after discounts and its quantities after refunds, so only the subtotal shows what else was refunded.
   if (preset === 'woocommerce')

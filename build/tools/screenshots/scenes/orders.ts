@@ -97,6 +97,7 @@ export const ORDERS: readonly Scene[] = [
     act: ({ see }) => see('.job-waits a'),
   },
   { name: 'orders-today', stage: 'orders', screen: 'today', act: ({ see }) => see('.today-row') },
+  { name: 'orders-profit', stage: 'orders', screen: 'reports', act: ({ see }) => see('.report-profit') },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
 
