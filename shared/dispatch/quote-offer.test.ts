@@ -15,9 +15,10 @@ it('prices and times even an expired quote as if it were accepted now, and keeps
   const estimate = drain(estimateOrder(input, { type: 'order.edit', id: 'Q' }));
   if (!estimate.ok) throw new Error(estimate.refusal.code);
   // A box takes an hour, and 2.00 of filament.
-  expect(offerOf(shop.orders.get('Q')!, estimate, shop.now)).toMatchObject({
+  expect(offerOf(shop.orders.get('Q')!, estimate, shop.now, 1)).toMatchObject({
     leadDays: 2,
     lines: [{ priceCents: 400 }, { priceCents: 900 }],
   });
+  expect(offerOf(shop.orders.get('Q')!, estimate, shop.now, 3).leadDays).toBe(3);
   expect([shop.order('Q').state, shop.openJobs()]).toEqual(['quote', []]);
 });

@@ -4,16 +4,24 @@ import { DAY_MS } from '../lib/time.ts';
 import type { OrderEstimate } from './order-estimate.ts';
 
 /**
- * Gives lines without a price the suggested one, and a quote without a date the days that it would take.
+ * Gives lines without a price the suggested one, and a quote without a date the days that it would take, but at least the
+ * shop's usual ones.
  * @param now epoch milliseconds
  */
-export function offerOf(quote: Order, { summary, outlook, onceSupplied }: OrderEstimate, now: number): Order {
+export function offerOf(
+  quote: Order,
+  { summary, outlook, onceSupplied }: OrderEstimate,
+  now: number,
+  usualDays: number,
+): Order {
   const suggested = new Map(
     summary.lines.map(({ line, suggestedCents }) => [line.id, line.priceCents ?? suggestedCents]),
   );
   const { finishAt } = onceSupplied ?? outlook;
   const days =
-    finishAt === null || quote.dueAt !== null ? null : Math.max(1, Math.ceil((finishAt - now) / DAY_MS));
+    finishAt === null || quote.dueAt !== null
+      ? null
+      : Math.max(1, usualDays, Math.ceil((finishAt - now) / DAY_MS));
   return {
     ...quote,
     leadDays: quote.leadDays ?? days,

@@ -13,6 +13,7 @@ import { useClients } from '../../store/clients.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { Quote } from '../models/quote.tsx';
@@ -29,10 +30,11 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
   const { commandClient } = useClients();
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<string | null>(null);
+  const usualDays = useShopSetting('leadDays');
   const state = useQuoteEstimate(order);
   const estimate = state?.result?.estimated.ok ? state.result.estimated : undefined;
   const isWorking = state !== null && state.result === null;
-  const offer = estimate ? offerOf(order, estimate, state?.result?.now ?? 0) : order;
+  const offer = estimate ? offerOf(order, estimate, state?.result?.now ?? 0, usualDays) : order;
   const print = async () => {
     if (lacksPrices(order) || offer.leadDays !== order.leadDays) {
       const lines = offer.lines.map(({ id, quantity, priceCents }) => ({ id, quantity, priceCents }));
