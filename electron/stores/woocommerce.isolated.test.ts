@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatItem } from '#shared/attention/messages.ts';
 import { storeItems } from '#shared/attention/stores.ts';
 import { StoreConnection } from '#shared/contract/stores.ts';
-import { order } from '#shared/domain/testing/orders.ts';
+import { BOX, LID, order, product } from '#shared/domain/testing/orders.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { createStoreShop } from './testing/service.ts';
@@ -169,6 +169,54 @@ describe('new orders', () => {
       [],
     ]);
   });
+
+  it('stay ready without that item when the store is connected again', async () => {
+    const { shop, store, connect, send, orders } = await withOrder([
+      lid(1),
+      { name: 'Card', sku: 'GIFT', quantity: 1 },
+    ]);
+    shop.do(
+      { type: 'order.edit', id: 'O-0001', lines: [{ id: 1, quantity: 1 }] },
+      { type: 'store.ignore', sku: 'GIFT' },
+    );
+    shop.do({ type: 'part.count', id: 'PT-0001', stock: 2 });
+    const second = store.place([lid(1), { name: 'Card', sku: 'GIFT', quantity: 1 }]);
+    await send({ action: 'poll', id: [...shop.stores.keys()][0] });
+    await send({ action: 'remove', id: [...shop.stores.keys()][0] });
+    await connect(store.connection, { orderRefsToImport: ['101', String(second)] });
+    expect(orders()).toEqual(['woocommerce:101, ready, 1 LID', 'woocommerce:102, ready, 1 LID']);
+  });
+
+  it.each(['before', 'after'])(
+    "make a bundle's contents once, if their product is added %s",
+    async (when) => {
+      const { shop, store, connect, poll } = await start();
+      const hook = product({ id: 'H', sku: 'HOOK' });
+      shop.do(
+        product({
+          id: 'K',
+          sku: 'KIT',
+          parts: [
+            { fileId: LID, quantity: 3 },
+            { fileId: BOX, quantity: 1 },
+          ],
+        }),
+      );
+      if (when === 'before') shop.do(hook);
+      await connect(store.connection);
+      const id = store.place([
+        { name: 'Kit', sku: 'KIT', quantity: 1 },
+        { name: 'Hook', sku: 'HOOK', quantity: 3 },
+      ]);
+      store.edit(id, ({ lines: [kit, contents] }) => Object.assign(contents!, { bundled_by: kit!.id }));
+      await poll();
+      if (when === 'after') shop.do(hook);
+      expect(shop.order('O-0001').items.map(({ wanted, name }) => `${wanted} ${name}`)).toEqual([
+        '1 box',
+        '3 lid',
+      ]);
+    },
+  );
 
   it('keep two stores with the same numbers apart', async () => {
     const { store, connect, orders, poll } = await withOrder([lid(1)]);

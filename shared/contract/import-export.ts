@@ -37,6 +37,9 @@ const PERSONAL_COLUMNS = [
 export const isPersonalColumn = (header: string): boolean =>
   PERSONAL_COLUMNS.some((pattern) => pattern.test(header.toLowerCase()));
 
+/** Starts the field of a column that holds an option's values. The option's name follows. */
+export const OPTION_FIELD = 'option:';
+
 export const DATE_ORDERS = ['dmy', 'mdy'] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 export const DECIMAL_MARKS = ['point', 'comma'] as const;

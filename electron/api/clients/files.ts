@@ -14,7 +14,7 @@ import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
 import { detectKindSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
-import { PLAIN_ORDERS } from '#shared/transfer/orders/layouts.ts';
+import { withOptionColumns } from '#shared/transfer/orders/layouts.ts';
 import { SHEETS } from '#shared/transfer/sheets/index.ts';
 import { mappableColumns } from '#shared/transfer/sheets/sheet.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
@@ -62,7 +62,9 @@ export async function previewImport(
   if (detected.kind === null) return unreadable(detected);
   const plan = await planFile(detected.kind, file.content, shop, signal, params);
   const { commands } = plan;
-  const layout = isSheet(detected.kind) ? SHEETS[detected.kind] : detected.kind === 'orders' && PLAIN_ORDERS;
+  const layout = isSheet(detected.kind)
+    ? SHEETS[detected.kind]
+    : detected.kind === 'orders' && withOptionColumns(shop.products.values());
   const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
   return {
     ...toUiSummary(plan),

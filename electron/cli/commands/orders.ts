@@ -141,7 +141,7 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
   }).filter(([, value]) => value !== NONE);
   const progressOf = (line: Order['lines'][number]) =>
     hasUnknownSku(line)
-      ? 'unknown SKU'
+      ? 'waits for an answer'
       : order.items
           .filter((item) => item.line === line.id)
           .map((item) => `${goodPartsOf(item)}/${item.wanted}`)
@@ -149,6 +149,7 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
   const lines = formatTable(order.lines, {
     QUANTITY: 'quantity',
     SKU: 'sku',
+    VALUES: ({ values }) => values.map(({ value }) => JSON.stringify(value)).join(' ') || NONE,
     COLOUR: colourText,
     'UNIT PRICE': 'priceCents',
     'GOOD PARTS': progressOf,
@@ -188,6 +189,8 @@ async function addOrder(
     StoredOrder,
   );
   for (const { sku } of order.lines.filter(hasUnknownSku))
-    context.warn(`No product has the SKU ${sku}. Nothing is printed for it until one does.`);
+    context.warn(
+      `No product has the SKU ${sku}, or it needs an option's value. Nothing is printed for it until you answer on Today.`,
+    );
   context.printSuccess(`Added order ${id} for ${order.customer}.`, { id, order });
 }

@@ -154,7 +154,16 @@ describe('orders', () => {
     const bad = await importFile('auto', etsyCsv({}, { Quantity: '1 Secret Lane' }));
     expect(bad).toMatchObject({ status: 422, body: { errors: [{ line: 3, column: 'Quantity' }] } });
     expect(served.solo.shop.orders.size).toBe(0);
-    const good = await importFile('auto', etsyCsv({ Variations: 'Personalization:5550142' }));
+    const good = await importFile('auto', etsyCsv({ Variations: 'Phone:5550142,Personalization:Zoë, 5' }));
+    const { lines } = JSON.parse(await getText('orders/O-0001')) as { lines: unknown };
+    expect(lines).toMatchObject([
+      {
+        values: [
+          { option: 'Phone', value: '' },
+          { option: 'Personalization', value: 'Zoë, 5' },
+        ],
+      },
+    ]);
     expect(served.solo.shop.orders.size).toBe(1);
     expect(JSON.stringify([bad, good]) + (await getText('export'))).not.toMatch(PRIVATE);
   });

@@ -5,6 +5,7 @@ import {
   type FileNote,
   type FilePosition,
   isSheet,
+  OPTION_FIELD,
   type ImportPreview,
 } from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
@@ -32,6 +33,7 @@ const isImportField = (field: string): field is keyof typeof imports.fields =>
 
 /** Labels a field that a column can be mapped to. */
 export function formatImportField(translator: Translator, field: string): string {
+  if (field.startsWith(OPTION_FIELD)) return field.slice(OPTION_FIELD.length);
   const name = isImportField(field) ? translator.t(`imports.fields.${field}`) : fieldName(translator, field);
   return name.charAt(0).toUpperCase() + name.slice(1);
 }

@@ -89,9 +89,15 @@ export const inEachColour = (library: Library, { parts, colours }: Product): Pro
  * @param products those that have the part, or more
  */
 export function keptApart(part: Id, products: Iterable<Product>) {
-  const sold = [...products].flatMap(({ retired, parts, colours }) =>
+  const sold = [...products].flatMap(({ retired, parts, colours, options }) =>
     parts.flatMap((one) =>
-      retired || one.part !== part ? [] : [...colours.flatMap(parseColours), ...coloursOf(one)],
+      retired || one.part !== part
+        ? []
+        : [
+            ...colours.flatMap(parseColours),
+            ...options.flatMap(({ values }) => values.map(({ colour }) => colour)),
+            ...coloursOf(one),
+          ],
     ),
   );
   const names = distinct(sold.flatMap((colour) => (colour === null ? [] : normalizeColour(colour)))).sort();

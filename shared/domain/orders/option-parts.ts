@@ -39,7 +39,7 @@ export function withValueParts(
 }
 
 /**
- * Follows a product's parts to their new positions.
+ * Follows a product's parts to their new positions. An option or a value that has lost all its parts is asked about again.
  * @param positions for each old position, the new one or -1
  */
 export function withMovedParts(
@@ -48,11 +48,16 @@ export function withMovedParts(
 ): ProductOption[] {
   const move = (parts: readonly number[]) =>
     distinct(parts.map((old) => positions[old] ?? -1)).filter((one) => one >= 0);
-  return options.map((one) => ({
-    ...one,
-    parts: move(one.parts),
-    values: one.values.map((entry) => ({ ...entry, parts: move(entry.parts) })),
-  }));
+  const hasLostAll = ({ parts }: Pick<OptionValue, 'parts'>) => parts.length > 0 && move(parts).length === 0;
+  return options
+    .filter((one) => !hasLostAll(one))
+    .map((one) => ({
+      ...one,
+      parts: move(one.parts),
+      values: one.values.flatMap((entry) =>
+        hasLostAll(entry) ? [] : { ...entry, parts: move(entry.parts) },
+      ),
+    }));
 }
 
 /** Where each of the parts is after an edit. One that was replaced by another is where that is. */

@@ -41,7 +41,8 @@ export const LineValue = z.strictObject({
   option: z.string().meta({ description: 'As the store names it. Empty if it gives only the value.' }),
   value: z.string(),
   isText: z.literal(true).optional().meta({
-    description: "Present once it is known to be the buyer's text. That is empty if it was a contact detail.",
+    description:
+      "Present once it is known to be the buyer's text. That is empty if it was a contact detail or a note.",
   }),
 });
 export type LineValue = Readonly<z.output<typeof LineValue>>;

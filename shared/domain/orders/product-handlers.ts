@@ -90,7 +90,9 @@ function resolveContents(
   ]);
   if ('code' in bought) return bought;
   const count = (parts ?? old.parts).length;
-  const stray = given?.find((option) => option.parts.some((position) => position >= count));
+  const stray = given?.find((option) =>
+    option.parts.some((position) => position >= count || isBought(parts?.[position] ?? {})),
+  );
   if (stray !== undefined) return { code: 'optionParts', params: { name: stray.name } };
   const before = given && parts ? parts.filter((one) => !isBought(one)) : undefined;
   const positions = before

@@ -35,9 +35,12 @@ function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
   return wanted.length === 0 ? own.join('') === '' : wanted.every(has);
 }
 
-/** Shopify's file lacks the buyer's text, so its line may have been taken for the plain product. */
+/** Shopify's file lacks the buyer's text, so its line has none. */
 const lacksText = (line: OrderLine, { values }: StoreLine) =>
-  line.product !== null && buyersTexts(line).length === 0 && values.some(({ option }) => mayBeText(option));
+  line.sku !== null &&
+  !line.values.some(({ option, value }) => value !== '' && mayBeText(option)) &&
+  buyersTexts(line).every(({ value }) => value === '') &&
+  values.some(({ option }) => mayBeText(option));
 
 /** Units that were shipped before PrintRaft heard of a line are never made. Later ones are those that it has made. */
 function see(line: StoreLine, before?: SeenLine): SeenLine {

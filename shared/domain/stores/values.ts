@@ -3,19 +3,24 @@ import { isPersonalisation, mayBeText, nameKey } from '../orders/option-names.ts
 import { MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../orders/option-schema.ts';
 
 const MESSAGE =
-  /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order |customer |buyer |delivery )?(?:notes?|comments?)|(?:delivery|special) instructions|(?:note|message) (?:to|for|from) (?:the )?(?:seller|buyer|recipient)|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|(?:bestell|kunden)?(?:notiz|anmerkung(?:en)?|kommentar))(?: \(optional\))?$/;
+  /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;
+/** It may say what to make, or where to leave the parcel. */
+const NOTE =
+  /\b(?:notes?|comments?|instructions|requests?|seller|notiz|anmerkung(?:en)?|kommentar|hinweise?)\b/;
 const ADDRESS =
   /add?ress|anschrift|street|straße|strasse|post ?code|postal|\bzip code|\bplz\b|(?:ship|deliver) to/;
 const PHONE = /phone|telefon|mobile?\b|handy|whatsapp|\btel\b|contact/;
 const DECLINED = /^(?:no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)$/i;
 
 /** "Phone: iPhone 15" is a choice, and a number that is engraved on a pet's tag is the buyer's text. */
-function isContactDetail({ option, value }: OrderedValue): boolean {
+function isPrivate({ option, value }: OrderedValue): boolean {
   const name = nameKey(option);
-  if (ADDRESS.test(name)) return true;
+  if (ADDRESS.test(name) || (NOTE.test(name) && !/personn?ali[sz]|engrav|gravur/.test(name))) return true;
   if (PHONE.test(name) && /\d(?:[ ()/.-]{0,2}\d){5}/.test(value)) return true;
   return /\S@\S+\.\S/.test(value) && (name.includes('mail') || !mayBeText(option));
 }
+
+const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
 
 /** Declining a personalisation is no text, but "No" may be what a sign should say. */
 const isUnused = ({ option, value }: OrderedValue) =>
@@ -26,13 +31,13 @@ const isUnused = ({ option, value }: OrderedValue) =>
 const printable = (text: string) =>
   text.replace(/\r\n?/g, '\n').replace(new RegExp(NOT_IN_VALUE, 'gu'), '').toWellFormed();
 
-/** The values to keep. A contact detail leaves an empty one, so that a line that should have it is not made plain. */
+/** The values to keep. A contact detail or a note leaves an empty one, so that a line that should have it is not made plain. */
 export const keptValues = (values: readonly OrderedValue[]): OrderedValue[] =>
   values
-    .filter((one) => !isUnused(one) && !MESSAGE.test(nameKey(one.option)))
+    .filter((one) => !isUnused(one) && !isMessage(one))
     .map((one) => ({
       option: printable(one.option).replace(/\s+/g, ' ').slice(0, MAX_OPTION_NAME).toWellFormed().trim(),
-      value: isContactDetail(one) ? '' : printable(one.value),
+      value: isPrivate(one) ? '' : printable(one.value),
     }));
 
 const CURRENCY = String.raw`(?:[A-Z]{0,2}[$€£¥]|[A-Z]{3}|kr\.?|zł|Kč)`;
@@ -88,7 +93,7 @@ export function parseOptions(text: string): OrderedValue[] {
   const values: { option: string; value: string }[] = [];
   for (const piece of text.split(/(?=(?: [|/] |[,;]|(?<! )\|)[^,;|:\n]{1,100}:)/)) {
     const last = values.at(-1);
-    const isText = last !== undefined && mayBeText(last.option);
+    const isText = last !== undefined && (mayBeText(last.option) || isPrivate(last) || isMessage(last));
     if (last && isText && ((!isSpaced && isPersonalisation(last.option)) || !separator.test(piece))) {
       last.value += piece;
       continue;

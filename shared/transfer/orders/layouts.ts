@@ -4,14 +4,16 @@
  * Every layout has the same fields, so any column can be mapped.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { OrderPreset } from '../../contract/import-export.ts';
+import { OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
 import { omitFields } from '../../domain/fields.ts';
-import { orderFields } from '../../domain/orders/schema.ts';
+import { nameKey } from '../../domain/orders/option-names.ts';
+import { orderFields, type Product } from '../../domain/orders/schema.ts';
+import { distinctBy } from '../../lib/arrays.ts';
 import { isCashOnDelivery } from '../../domain/stores/payment.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
 import { parseDate, provenOrder } from '../sheets/dates.ts';
-import { headerKey } from '../sheets/headers.ts';
+import { headerKey, headerRecogniser } from '../sheets/headers.ts';
 import { columnsFor, type TableLayout } from '../sheets/sheet.ts';
 
 /** The words for payment and fulfilment, by what they mean for printing. Shopify's are among them. */
@@ -265,8 +267,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
 
 export const ORDER_LAYOUTS = [PLAIN_ORDERS, ...Object.values(PRESETS)];
 
-export const orderLayout = (preset: OrderPreset | undefined): TableLayout =>
-  preset === undefined ? PLAIN_ORDERS : PRESETS[preset];
+export const presetLayout = (preset: OrderPreset): TableLayout => PRESETS[preset];
 
 /** Recognises a shop's export by its header. `etsySummary` is Etsy's "Orders" file, which lists no items. */
 export function detectPreset(header: readonly string[]): OrderPreset | 'etsySummary' | undefined {
@@ -278,4 +279,24 @@ export function detectPreset(header: readonly string[]): OrderPreset | 'etsySumm
   if (!has('order id') || !has('sale date', 'listing id')) return undefined;
   if (has('item name')) return 'etsy';
   return has('number of items', 'buyer user id') ? 'etsySummary' : undefined;
+}
+
+const isKnownHeader = headerRecogniser(ORDER_LAYOUTS);
+
+/** The plain format, with a column for each of the products' options that has a name of its own. */
+export function withOptionColumns(products: Iterable<Product>): TableLayout {
+  const names = [...products].flatMap(({ options }) =>
+    options.flatMap(({ name, aliases }) => [name, ...aliases]),
+  );
+  const columns = distinctBy(names, nameKey)
+    .filter((name) => !isKnownHeader(name))
+    .map((header) => ({
+      field: OPTION_FIELD + header,
+      header,
+      aliases: [],
+      read: nonEmptyText.read,
+      computed: false,
+      write: () => '',
+    }));
+  return { ...PLAIN_ORDERS, columns: [...PLAIN_ORDERS.columns, ...columns] };
 }

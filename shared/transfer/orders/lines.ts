@@ -1,7 +1,10 @@
 /** Reads what a row of an order file orders, and when that is due. */
-import type { OrderPreset } from '../../contract/import-export.ts';
+import { OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
 import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Settings } from '../../domain/settings/schema.ts';
+import type { Draft } from '../../domain/state/draft.ts';
+import { bySku } from '../../domain/state/keys.ts';
+import { toOrderLine } from '../../domain/stores/lines.ts';
 import type { StoreLine } from '../../domain/stores/schema.ts';
 import {
   decodeEntities,
@@ -16,15 +19,15 @@ import { DAY_MS } from '../../lib/time.ts';
 import type { OrderRow } from './layouts.ts';
 
 /** The columns that are options by themselves. */
-const OPTION_COLUMNS = [
-  ['lineMaterial', 'Material'],
-  ['size', 'Size'],
-  ['finish', 'Finish'],
-  ['personalised', 'Personalisation'],
-] as const;
+const OPTION_COLUMNS: Readonly<Record<string, string>> = {
+  lineMaterial: 'Material',
+  size: 'Size',
+  finish: 'Finish',
+  personalised: 'Personalisation',
+};
 
 /** @param row has a SKU or an item name */
-export function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine {
+function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine {
   const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
   const item = decode(row.item ?? '');
   const split = splitName(preset === undefined ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2') : item);
@@ -34,7 +37,10 @@ export function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): Sto
   const named = hasVariant ? split : { title: item, variant: '' };
   const chosen =
     row.variations === undefined ? parseValues(named.variant) : parseOptions(decode(row.variations));
-  const columns = OPTION_COLUMNS.map(([field, option]) => ({ option, value: row[field] ?? '' }));
+  const columns = Object.entries(row).flatMap(([field, value]) => {
+    const option = field.startsWith(OPTION_FIELD) ? field.slice(OPTION_FIELD.length) : OPTION_COLUMNS[field];
+    return option !== undefined && typeof value === 'string' ? { option, value } : [];
+  });
   const values = keptValues([...(preset === 'etsy' ? chosen : chosen.map(withoutPrices)), ...columns]);
   return {
     key: '',
@@ -46,6 +52,17 @@ export function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): Sto
     shipped: 0,
     priceCents: row.priceCents ?? null,
   };
+}
+
+/** Shopify's file lacks the buyer's text. An empty one makes the line wait, where it would be made without it. */
+export function orderLineOf(draft: Draft, row: OrderRow, preset: OrderPreset | undefined) {
+  const line = toOrderLine(draft, toStoreLine(row, preset));
+  const [product] =
+    preset === 'shopify' && row.personalised === undefined ? draft.find('products', bySku(line.sku)) : [];
+  const texts = product?.options.flatMap(({ kind, name }) =>
+    kind === 'text' ? { option: name, value: '' } : [],
+  );
+  return { ...line, values: [...line.values, ...(texts ?? [])] };
 }
 
 /** The end of the last day of the shop's lead time. */

@@ -10,11 +10,10 @@ import { liveOrArchived } from '../../domain/state/archives.ts';
 import { hasUnknownSku, isActive, isOrdered } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
-import { toOrderLine } from '../../domain/stores/lines.ts';
 import { customerName } from '../../domain/stores/customer.ts';
 import { configure, optionContext } from '../../domain/orders/configure.ts';
 import { bySku } from '../../domain/state/keys.ts';
-import { dueAfter, toStoreLine } from './lines.ts';
+import { dueAfter, orderLineOf } from './lines.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
@@ -30,7 +29,7 @@ import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
 import type { Fields, TableLayout } from '../sheets/sheet.ts';
 import { type FileContent, headerOf } from '../table.ts';
-import { detectPreset, orderLayout, type OrderRow, OTHER_INPUTS } from './layouts.ts';
+import { detectPreset, presetLayout, withOptionColumns, type OrderRow, OTHER_INPUTS } from './layouts.ts';
 import { laterRefund, priceInputs } from './price.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
@@ -48,7 +47,7 @@ export function* orderSteps(
     const error = { line: 1, column: null, character: 1, ...fileMessage('etsySummary') };
     return { ...overflowPlan(0), overflow: null, errors: [error] };
   }
-  const layout = orderLayout(preset);
+  const layout = preset ? presetLayout(preset) : withOptionColumns(shop.products.values());
   const read = yield* readOrders(layout, content, {
     ...options,
     timeZone: settingsOf(shop).timeZone,
@@ -118,8 +117,7 @@ class OrderPlanner {
       this.#preset,
     );
     const reasonOf = (row: OrderRow): SkipReason | null =>
-      byStatus(row) ??
-      (isIgnored(draft, toOrderLine(draft, toStoreLine(row, this.#preset)).sku) ? 'ignored' : null);
+      byStatus(row) ?? (isIgnored(draft, orderLineOf(draft, row, this.#preset).sku) ? 'ignored' : null);
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const existing = this.#find(order);
     if (existing !== undefined) this.#followRefund(order, existing);
@@ -213,7 +211,7 @@ class OrderPlanner {
         firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(firstOf(values, 'placedAt'), settingsOf(shop))),
       note: firstOf(values, 'note'),
       lines: wanted.map(({ given }) => ({
-        ...toOrderLine(new Draft(shop), toStoreLine(given, this.#preset)),
+        ...orderLineOf(new Draft(shop), given, this.#preset),
         ...(given.lineColour !== undefined && { colour: given.lineColour }),
       })),
     });

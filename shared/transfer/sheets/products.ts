@@ -169,7 +169,7 @@ export const productSheet: Sheet = {
       aliases: [],
       computed: false,
       read: readOptions,
-      write: ({ options = [] }: Partial<Product>) => writeOptions(options),
+      write: ({ options = [] }: ProductRow) => writeOptions(options.map(toOption)),
     },
   ],
   requiredColumns: [

@@ -1,0 +1,186 @@
+import { expect, it } from 'vitest';
+import { openQuestions } from '../../domain/orders/questions.ts';
+import { drain } from '../../domain/steps.ts';
+import { file, fileId, plate } from '../../domain/testing/files.ts';
+import { BOX, LID, OrderShop, product } from '../../domain/testing/orders.ts';
+import { spool } from '../../domain/testing/shop-fixture.ts';
+import { exportShop } from '../export.ts';
+import { planFileSteps } from '../import-file.ts';
+import { csvOf, importCsv } from '../testing/import-csv.ts';
+import { etsyCsv, shopifyCsv } from '../testing/order-files.ts';
+
+function run(shop: OrderShop, text: string, kind: 'orders' | 'everything' = 'orders') {
+  const { commands, errors } = drain(planFileSteps(kind, text, shop));
+  expect(errors).toEqual([]);
+  return commands.length > 0 ? shop.do({ type: 'batch', commands }) : shop;
+}
+const firstLine = (shop: OrderShop) => shop.orders.get('O-0001')?.lines[0];
+
+it.each([
+  [etsyCsv({ 'Sale Date': '03/04/27' }), '2027-03-09T23:59:59.999-06:00'],
+  [etsyCsv({ 'Sale Date': '03/12/27' }), '2027-03-17T23:59:59.999-05:00'],
+  [shopifyCsv({ 'Created at': '2027-03-04 03:00:00 +0000' }), '2027-03-08T23:59:59.999-06:00'],
+  [etsyCsv({ 'Sale Date': 'soon' }), null],
+  ['Order,SKU,Quantity,Order date\n1,LID,1,2027-03-04\n', null],
+])("makes the order of file %# due after the shop's lead time", (csv, due) => {
+  const shop = new OrderShop().do({ type: 'settings.edit', leadDays: 5, timeZone: 'America/Chicago' });
+  expect(run(shop, csv).order('O-0001').dueAt).toBe(due && Date.parse(due));
+});
+
+it("keeps the buyer's text out of the line's name, and decodes it", () => {
+  const shop = run(new OrderShop().do(product()), etsyCsv({ Variations: 'Personalization:Jo&#39;s, =1+1' }));
+  expect(firstLine(shop)).toMatchObject({
+    name: 'Lid',
+    sku: 'LID',
+    values: [{ value: "Jo's, =1+1", isText: true }],
+  });
+});
+
+it.each(['Material', 'Size', 'Größe', 'Engraving', 'Font'])('holds a line with the column %s', (header) => {
+  const shop = new OrderShop().do(product({ options: [{ name: 'Font', kind: 'parts' }] }));
+  run(shop, `Order,SKU,Quantity,${header},Colour\n1,LID,2,PETG,Red\n`);
+  expect([firstLine(shop)?.values[0]?.value, shop.openJobs()]).toEqual(['PETG', []]);
+});
+
+it("holds a personalised product from Shopify's file, which lacks the text", () => {
+  const shop = run(
+    new OrderShop().do(product({ options: [{ name: 'Name', kind: 'text' }] })),
+    shopifyCsv({}),
+  );
+  expect([firstLine(shop)?.values, shop.openJobs()]).toEqual([
+    [{ option: 'Name', value: '', isText: true }],
+    [],
+  ]);
+});
+
+it('leaves out what the shop does not print', () => {
+  const shop = new OrderShop().do(product(), { type: 'store.ignore', sku: 'GIFT' });
+  run(shop, etsyCsv({}, { SKU: 'gift', Variations: 'Amount:25' }, { 'Order ID': '2', SKU: 'GIFT' }));
+  expect([...shop.orders.values()].map(({ lines }) => lines.map(({ sku }) => sku))).toEqual([['LID']]);
+});
+
+const OPTIONS =
+  'Size | parts | Small | | 1; Size | parts | Large | 20 | 2 | | | LID-L; Trim | colour | | | 2 | 2; ' +
+  'Trim | colour | Sunset | Orange; Pack | quantity | (none) | 1; Pack | quantity | Ten | 10; Name | text | | | | | name; Ships | nothing';
+
+it("takes a product's options through its CSV file and a full export", () => {
+  const shop = new OrderShop();
+  expect(importCsv('products', `SKU,Parts,Options\nLID,lid; box,${OPTIONS}\n`, shop).errors).toEqual([]);
+  const optionsIn = ({ products }: OrderShop) => products.get('PD-0001')?.options;
+  expect(optionsIn(shop)).toMatchObject([
+    {
+      kind: 'parts',
+      parts: [0, 1],
+      values: [{ parts: [0] }, { parts: [1], argument: '20', skus: ['LID-L'] }],
+    },
+    { kind: 'colour', parts: [1], filament: 1, values: [{ value: 'Sunset', colour: 'Orange' }] },
+    { kind: 'quantity', values: [{ value: '', quantity: 1 }, { quantity: 10 }] },
+    { kind: 'text', parameter: 'name' },
+    { kind: 'nothing' },
+  ]);
+  shop.do({ type: 'product.answer', id: 'PD-0001', options: [{ name: 'Größe', sameAs: 'Size' }] });
+  const csv = csvOf('products', shop);
+  expect(csv).toContain(OPTIONS.replaceAll('| |', '|  |').replaceAll('| |', '|  |'));
+  expect(importCsv('products', csv, shop).commands).toEqual([]);
+  expect(importCsv('products', csv.replace('Ten | 10', 'Ten | 12'), shop).errors).toEqual([]);
+  expect(optionsIn(shop)).toMatchObject([
+    { aliases: ['Größe'] },
+    {},
+    { values: [{}, { quantity: 12 }] },
+    {},
+    {},
+  ]);
+
+  run(shop, etsyCsv({ Variations: 'Style:Odd,Personalization:Jo' }));
+  const restored = run(new OrderShop(), [...exportShop(shop)].join(''), 'everything');
+  expect([optionsIn(restored), firstLine(restored)?.values]).toEqual([
+    optionsIn(shop),
+    firstLine(shop)?.values,
+  ]);
+});
+
+it.each(['Size | shape | L', 'Pack | quantity | Ten | many', 'Size | parts | L | | 7'])(
+  'refuses the options %s',
+  (cell) => {
+    expect(importCsv('products', `SKU,Parts,Options\nLID,lid,${cell}\n`, new OrderShop())).toMatchObject({
+      errors: [{ line: 2 }],
+      commands: [],
+    });
+  },
+);
+
+const COLOURS = ['Black', 'White', 'Red', 'Navy Blue', 'Silk Gold', 'Galaxy Purple', 'Mint', 'Pink'];
+const filament = (tool: number, colourHex: string) => ({
+  tool,
+  material: 'PLA',
+  colourHex,
+  weightMg: 9_000 - tool,
+  lengthMm: 100,
+});
+const small = { fileId: LID, quantity: 1 };
+
+/** A product with a size, one with two colours and one with a name. The store spells them in its own way. */
+const KINDS = [
+  {
+    parts: [small, { fileId: BOX, quantity: 1 }],
+    options: [
+      { name: 'Size', kind: 'parts', values: ['Small', 'Large'].map((value, n) => ({ value, parts: [n] })) },
+    ],
+    variations: (n: number) => `Size:${n % 2 ? 'small' : 'large'},Primary color:${COLOURS[n % 8]}`,
+  },
+  {
+    parts: [{ fileId: fileId('cat'), quantity: 1 }],
+    options: ['Base colour', 'Cat colour'].map((name, n) => ({ name, kind: 'colour', filament: n })),
+    variations: (n: number) => `Base color:${COLOURS[n % 8]},Cat color:${COLOURS[(n >> 3) % 8]}`,
+  },
+  {
+    parts: [small],
+    options: [{ name: 'Name', kind: 'text' }],
+    variations: (n: number) => `Color:${COLOURS[n % 8]},Personalization:Buyer ${n}`,
+  },
+] as const;
+
+/** The share of lines that raise a question after the first day. A name's own file is not counted. */
+function shareAsked(isSetUp: boolean): number {
+  const shop = new OrderShop().do(
+    file('cat', { plates: [plate({ filaments: [filament(0, '#ffffff'), filament(1, '#000000')] })] }),
+    ...COLOURS.map((colour) => spool(colour, {}, { colour })),
+  );
+  const kindOf = (n: number) => KINDS[n % 3] ?? KINDS[0];
+  for (let n = 0; n < 30; n += 1)
+    shop.do(
+      product({
+        id: `P${n}`,
+        sku: `P${n}`,
+        parts: kindOf(n).parts,
+        options: isSetUp ? kindOf(n).options : [],
+      }),
+    );
+  let seed = 1;
+  const random = (below: number) => (seed = (seed * 48_271) % 2_147_483_647) % below;
+  let asked = 0;
+  for (let day = 0; day < 7; day += 1) {
+    const rows = Array.from({ length: 25 }, (_, n) => {
+      const sold = random(30);
+      return {
+        'Order ID': `${day}${n + 10}`,
+        SKU: `P${sold}`,
+        Variations: kindOf(sold).variations(random(64)),
+      };
+    });
+    const questions = openQuestions(run(shop, etsyCsv(...rows))).filter(({ type }) => type !== 'product');
+    if (day > 0) asked += new Set(questions.flatMap(({ lines }) => lines.map(({ order }) => order))).size;
+    for (const id of new Set(questions.flatMap((one) => (one.type === 'product' ? [] : one.product))))
+      shop.do({ type: 'product.edit', id, options: kindOf(Number(id.slice(1))).options } as never);
+  }
+  expect(shop.orders.size).toBe(175);
+  return asked / 150;
+}
+
+it('asks about at most 2% of lines after the first day of 25 orders over 30 products', () => {
+  expect(shareAsked(true)).toBeLessThanOrEqual(0.02);
+});
+
+it('asks about 13% if no product has its options yet, since many first sell on a later day', () => {
+  expect(shareAsked(false)).toBeCloseTo(0.13);
+});
