@@ -250,19 +250,10 @@ export const ITEM_SCHEMAS = [
   item('earlierOrders', ['chooseOrders'], 'Orders were paid before their store was connected.', {
     count: z.int(),
   }),
-  item(
-    'unknownSku',
-    ['chooseProduct'],
-    'Orders ask for a SKU that no product has. Nothing is printed for it.',
-    {
-      sku: z.string(),
-      name: z.string().meta({ description: 'What the first order calls it.' }),
-      personalised: z
-        .boolean()
-        .meta({ description: 'The buyer has asked for a text or design of their own.' }),
-      orders: z.array(Named),
-    },
-  ),
+  item('unanswered', ['answer'], 'Lines wait until a person says what their SKU, option or value means.', {
+    names: z.array(z.string()).meta({ description: 'What the orders call those lines.' }),
+    orders: z.array(Named),
+  }),
   item(
     'toSlice',
     ['review', 'openPart'],

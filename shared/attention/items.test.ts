@@ -315,7 +315,7 @@ describe('orders', () => {
       order('C', [lids('LID'), lids('OTHER')]),
       { type: 'order.cancel', id: 'C' },
     );
-    expect(words(shop)).toEqual(['Unknown SKU | LID · Jar lid · Ada and Zed']);
+    expect(words(shop)).toEqual(['2 orders need an answer | Jar lid']);
     expect(words(shop.do(product()))).toEqual([]);
   });
 

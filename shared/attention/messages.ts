@@ -6,6 +6,7 @@ import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messag
 import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
+import { titleOf } from '../domain/orders/title.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import { ownModelName } from '../domain/machines/models.ts';
@@ -259,7 +260,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     }
     case 'earlierOrders':
       return [t('stores.attention.earlier'), t('stores.attention.earlierOrders', { count: item.count })];
-    case 'unknownSku':
+    case 'unanswered':
     case 'missingParts':
     case 'lateOrder':
     case 'readyOrders':
@@ -326,23 +327,15 @@ const WARNING_TITLES: Partial<
 
 function formatOrderItem(
   translator: Translator,
-  item: ItemOf<'unknownSku' | 'missingParts' | 'lateOrder' | 'readyOrders'>,
+  item: ItemOf<'unanswered' | 'missingParts' | 'lateOrder' | 'readyOrders'>,
 ): [string, string] {
   const { t, isolate } = translator;
   switch (item.kind) {
-    case 'unknownSku': {
-      const what = item.personalised || item.name.includes(item.sku) ? [item.name] : [item.sku, item.name];
+    case 'unanswered':
       return [
-        t(item.personalised ? 'attention.titles.personalised' : 'attention.titles.unknownSku'),
-        [
-          ...what.map(isolate),
-          formatNames(
-            translator,
-            item.orders.map(({ name }) => name),
-          ),
-        ].join(' · '),
+        t('attention.unanswered', { count: item.orders.length }),
+        formatNames(translator, item.names.map(titleOf).map(isolate)),
       ];
-    }
     case 'missingParts':
       return [t('attention.missingParts', { count: item.count }), t('attention.details.missingParts')];
     case 'lateOrder':

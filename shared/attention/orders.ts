@@ -2,11 +2,10 @@
 import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
-import { buyersTexts } from '../domain/orders/option-schema.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
 import { byId } from '../domain/text.ts';
-import { sumBy } from '../lib/arrays.ts';
-import { about, type AttentionItem, type ItemOf, type Named, SHOP, type Subject } from './item.ts';
+import { distinctBy, sumBy } from '../lib/arrays.ts';
+import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
 import type { AttentionPlan } from './plan.ts';
 
 const named = ({ id, customer }: Order): Named => ({ id, name: customer });
@@ -18,7 +17,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   active.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
   const ready = active.filter(({ state }) => state === 'ready').map(named);
   return [
-    ...unknownSkuItems(active),
+    ...unansweredItems(active),
     ...active.flatMap((order) => missingItems(shop, order)),
     ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
@@ -27,25 +26,14 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   ];
 }
 
-/** Returns one item per unknown SKU, since one product settles every order that waits for it. */
-function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
-  const items = new Map<string, ItemOf<'unknownSku'>>();
-  for (const order of orders)
-    for (const { sku, name, values } of order.lines.filter(hasUnknownSku)) {
-      const id = `unknownSku/${bySku(sku)}`;
-      const item = items.get(id) ?? {
-        ...about('unknownSku', 'task', SHOP),
-        id,
-        sku,
-        name,
-        personalised: buyersTexts({ values }).length > 0,
-        orders: [],
-        action: 'chooseProduct',
-      };
-      if (item.orders.at(-1)?.id !== order.id) item.orders.push(named(order));
-      items.set(id, item);
-    }
-  return items.values();
+/** One item, since the questions are answered together. */
+function unansweredItems(active: readonly Order[]): AttentionItem[] {
+  const orders = active.filter(({ lines }) => lines.some(hasUnknownSku));
+  const lines = orders.flatMap((order) => order.lines.filter(hasUnknownSku));
+  const names = distinctBy(lines, ({ sku }) => bySku(sku)).map(({ name }) => name);
+  return orders.length === 0
+    ? []
+    : [{ ...about('unanswered', 'task', SHOP), action: 'answer', names, orders: orders.map(named) }];
 }
 
 function missingItems(shop: Shop, order: Order): AttentionItem[] {

@@ -67,7 +67,7 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
   const { t, andList } = translator;
   switch (obstacle.code) {
     case 'unknownSku':
-      return t('estimate.obstacles.unknownSku', { skus: andList(obstacle.skus) });
+      return t('estimate.obstacles.unknownSku', { names: andList(obstacle.names) });
     case 'missing':
       return t('estimate.obstacles.missing', { count: obstacle.count });
     case 'toSlice':

@@ -76,7 +76,7 @@ describe('orderOutlook', () => {
     expect(outlook('A')).toMatchObject({ finishAt: null, late: true, lateMs: null });
     expect(outlook('B')).toMatchObject({ finishAt: null, late: false });
     expect(outlook('C')).toMatchObject({ late: true, lateMs: HOUR_MS });
-    expect(obstacle('A')).toBe('Unknown SKU NEW');
+    expect(obstacle('A')).toBe('Needs an answer: NEW');
   });
 
   it('is unknown while a job lacks a print time, is on hold or has been cancelled', () => {

@@ -1,6 +1,7 @@
 /** When an order will be ready, whether that is too late, and what is in the way. */
 import type { Job, Shop } from '../domain/model.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order } from '../domain/orders/schema.ts';
+import { titleOf } from '../domain/orders/title.ts';
 import type { Library } from '../domain/parts/plates.ts';
 import { slicingStep } from '../domain/slicing/tasks.ts';
 import { type Id } from '../domain/text.ts';
@@ -10,7 +11,7 @@ import { AT_RISK_MS, type Obstacle, type Outlook } from './outlook.ts';
 
 /** Why an open order has no expected finish. `missing` parts are in no job. */
 export type OrderObstacle = Readonly<
-  | { code: 'unknownSku'; skus: readonly string[] }
+  | { code: 'unknownSku'; names: readonly string[] }
   | { code: 'missing'; count: number }
   | { code: 'toSlice' | 'toReview'; names: readonly string[] }
   | ((Obstacle | { code: 'noPrintTime' }) & { job: Id })
@@ -79,8 +80,8 @@ function obstacleOf(
   order: Order,
   planned: readonly Planned[],
 ): OrderObstacle | null {
-  const skus = distinct(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
-  if (skus.length > 0) return { code: 'unknownSku', skus };
+  const names = distinct(order.lines.filter(hasUnknownSku).map(({ name }) => titleOf(name)));
+  if (names.length > 0) return { code: 'unknownSku', names };
   const count = sumBy(order.items, (item) => missingParts(library, order, item));
   if (count > 0) return { code: 'missing', count };
   const step = slicingStep(library, order, order.items);

@@ -312,7 +312,7 @@ describe('orders and products', () => {
       stderr: expect.stringContaining('No product has') as string,
     });
     expect(await ok(add)).toBe('Order O-0001 has this external ID already.\n');
-    expect(await ok('today')).toContain('Unknown SKU');
+    expect(await ok('today')).toContain('1 order needs an answer');
     await ok('products add CLIPS --price 3 --colour Black', samplePath('cable-clips.gcode'));
     await ok('products alias clips CLIP');
     expect(await ok('products list')).toMatch(/\nCLIPS +3.00 +0 +0 +CLIPS\n$/);

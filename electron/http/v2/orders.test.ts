@@ -69,7 +69,7 @@ it('says why an order has no expected finish', async () => {
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: [{ sku: 'MUG', quantity: 1 }] });
   expect(await get('/orders/O-0001')).toMatchObject({
     expectedAt: null,
-    obstacle: { code: 'unknownSku', message: 'Unknown SKU MUG' },
+    obstacle: { code: 'unknownSku', message: 'Needs an answer: MUG' },
   });
 });
 

@@ -19,6 +19,8 @@ export type PickerProps = FieldProps &
     describe: (value: string) => PickerOption;
     /** Called when the user picks an option, but not when a draft is restored. */
     onPick?: (value: string) => void;
+    /** For a field added after the form was initialised. */
+    defaultValue?: string;
   }>;
 
 const MAX_ROWS = 150;
@@ -26,8 +28,8 @@ const MAX_ROWS = 150;
 const toItem = (value: string) => `=${value}`;
 const fromItem = (item: string) => item.slice(1);
 
-function useChoice({ name, onPick }: PickerProps) {
-  const { field } = useController<Partial<Record<string, string>>>({ name });
+function useChoice({ name, defaultValue, onPick }: PickerProps) {
+  const { field } = useController<Partial<Record<string, string>>>({ name, defaultValue });
   const choose = (value: string) => {
     field.onChange(value);
     onPick?.(value);

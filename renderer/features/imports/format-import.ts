@@ -10,6 +10,7 @@ import {
 } from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { titleOf } from '#shared/domain/orders/title.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import { fieldName, formatFieldValue } from '../../lib/format-field.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -174,7 +175,7 @@ function describeNewRecord({ t, number, grams }: Translator, command: SingleInpu
       return joinDetails(
         command.customer,
         command.lines
-          .map(({ quantity, name, sku }) => `${number(quantity)} × ${name ?? sku ?? ''}`)
+          .map(({ quantity, name, sku }) => `${number(quantity)} × ${titleOf(name ?? sku ?? '')}`)
           .join(', '),
       );
     case 'task.create':

@@ -1,10 +1,12 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { FileKind, ImportOptions, ImportPreview } from '#shared/contract/import-export.ts';
+import { openQuestions } from '#shared/domain/orders/questions.ts';
 import { routeHref } from '../../shell/route.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import {
   closeDialog,
   createShopNotifier,
+  openDialog,
   saveDraft,
   type UnconfirmedCommand,
   useUiStore,
@@ -13,7 +15,7 @@ import { formatDraftWarning } from '../../components/forms/draft-warning.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { saveDraftFile, loadDraftFile } from '../../store/drafts/draft-files.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
-import { useIsConnected } from '../../store/replica/replica-store.ts';
+import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import {
   afterLoad,
@@ -132,10 +134,11 @@ export function useImport(): ImportController {
       else await preview(chosen);
       return;
     }
-    // Orders come daily, and their list shows the result.
+    // Orders come daily, and their list shows the result. What they wait for is asked at once.
     if (outcome.kind === 'accepted' && planned?.kind === 'orders') {
       closeDialog();
       location.hash = routeHref('orders');
+      if (openQuestions(useReplica.getState().tables).length > 0) openDialog({ form: 'orders.answer' });
       return;
     }
     const next = afterSend(translator, chosen, planned, outcome);

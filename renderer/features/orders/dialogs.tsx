@@ -4,9 +4,11 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { PrintQuote } from '../quotes/print-quote.tsx';
+import { AnswersDialog } from './answers/answers-dialog.tsx';
 import { CancelOrder } from './cancel-order.tsx';
 import { DeclineOrder } from './decline-order.tsx';
 import { OrderForm } from './form/order-form.tsx';
+import { OrderSettingsForm } from './order-settings.tsx';
 import { PrintPackingSlip } from './packing-slip.tsx';
 import { RejectOrderParts } from './reject-order-parts.tsx';
 
@@ -24,6 +26,8 @@ function orderDialog(Form: FunctionComponent<{ order: Order }>) {
 export const ORDER_DIALOGS = {
   'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional(), customer: z.string().optional() }),
   'order.edit': orderDialog(OrderForm),
+  'orders.answer': dialog(AnswersDialog, {}),
+  'orders.settings': dialog(OrderSettingsForm, {}),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.decline': recordDialog('order', DeclineOrder),
   'order.quote': orderDialog(PrintQuote),

@@ -2,22 +2,34 @@
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { OrderObstacle } from '#shared/dispatch/order-outlook.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { buyersTexts, type OrderedValue } from '#shared/domain/orders/option-schema.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
+import { titleOf } from '#shared/domain/orders/title.ts';
 import { coloursOf } from '#shared/domain/parts/schema.ts';
+import { isolateRtl } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
 /** About what fits on one line of the list, on a laptop. */
 const ROW_LENGTH = 48;
 
-/** A listing's title goes on with search terms: `Wall hook, Coat hook | Gift for her`. */
-const titleOf = (name: string) => name.split(/, | [|–—-] /, 1)[0] ?? name;
+/** `Size: Large`, or only the value if the store does not name its option. */
+export const formatValue = ({ option, value }: OrderedValue): string =>
+  option === '' ? value : `${isolateRtl(option)}: ${isolateRtl(value)}`;
+
+/** Empty for one such as `etsy:1712`, which stands for a listing that has no SKU and means nothing to a person. */
+export const shownSku = ({ sku, name }: Pick<OrderLine, 'sku' | 'name'>): string =>
+  sku === null || sku === name || /:\d+$/.test(sku) ? '' : sku;
 
 function nameOf(translator: Translator, { products }: Pick<Shop, 'products'>, line: OrderLine) {
   const name = line.sku === null ? line.name : (products.get(line.product)?.name ?? titleOf(line.name));
   const colour = coloursOf(line)
     .flatMap((one) => (one ? formatMaterial(translator, { colour: one }) : []))
     .join('/');
+  const text = buyersTexts(line)
+    .flatMap(({ value }) => (value ? isolateRtl(value) : []))
+    .join(' / ');
+  if (text !== '') return { name, full: `${name}: ${text}` };
   return { name, full: colour && !name.includes(colour) ? `${name} (${colour})` : name };
 }
 

@@ -5,6 +5,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { Fact } from '../../components/fact.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { LineValues, useLineOfJob } from './line-values.tsx';
 
 /** Names whom a job prints for. Empty if it is for nobody in particular. */
 export function formatOwner({ t }: Translator, { order, stockKey, customer }: Job): string {
@@ -17,11 +18,13 @@ export function OwnerFact({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
   const { t } = translator;
   const owner = formatOwner(translator, job);
+  const line = useLineOfJob(job.id);
   return job.order === null ? (
     <Fact name={t('jobs.columns.customer')}>{owner}</Fact>
   ) : (
     <Fact name={t('orderScreens.columns.order')}>
       <a href={routeHref('orders', job.order)}>{owner}</a>
+      {line && <LineValues values={line.values} />}
     </Fact>
   );
 }

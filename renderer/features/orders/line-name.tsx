@@ -11,6 +11,8 @@ import { LineParts } from '../buying/line-parts.tsx';
 import { partHref } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { type Catalogue, contentsOf } from './colours.ts';
+import { shownSku } from './format-order.ts';
+import { LineValues } from './line-values.tsx';
 
 export const useCatalogue = (): Catalogue =>
   useReplica(
@@ -44,9 +46,10 @@ export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'lin
       <div className="file">
         <strong>{linked(line.name, isKit ? undefined : first)}</strong>
         <p className="order-line-facts">
-          <span>{joinFacts(line.sku !== line.name && line.sku, !first && line.colour)}</span>
+          <span>{joinFacts(shownSku(line), !first && line.colour)}</span>
           {first && !isKit && <Colours item={first} onSlip={onSlip} />}
         </p>
+        <LineValues values={line.values} />
         {isKit &&
           items.map((item, position) => (
             <p key={position} className="order-line-facts">

@@ -1,16 +1,16 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
+import { z } from 'zod';
 import type { Shop } from '#shared/domain/model.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
 import {
   hasUnknownSku,
   MAX_PRODUCT_PARTS,
-  type OrderLine,
   PartsPerProduct,
   type Product,
   productFields,
 } from '#shared/domain/orders/schema.ts';
-import { splitName } from '#shared/domain/stores/values.ts';
+import { titleOf } from '#shared/domain/orders/title.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
@@ -33,13 +33,20 @@ import { addLines, choiceIn, lineKeys, lineTexts, storedLineValues } from '../or
 import { linesSchema, newLine } from '../orders/form/order-schema.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';
+import { OptionFields } from './options/option-fields.tsx';
+import { parseOptions, storedOptionValues } from './options/option-values.ts';
 
 function useProductSchema() {
   const { decimal } = useSchemas();
   const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, 'noParts', PartsPerProduct).transform(
-    ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part) }),
+    ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, values: __, ...part }) => part) }),
   );
-  return formSchema(productFields, decimal).and(parts).and(useBoughtSchema());
+  const options = z.custom<Partial<Values>>().transform((values, context) => {
+    const { options, issues } = parseOptions(values, decimal);
+    for (const issue of issues) context.addIssue({ ...issue });
+    return { options };
+  });
+  return formSchema(productFields, decimal).and(parts).and(options).and(useBoughtSchema());
 }
 
 /** The newest line that waits for this SKU. It may have a name and a price from the online shop. */
@@ -47,12 +54,6 @@ const waitingLine = ({ orders }: Shop, sku: string) =>
   [...orders.values()]
     .flatMap(({ state, lines }) => (state === 'open' ? lines.filter(hasUnknownSku) : []))
     .findLast((line) => bySku(line.sku) === bySku(sku));
-
-/** A store calls a line `Vase - Red`, but the product is the vase in every colour. */
-function nameWithoutColour({ name, colour }: OrderLine): string {
-  const { title, variant } = splitName(name);
-  return colour !== null && sameText(variant, colour) ? title : name;
-}
 
 type CreateProductProps = Readonly<{ sku?: string | undefined; parts?: readonly string[] | undefined }>;
 
@@ -68,10 +69,11 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line ? nameWithoutColour(line) : (tables.parts.get(parts[0])?.name ?? ''),
+      name: line ? titleOf(line.name) : (tables.parts.get(parts[0])?.name ?? ''),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
       ...bought,
+      ...storedOptionValues([]),
       ...addLines(
         {},
         parts.map((part) => ({ part, quantity: '1' })),
@@ -99,10 +101,14 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
   const schema = useProductSchema();
   const isWaiting = useFormUploads().some(isUploading);
   const bought = useBoughtValues(product.boughtParts);
-  const rows = storedLineValues(
-    product.parts.map((part, id) => ({ ...part, id, sku: null, priceCents: null })),
-    decimal,
-  );
+  // Options name parts by their position, so they are saved together.
+  const rows = {
+    ...storedLineValues(
+      product.parts.map((part, id) => ({ ...part, id, sku: null, priceCents: null })),
+      decimal,
+    ),
+    ...storedOptionValues(product.options),
+  };
   return (
     <CommandForm
       title={t('products.editTitle', { name: product.name })}
@@ -117,7 +123,7 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
         type: 'product.edit',
         id: product.id,
         ...pickChanged(body, (field) =>
-          field === 'parts'
+          field === 'parts' || field === 'options'
             ? Object.keys(rows).some(changed)
             : field === 'boughtParts'
               ? Object.keys(bought).some(changed)
@@ -143,6 +149,7 @@ function ProductFields() {
       <LineRows inProduct />
       <BoughtPartFields />
       <ColoursField />
+      <OptionFields />
       <MoreFields label={t('products.fields.aliases')} names={['aliases']}>
         <TextField name="aliases" label={t('products.fields.aliases')} hint={t('products.aliasHint')} />
       </MoreFields>

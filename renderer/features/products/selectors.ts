@@ -7,6 +7,7 @@ import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { asFieldName } from '../../components/forms/field-name.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
 import { type Catalogue, requiredBy, suitsChoice } from '../orders/colours.ts';
 
@@ -90,10 +91,7 @@ export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Coun
       entries.push([...entries, ...stock].find(suits) ?? { ...requiredBy(shop, choice), quantity: 0 });
     }
     for (const entry of [...entries, ...stock]) {
-      const field = `${part}/${stockKey(entry)}`.replace(
-        /[.[\]"'|]/g,
-        (character) => `_${character.charCodeAt(0)}`,
-      );
+      const field = asFieldName(`${part}/${stockKey(entry)}`);
       counts.set(field, { ...entry, part, field });
     }
   }

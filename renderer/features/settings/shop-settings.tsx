@@ -8,6 +8,7 @@ import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';
+import { OrderSettingsButton } from '../orders/order-settings.tsx';
 import { CostSettingsButton } from '../reports/cost-settings.tsx';
 
 const SCOPE = 'settings';
@@ -64,6 +65,9 @@ export function ShopSettings() {
       />
       <SettingsRow name={t('schedule.dispatch')} description={t('schedule.settings.summary')}>
         <DispatchSettingsButton />
+      </SettingsRow>
+      <SettingsRow name={t('shell.screens.orders')} description={t('optionScreens.settings.summary')}>
+        <OrderSettingsButton />
       </SettingsRow>
       <SettingsRow name={t('reports.figures.totalCost')} description={t('reports.settings.summary')}>
         <CostSettingsButton />

@@ -4,7 +4,6 @@ import { FailureDialog, FaultDialog } from './failure.tsx';
 import { PlateDialog } from './plate.tsx';
 import { RepeatJob } from './repeat-job.tsx';
 import { ChangeSpool, ChooseSpools, Load, LoadSpools } from './spool-dialogs.tsx';
-import { ChooseProduct, RemoveSku } from './unknown-sku.tsx';
 
 export const TASK_DIALOGS = {
   'printer.clear': recordDialog('printer', PlateDialog, { after: z.string().nullable() }),
@@ -16,7 +15,5 @@ export const TASK_DIALOGS = {
   'printer.linkSpool': recordDialog('printer', ChooseSpools, { slot: z.int().optional() }),
   'printer.release': recordDialog('printer', FaultDialog),
   'print.fail': dialog(FailureDialog, BY_ID),
-  'sku.choose': dialog(ChooseProduct, { sku: z.string() }),
-  'sku.remove': dialog(RemoveSku, { sku: z.string() }),
   'job.repeat': dialog(RepeatJob, { ...BY_ID, name: z.string(), copies: z.int() }),
 };

@@ -27,6 +27,7 @@ import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ToSliceAction } from '../models/slice-actions.tsx';
+import { AnswerButton } from '../orders/answers/answer-button.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { WarningCure } from '../shop/warning-cure.tsx';
@@ -36,7 +37,6 @@ import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
-import { UnknownSkuMenu } from './unknown-sku.tsx';
 import { ShadeButton } from './shade-button.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
@@ -199,8 +199,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
       );
     case 'earlierOrders':
       return <ChooseEarlierOrders store={id} />;
-    case 'unknownSku':
-      return <UnknownSkuMenu item={item} />;
+    case 'unanswered':
+      return <AnswerButton />;
     case 'toSlice':
       return <ToSliceAction item={item} />;
     case 'samePart':

@@ -7,7 +7,9 @@ import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
+import { BuyersText } from '../orders/line-values.tsx';
 import { PlatePicture } from './print-summary.tsx';
 import { Bring, LateOrder, needsFilament, StoppedFor } from './row-facts.tsx';
 import { TaskAction } from './task-action.tsx';
@@ -51,6 +53,9 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = nameOfWork(item, file);
+  const job = useReplica(({ tables }) =>
+    'print' in item ? tables.prints.get(item.print?.id)?.job : 'job' in item ? item.job?.id : undefined,
+  );
   const Icon = done ? Check : ICONS[severity];
   return (
     <li
@@ -74,6 +79,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
         <PlatePicture item={item} />
         <div>
           {what !== '' && <FileName file={what} />}
+          <BuyersText job={job} />
           {needsFilament(item) ? (
             <Bring item={item} />
           ) : item.kind === 'lateOrder' ? (

@@ -268,7 +268,6 @@ type FormsWithoutInput =
   | 'printer.importHistory'
   | 'printer.record'
   | `${string}.retire`
-  | `sku.${'choose' | 'remove'}`
   | `part.${'merge' | 'approve'}`
   | 'spool.scan'
   | 'spools.label'
@@ -282,6 +281,8 @@ type FormsWithoutInput =
 type OnboardingForm = 'shop.enter';
 /** They contain a key, so they have no draft. */
 type ConnectionForm = 'printer.connect' | 'printer.plug';
+/** The test of imported orders restores it. */
+type AnswersForm = 'orders.answer';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
 type TaskForm = `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
 
@@ -302,7 +303,7 @@ const FORMS: {
   [
     F in Exclude<
       OpenDialog['form'],
-      FormsWithoutInput | OnboardingForm | ConnectionForm | TaskForm | BoughtForm
+      FormsWithoutInput | OnboardingForm | ConnectionForm | AnswersForm | TaskForm | BoughtForm
     >
   ]: Form;
 } & Readonly<Record<string, Form>> = {
@@ -426,6 +427,15 @@ const FORMS: {
     title: 'Cost settings',
     refused: { currency: 'USD', hourlyRateCents: '-1' },
     expectedError: /or more/,
+  },
+  'orders.settings': {
+    open: async (page) => {
+      await openSettings(page, 'general');
+      return openByButton(page, 'Order settings', 'Order settings');
+    },
+    title: 'Order settings',
+    refused: { leadDays: '366' },
+    expectedError: /Enter 365 or less/,
   },
   'dispatch.settings': {
     open: async (page) => {

@@ -12,6 +12,7 @@ import {
   button,
   dialogOf,
   filamentOf,
+  fill,
   waitForDetached,
   goTo,
   printerOf,
@@ -134,7 +135,7 @@ describe('CSV import', () => {
     await expectText(dialog, /1 spool added/);
   });
 
-  it('imports orders without storing their file, and lets Today settle an unknown SKU', async () => {
+  it('imports orders without storing their file, and asks at once what they wait for', async () => {
     const page = await fixture().ui.open(1);
     const dialog = await openImport(page);
     await selectFile(dialog, 'printers.csv', 'Maker,Model\nPrusa,XL\n');
@@ -146,14 +147,14 @@ describe('CSV import', () => {
     await button(dialog, 'Import all').click();
     await waitForDetached(dialog);
 
-    await goTo(page, 'Today');
-    await button(page.getByRole('main'), 'Resolve').click();
-    await page.getByRole('menuitem', { name: 'Remove from 2 orders…' }).click();
-    const confirm = dialogOf(page, 'Remove from 2 orders?');
-    await expectText(confirm, /2 orders have no other lines/);
-    await button(confirm, 'Remove').click();
-    await waitForDetached(confirm);
-    await waitForDetached(button(page.getByRole('main'), 'Resolve'));
+    const questions = dialogOf(page, 'Questions about orders');
+    await fill(questions, { Product: 'leaveOut' });
+    await expectText(questions, /2 orders have no other lines/);
+    await page.reload();
+    await expectText(questions, '1 of 1 answered');
+    await button(questions, 'Save answers').click();
+    await waitForDetached(questions);
+    await expectText(page.getByRole('main'), '0 open');
   });
 
   it('asks which sheet of a workbook to import', async () => {

@@ -6,6 +6,7 @@ import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
+  dialogOf,
   expectFieldError,
   expectText,
   fieldOf,
@@ -45,12 +46,12 @@ it('connects a store, takes over the earlier orders that were chosen, and discon
   await submit(dialog, 'Connect');
 
   await goTo(page, 'Today');
-  await expectText(page.getByRole('main'), 'HOOK', 'LATE');
-  expect(await page.getByRole('main').innerText()).not.toMatch(/VASE|paid before/);
+  await expectText(page.getByRole('main'), '2 orders need an answer', 'Hook', 'Late');
+  expect(await page.getByRole('main').innerText()).not.toMatch(/Vase|paid before/);
 
-  await button(page.getByRole('listitem').filter({ hasText: 'LATE' }), 'Resolve').click();
-  await page.getByRole('menuitem', { name: 'Remove from the order…' }).click();
-  await submit(page.getByRole('dialog'), 'Remove');
+  const questions = await openByButton(page, 'Answer', 'Questions about orders');
+  await fill(questions.getByRole('group', { name: 'Late' }), { Product: 'notPrinted' });
+  await submit(questions, 'Save answers');
   await openSettings(page, 'integrations');
   const stores = page.getByRole('list', { name: 'Online stores' });
   const name = new URL(url).host;
@@ -66,17 +67,16 @@ it('connects a store, takes over the earlier orders that were chosen, and discon
   await submit(await openByMenu(stores, name, 'Disconnect', `Disconnect ${name}?`), 'Disconnect');
 
   await goTo(page, 'Today');
-  await button(page.getByRole('listitem').filter({ hasText: 'VASE' }), 'Resolve').click();
-  await page.getByRole('menuitem', { name: 'Add as a product…' }).click();
-  const form = page.getByRole('dialog');
+  await openByButton(page, 'Answer', 'Questions about orders');
+  await button(questions.getByRole('group', { name: 'Vase' }), 'Set up a product…').click();
+  const form = dialogOf(page, 'New product');
   // The product is sold in other colours too.
   expect(await fieldOf(form, 'Name').inputValue()).toBe('Vase');
   await dropFiles(page, samplePath('corner-bracket.gcode'));
   await expectText(form, 'per plate');
   await submit(form, 'Add product');
-  await button(page.getByRole('listitem').filter({ hasText: 'Sunset' }), 'Resolve').click();
-  await page.getByRole('menuitem', { name: 'Choose a product…' }).click();
-  await fill(form, { Product: 'PD-0001' });
-  // The colour that was ordered is not known, so an empty field means the one that the part was sliced in.
-  expect(await fieldOf(form, 'Colour').getAttribute('placeholder')).toBe('Orange');
+  await fill(questions.getByRole('group', { name: 'Hook' }), { Product: 'product/PD-0001' });
+  // No filament has that name, so nothing is chosen for the person.
+  const sunset = questions.getByRole('group', { name: 'Colour: Sunset' });
+  expect(await fieldOf(sunset, 'What it means').inputValue()).toBe('');
 });

@@ -24,16 +24,17 @@ const ValueAnswer = OptionValueInput.omit({ aliases: true }).extend({
       'All that one product takes with this value, except what other options choose. By default, the parts that no option chooses.',
   }),
 });
-type ValueAnswer = z.output<typeof ValueAnswer>;
+export type ValueAnswer = z.output<typeof ValueAnswer>;
 
 const OptionAnswer = OptionInput.omit({ aliases: true }).extend({
   sameAs: OptionName.optional().meta({ description: 'The option that it is another name for.' }),
   kind: OptionInput.shape.kind.optional().meta({ description: 'Required for a new option.' }),
   values: z.array(ValueAnswer).max(MAX_OPTION_VALUES).default([]),
 });
-type OptionAnswer = z.output<typeof OptionAnswer>;
+export type OptionAnswer = z.output<typeof OptionAnswer>;
 
 type Parts = Product['parts'];
+type Resolve = (part: z.output<typeof ProductPart>) => Parts[number] | Refusal;
 
 const noSuchOption = (name: string): Refusal => ({ code: 'noSuchOption', params: { name } });
 const replaced = <T>(items: readonly T[], old: T | undefined, item: T) =>
@@ -42,7 +43,7 @@ const replaced = <T>(items: readonly T[], old: T | undefined, item: T) =>
     : [...items, item];
 
 function answerValue(
-  draft: Draft,
+  resolve: Resolve,
   state: Answered,
   answer: ValueAnswer,
   elsewhere: readonly number[],
@@ -64,14 +65,14 @@ function answerValue(
   if (parts === undefined || option.kind !== 'parts') return next;
   const wanted: Parts[number][] = [];
   for (const part of parts) {
-    const resolved = resolveChoice(draft, part);
+    const resolved = resolve(part);
     if ('code' in resolved) return resolved;
-    wanted.push({ ...resolved.choice, quantity: part.quantity });
+    wanted.push(resolved);
   }
   return withValueParts(next, value, wanted, elsewhere);
 }
 
-function answerOption(draft: Draft, product: Product, answer: OptionAnswer): Product | Refusal {
+function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer): Product | Refusal {
   const { sameAs, values, name, ...fields } = answer;
   const isMeant = (one: ProductOption) => isCalled(one, sameAs ?? name);
   const stored = product.options.find(isMeant);
@@ -96,11 +97,31 @@ function answerOption(draft: Draft, product: Product, answer: OptionAnswer): Pro
   );
   let state: Answered = { parts: product.parts, option };
   for (const value of values) {
-    const next = answerValue(draft, state, value, elsewhere);
+    const next = answerValue(resolve, state, value, elsewhere);
     if ('code' in next) return next;
     state = next;
   }
-  return { ...product, parts: state.parts, options: replaced(product.options, stored, state.option) };
+  // A part that a value adds is coloured and lettered like those that it stands in for.
+  const added = [...state.parts.keys()].slice(product.parts.length);
+  const options = product.options.map((one) =>
+    one.kind !== 'parts' && one.parts.some((position) => state.option.parts.includes(position))
+      ? { ...one, parts: [...one.parts, ...added] }
+      : one,
+  );
+  const position = stored === undefined ? options.length : product.options.indexOf(stored);
+  return { ...product, parts: state.parts, options: options.toSpliced(position, 1, state.option) };
+}
+
+/** The product once it has these answers. */
+export function withAnswers(
+  product: Product,
+  answers: readonly OptionAnswer[],
+  resolve: Resolve,
+): Product | Refusal {
+  return answers.reduce<Product | Refusal>(
+    (last, answer) => ('code' in last ? last : answerOption(resolve, last, answer)),
+    product,
+  );
 }
 
 export const answerProduct = command(
@@ -114,14 +135,14 @@ export const answerProduct = command(
     options: z.array(OptionAnswer).max(MAX_OPTIONS).default([]),
   }),
   (draft, { id, skus, options }, meta) => {
-    let product = draft.get('products', id);
-    if (product === undefined) return notFound('products', id);
-    if (product.retired) return retired('products', id);
-    for (const answer of options) {
-      const answered: Product | Refusal = answerOption(draft, product, answer);
-      if ('code' in answered) return refuse(answered);
-      product = answered;
-    }
+    const old = draft.get('products', id);
+    if (old === undefined) return notFound('products', id);
+    if (old.retired) return retired('products', id);
+    const product = withAnswers(old, options, (part) => {
+      const resolved = resolveChoice(draft, part);
+      return 'code' in resolved ? resolved : { ...resolved.choice, quantity: part.quantity };
+    });
+    if ('code' in product) return refuse(product);
     const known = new Set(skusOf(product).map(bySku));
     const added = distinctBy(skus, bySku).filter((sku) => !known.has(bySku(sku)));
     return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added] }, meta);

@@ -132,7 +132,7 @@ function listed({ kind, values }: ProductOption, value: string): OptionValue | u
 const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
 
 /** Finds the option that each value is for. Their order counts only once a person has said so. */
-function assign(context: OptionContext, product: Configurable, values: readonly OrderedValue[]) {
+export function assign(context: OptionContext, product: Configurable, values: readonly OrderedValue[]) {
   const options = optionsOf(product);
   const found = new Map<OrderedValue, ProductOption>();
   const isFree = (option: ProductOption) => ![...found.values()].includes(option);

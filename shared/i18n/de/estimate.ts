@@ -24,7 +24,7 @@ export const estimate: Translation<typeof english> = {
   nothing: 'Nichts',
   more: '{{number}} weitere',
   obstacles: {
-    unknownSku: 'Unbekannte SKU {{skus}}',
+    unknownSku: 'Antwort fehlt: {{names}}',
     missing_one: '1 Teil ist nicht eingeplant',
     missing_other: '{{count}} Teile sind nicht eingeplant',
     toReview: 'Slicing prüfen: {{names}}',

@@ -85,7 +85,6 @@ export const orderScreens: Translation<typeof english> = {
     expectedCost: 'Erwartete Kosten',
     unqueuedCost: 'In den Kosten fehlen die Teile, die nicht eingereiht sind.',
     stockCost: 'Die Kosten einiger Teile aus dem Lager sind nicht bekannt.',
-    unknownSku: 'Unbekannte SKU',
     notQueued: '{{number}} nicht eingereiht',
     printedOther_one: '{{name}}: 1 Teil in {{colour}} ging ins Lager.',
     printedOther_other: '{{name}}: {{count}} Teile in {{colour}} gingen ins Lager.',

@@ -49,7 +49,6 @@ export const stores: Translation<typeof english> = {
     description:
       'Die Schlüssel werden gelöscht. Die Bestellungen bleiben, folgen dem Onlineshop aber nicht mehr.',
   },
-  ignore: 'Auch bei künftigen Bestellungen aus Onlineshops weglassen',
   readyNote: 'PrintRaft: Teile fertig',
   tooManyOrders:
     'Der Onlineshop listet mehr als die höchstens möglichen {{max}} Bestellungen auf einmal. Alte Bestellungen dort abschließen.',

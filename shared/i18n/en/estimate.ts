@@ -21,7 +21,7 @@ export const estimate = {
   nothing: 'Nothing',
   more: '{{number}} more',
   obstacles: {
-    unknownSku: 'Unknown SKU {{skus}}',
+    unknownSku: 'Needs an answer: {{names}}',
     missing_one: '1 part is not queued',
     missing_other: '{{count}} parts are not queued',
     toReview: 'Check the slice: {{names}}',

@@ -31,6 +31,7 @@ import { lanErrors } from './lan-errors.ts';
 import { libraryErrors } from './library-errors.ts';
 import { live } from './live.ts';
 import { onboarding } from './onboarding.ts';
+import { optionScreens } from './option-screens.ts';
 import { orderScreens } from './order-screens.ts';
 import { membership } from './membership.ts';
 import { blockers } from './blockers.ts';
@@ -95,6 +96,7 @@ export const en = {
   libraryErrors,
   live,
   onboarding,
+  optionScreens,
   orderScreens,
   membership,
   blockers,

@@ -77,7 +77,6 @@ export const orderScreens = {
     expectedCost: 'Expected cost',
     unqueuedCost: 'The cost leaves out the parts that are not queued.',
     stockCost: 'The cost of some parts from stock is not known.',
-    unknownSku: 'Unknown SKU',
     notQueued: '{{number}} not queued',
     printedOther_one: '{{name}}: 1 printed in {{colour}} went to stock.',
     printedOther_other: '{{name}}: {{count}} printed in {{colour}} went to stock.',

@@ -43,7 +43,6 @@ export const stores = {
     title: 'Disconnect {{name}}?',
     description: 'Its keys are deleted. Its orders stay, but no longer follow the store.',
   },
-  ignore: 'Leave it out of future orders from online stores too',
   readyNote: 'PrintRaft: parts ready',
   tooManyOrders:
     'The store lists more than {{max}} orders at once, which is the limit. Complete the old ones there.',

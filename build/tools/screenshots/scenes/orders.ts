@@ -58,7 +58,12 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
       dueAt: inDays(-1),
       lines: [{ fileId: bracket, quantity: 4, priceCents: 400 }],
     },
-    { type, customer: 'Web shop', externalId: '#1042', lines: [{ sku: 'VASE-XL', quantity: 1 }] },
+    {
+      type,
+      customer: 'Web shop',
+      externalId: '#1042',
+      lines: [{ sku: 'VASE-XL', quantity: 1, values: [{ option: 'Format', value: 'XL' }] }],
+    },
     { type, id: 'O-0006', customer: 'Northbank Phones', lines: [{ fileId: sign, quantity: 2 }] },
     { type: 'order.cancel', id: 'O-0006' },
     // The second shares the first one's plate.
@@ -101,19 +106,25 @@ export const ORDERS: readonly Scene[] = [
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
 
-const resolveSku = (name: string, action: string): Scene => ({
-  name,
-  stage: 'orders',
-  screen: 'today',
-  async act({ press, item }) {
-    await press('Resolve');
-    await item(action).click();
-  },
-});
-
 export const ORDER_FORMS = {
-  'sku.choose': resolveSku('orders-sku-choose', 'Choose a product…'),
-  'sku.remove': resolveSku('orders-sku-remove', 'Remove from the order…'),
+  'orders.answer': {
+    name: 'orders-answer',
+    stage: 'orders',
+    screen: 'today',
+    async act({ page, press, field }) {
+      await press('Answer');
+      await field('Product').click();
+      await page.getByRole('option', { name: 'BOX-01' }).click();
+      await page.locator('.picker-popover').waitFor({ state: 'detached' });
+      await field('What it does').selectOption('parts');
+    },
+  },
+  'orders.settings': {
+    name: 'orders-settings',
+    stage: 'orders',
+    screen: 'settings/general',
+    act: press('Order settings'),
+  },
   'order.create': {
     name: 'orders-new',
     stage: 'orders',

@@ -45,6 +45,18 @@ const onBought = { stage: 'orders', screen: 'bought' } as const;
 export const PRODUCTS: readonly Scene[] = [
   { name: 'products-list', ...onList },
   { name: 'bought-list', ...onBought },
+  {
+    name: 'products-options',
+    ...onList,
+    async act({ page, menu, press, item, field }) {
+      await menu(BOX, 'Edit');
+      await press('Add an option');
+      await item('Size or version').click();
+      await field('Value').first().fill('XL');
+      await page.locator('.part-ticks input').first().check();
+      await page.locator('.option-trial').scrollIntoViewIfNeeded();
+    },
+  },
   { name: 'products-empty', stage: 'library', screen: 'products' },
 ];
 

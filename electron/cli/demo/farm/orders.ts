@@ -1,4 +1,4 @@
-/** The farm's two products, and an order in each state that the list usually shows. */
+/** The farm's products, and an order in each state that the list usually shows. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import { partNamed } from './catalogue.ts';
@@ -33,6 +33,52 @@ export function farmOrders(now: number): SingleInput[] {
       priceCents: 1_250,
       parts: [{ part: partNamed('Sensor housing').id, quantity: 1 }],
     },
+    {
+      type: 'product.create',
+      sku: 'KNOB',
+      name: 'Control knobs',
+      priceCents: 1_200,
+      parts: [{ part: partNamed('Control knob').id, quantity: 1 }],
+      options: [
+        {
+          name: 'Pack',
+          kind: 'quantity',
+          values: [4, 10].map((quantity) => ({ value: `Pack of ${quantity}`, quantity })),
+        },
+      ],
+    },
+    {
+      type: 'product.create',
+      sku: 'DESK',
+      name: 'Desk set',
+      priceCents: 1_890,
+      parts: [
+        { part: partNamed('Phone stand').id, quantity: 1 },
+        ...[1, 2].map((quantity) => ({ part: partNamed('Gridfinity bin 2×2').id, quantity })),
+      ],
+      options: [
+        {
+          name: 'Size',
+          kind: 'parts',
+          values: [
+            { value: 'Small', parts: [1] },
+            { value: 'Large', parts: [2] },
+          ],
+        },
+        {
+          name: 'Stand colour',
+          kind: 'colour',
+          parts: [0],
+          values: [{ value: 'Jade White' }, { value: 'Charcoal' }],
+        },
+        {
+          name: 'Bin colour',
+          kind: 'colour',
+          parts: [1, 2],
+          values: [{ value: 'Forest Green' }, { value: 'Yellow' }],
+        },
+      ],
+    },
     ...Object.entries(CLIPS_IN_STOCK).map(([colour, stock]): SingleInput => ({
       type: 'part.count',
       id: partNamed('DIN rail clip').id,
@@ -63,7 +109,11 @@ export function farmOrders(now: number): SingleInput[] {
       type,
       customer: 'Lindner Cycles',
       dueAt: inDays(5),
-      lines: [line('Lamp mount', 12, 360), line('Phone stand', 12, 440), line('Control knob', 40, 120)],
+      lines: [
+        line('Lamp mount', 12, 360),
+        line('Phone stand', 12, 440),
+        { sku: 'KNOB', quantity: 4, values: [{ option: 'Pack', value: 'Pack of 10' }] },
+      ],
     },
     {
       type,

@@ -31,7 +31,11 @@ import {
   removeRepeats,
   storedIdOf,
 } from './lines.ts';
+import { configureLine, hasColourField, offeredBy, productWith } from './line-options.ts';
 import { useSetValues } from './use-set-values.ts';
+import { useOptionContext, ValueFields } from './value-fields.tsx';
+import { formatValues, parseValues } from './values-text.ts';
+import { shownSku } from '../format-order.ts';
 import { formatPriceInput } from '../../../components/forms/format-input.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { MaterialField } from '../../filament/forms/product-fields.tsx';
@@ -101,19 +105,20 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   const setValues = useSetValues();
   const shop = useCatalogue();
   const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
-  const product = useReplica(({ tables: { products } }) =>
-    stored
-      ? products.get(stored.product)
-      : [...products.values()].find(({ retired, sku }) => !retired && sku === texts.sku),
-  );
+  const context = useOptionContext();
+  const product = shop.products.get(stored?.product) ?? productWith(shop.products, texts.sku);
+  const hasColour = product === undefined || hasColourField(context, product, stored);
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
-  const parts = inColours(shop, uncoloured, texts.colour.trim() ? [texts.colour.trim()] : []);
+  const parts = product
+    ? configureLine(context, product, hasColour ? texts : { ...texts, colour: '' }).parts
+    : inColours(shop, uncoloured, texts.colour.trim() ? [texts.colour.trim()] : []);
   const part = findPart(shop, choice?.part);
   const name = stored?.name ?? product?.name ?? part?.name ?? t('jobFiles.deleted');
   const plates = hasNamesake && choice ? platesFor(shop, choice) : [];
   const models = distinct(plates.flatMap(({ file }) => file.printerModel ?? []).map(modelName)).join(', ');
   const label = models ? `${name} (${models})` : name;
+  const sku = shownSku({ sku: texts.sku, name: '' });
   const isOpen = !inProduct && !isLocked;
   const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
   // A stored line has taken its stock already.
@@ -127,7 +132,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   return (
     <div role="group" className="order-line" aria-label={label}>
       <div className="order-line-name">
-        <PartThumbnail part={parts[0]?.part} />
+        <PartThumbnail part={(parts[0] ?? uncoloured[0])?.part} />
         <div>
           <p className="wrap" title={name}>
             {name}
@@ -139,10 +144,10 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
             ) : (
               choice && <PlateFacts choice={choice} quantity={toPrint} />
             )}
-            {texts.sku}
+            {sku}
             {isOpen &&
-              (product || stock > 0) &&
-              ` · ${t('orderScreens.form.inStock', { number: number(stock) })}`}
+              (product ? parts.length > 0 : stock > 0) &&
+              `${sku || choice ? ' · ' : ''}${t('orderScreens.form.inStock', { number: number(stock) })}`}
           </p>
         </div>
       </div>
@@ -153,12 +158,14 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
             label={t(inProduct ? 'products.fields.quantity' : 'orderScreens.quantity')}
             numeric
           />
-          <ColourField
-            name={lineField(line, 'colour')}
-            parts={uncoloured}
-            offered={product?.colours}
-            placeholder={openColour}
-          />
+          {hasColour && (
+            <ColourField
+              name={lineField(line, 'colour')}
+              parts={uncoloured}
+              offered={product?.colours}
+              placeholder={openColour}
+            />
+          )}
         </>
       )}
       {!inProduct && (
@@ -190,6 +197,15 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
             </div>
           ) : (
             choice && <PartDetails line={line} choice={choice} />
+          )}
+          {!inProduct && (
+            <ValueFields
+              name={lineField(line, 'values')}
+              product={product}
+              options={product ? offeredBy(product) : []}
+              values={parseValues(texts.values)}
+              onChange={(values) => setValues(() => ({ [lineField(line, 'values')]: formatValues(values) }))}
+            />
           )}
           <GuessedQuantities parts={parts} />
           {order && <StartsAgain line={line} texts={texts} order={order} />}
@@ -240,6 +256,7 @@ function StartsAgain({ line, texts, order }: Readonly<{ line: string; texts: Lin
     ),
   );
   const isSame =
+    texts.values === formatValues(stored?.values) &&
     sameText(texts.colour.trim(), stored?.colour ?? '') &&
     sameText(texts.material.trim(), stored?.material ?? '');
   return (

@@ -16,6 +16,7 @@ import type { DecimalSeparator } from '../../../components/forms/parse-input.ts'
 import type { Values } from '../../../components/forms/resolver.ts';
 import { partOfPlate, partsOfFile } from '../../files/parts.ts';
 import { type Catalogue, requiredBy } from '../colours.ts';
+import { formatValues } from './values-text.ts';
 
 export type Library = Pick<Shop, 'parts' | 'files'>;
 
@@ -23,14 +24,14 @@ export type Library = Pick<Shop, 'parts' | 'files'>;
 export const ADD_FIELD = 'add';
 
 /** `weightMg` is for a plate that does not state it. */
-export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg'] as const;
+export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg', 'values'] as const;
 /** A line has a `sku`, or else a `part`, a `plate` or both. */
 const LINE_FIELDS = [...LINE_INPUTS, 'sku', 'part', 'plate'] as const;
 type LineField = (typeof LINE_FIELDS)[number];
 
 export const lineField = (key: string, field: LineField) => `line${key}-${field}`;
 
-const splitKeys = (list = '') => list.split(',').filter(Boolean);
+export const splitKeys = (list = '') => list.split(',').filter(Boolean);
 
 export const removedKeys = (values: Partial<Values>) => splitKeys(values.removed);
 
@@ -53,7 +54,7 @@ export const lineTexts = (values: Partial<Values>, key: string) =>
 const valuesOf = (key: string, texts: NewLine) =>
   LINE_FIELDS.map((field) => [lineField(key, field), texts[field] ?? ''] as const);
 
-type StoredLine = Omit<OrderLine, 'name' | 'product'>;
+type StoredLine = Omit<OrderLine, 'name' | 'product' | 'values'> & Partial<Pick<OrderLine, 'values'>>;
 
 export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalSeparator): Values {
   const fields = lines.flatMap((line) =>
@@ -65,6 +66,7 @@ export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalS
       priceCents: formatPriceInput(line.priceCents, decimal),
       colour: colourText(line),
       material: line.material ?? '',
+      values: formatValues(line.values),
     }),
   );
   const stored = lines.map(({ id }) => id).join();
@@ -111,14 +113,13 @@ export function lineForPart(library: Library, part: string): NewLine {
     : { part, quantity: String(defaultPlate(library, { part })?.quantity ?? 1) };
 }
 
-export const lineForProduct = (
-  { sku, priceCents, colours }: Product,
-  decimal: DecimalSeparator,
-): NewLine => ({
-  sku,
+export const hasColourOption = ({ options }: Product) => options.some(({ kind }) => kind === 'colour');
+
+export const lineForProduct = (product: Product, decimal: DecimalSeparator): NewLine => ({
+  sku: product.sku,
   quantity: '1',
-  priceCents: formatPriceInput(priceCents, decimal),
-  colour: colours[0] ?? '',
+  priceCents: formatPriceInput(product.priceCents, decimal),
+  colour: hasColourOption(product) ? '' : (product.colours[0] ?? ''),
 });
 
 /** Returns the form values that add these lines. */

@@ -1,6 +1,5 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { useShallow } from 'zustand/react/shallow';
 import { isClosed, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { formValues } from '../../../components/forms/entity-form.ts';
@@ -11,7 +10,6 @@ import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { isActive as isUploading } from '../../files/uploads/upload-panel.tsx';
 import { PriorityField } from '../../jobs/forms/job-fields.tsx';
@@ -21,6 +19,7 @@ import { DeliveryEstimate } from '../delivery-estimate.tsx';
 import { useFieldMatches, useFieldSearch, withOlder } from '../older-orders.ts';
 import { runningPrintsOf } from '../selectors.ts';
 import { useEstimate } from '../use-estimate.ts';
+import { useOrderShop } from '../use-order-shop.ts';
 import { useSummary } from '../use-summary.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
@@ -40,7 +39,7 @@ type OrderFormProps = Readonly<{
 export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
-  const shop = useReplica(useShallow(({ tables: { parts, files, orders } }) => ({ parts, files, orders })));
+  const shop = useOrderShop();
   const id = order?.id;
   const older = useFieldMatches(({ externalId }) => externalId);
   const schema = useMemo(

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { ValuesInput } from '#shared/domain/orders/option-schema.ts';
 import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
@@ -28,6 +29,8 @@ import {
   removedKeys,
   storedIdOf,
 } from './lines.ts';
+import { optionIssues, type OptionShop } from './line-options.ts';
+import { parseValues } from './values-text.ts';
 
 function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: readonly string[]) {
   const weight = grams(PositiveMg, decimal);
@@ -37,6 +40,10 @@ function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: 
     colour: blankAsNull(Colour),
     material: missing.includes('material') ? MaterialName : blankAsNull(MaterialName),
     weightMg: missing.includes('weightMg') ? weight : blankAsNull(weight),
+    values: z
+      .string()
+      .transform((text) => parseValues(text))
+      .pipe(ValuesInput),
   });
 }
 
@@ -79,7 +86,7 @@ export function linesSchema(
 }
 
 /** @param id the order that is being edited, if any */
-export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop, 'orders'>, id?: string) {
+export function orderSchema(decimal: DecimalSeparator, shop: OptionShop & Pick<Shop, 'orders'>, id?: string) {
   const fields = formSchema(orderFields, decimal);
   // The shop would answer with the order that has it, and the form would close as if it had been saved.
   const externalId = fields.shape.externalId.refine(
@@ -87,6 +94,10 @@ export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop
       text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
     { params: { reason: 'exists' } },
   );
+  const options = z.custom<Partial<Values>>().transform((values, context) => {
+    for (const issue of optionIssues(shop, values)) context.addIssue({ ...issue });
+    return {};
+  });
   const orZero = (schema: z.ZodType<number, string>) =>
     z
       .string()
@@ -99,7 +110,8 @@ export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop
   };
   return fields
     .extend({ externalId, ...amounts })
-    .and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'));
+    .and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'))
+    .and(options);
 }
 
 type OrderBody = z.output<ReturnType<typeof orderSchema>>;

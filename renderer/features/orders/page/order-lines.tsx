@@ -1,9 +1,9 @@
-import { hasUnknownSku, type Order } from '#shared/domain/orders/schema.ts';
+import { hasUnknownSku, isActive, type Order } from '#shared/domain/orders/schema.ts';
 import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
 import { slicingStep } from '#shared/domain/slicing/tasks.ts';
-import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
+import { AnswerButton } from '../answers/answer-button.tsx';
 import { Money } from '../figures.tsx';
 import { ShortParts } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
@@ -38,7 +38,7 @@ type LineProps = LineSummary & Readonly<{ order: Order }>;
 
 function Line(summary: LineProps) {
   const { t, number } = useTranslator();
-  const { line, items, totalCents } = summary;
+  const { order, line, items, totalCents } = summary;
   return (
     <tr role="row">
       <th role="rowheader" scope="row">
@@ -48,13 +48,7 @@ function Line(summary: LineProps) {
         {number(line.quantity)}
       </td>
       <td role="cell" data-label={t('orderScreens.goodParts')}>
-        {hasUnknownSku(line) ? (
-          <a className="job-tone" data-tone="task" href={routeHref('today')}>
-            {t('orderScreens.page.unknownSku')}
-          </a>
-        ) : (
-          <Parts {...summary} />
-        )}
+        {hasUnknownSku(line) ? isActive(order) && <AnswerButton /> : <Parts {...summary} />}
       </td>
       <td role="cell" data-label={t('orderScreens.unitPrice')}>
         <Money amount={{ cents: line.priceCents, complete: true }} currency={summary.order.currency} />

@@ -1,0 +1,274 @@
+/**
+ * Turns the answers in the form into a command, and into the further questions that they raise. A product that is chosen
+ * brings up its options, and an option its values, so everything can be answered at once.
+ */
+import type { z } from 'zod';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { newRecord } from '#shared/domain/fields.ts';
+import { type OptionAnswer, type ValueAnswer, withAnswers } from '#shared/domain/orders/answers.ts';
+import { isMainColour, optionsOf } from '#shared/domain/orders/configure.ts';
+import { OptionName } from '#shared/domain/orders/option-input.ts';
+import { nameKey, valueKey } from '#shared/domain/orders/option-names.ts';
+import { openQuestions, type Question, type QuestionShop } from '#shared/domain/orders/questions.ts';
+import { PartsPerProduct, type Product, productFields } from '#shared/domain/orders/schema.ts';
+import { titleOf } from '#shared/domain/orders/title.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { getOrAdd } from '#shared/lib/maps.ts';
+import { asFieldName } from '../../../components/forms/field-name.ts';
+import { amount, blankAsNull, WHOLE } from '../../../components/forms/parse-input.ts';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { customIssue, setSameColour } from '../../products/options/option-values.ts';
+import { splitKeys } from '../form/lines.ts';
+import {
+  type Choices,
+  optionCalled,
+  optionChoices,
+  partsToChoose,
+  type QuestionOf,
+  valueChoices,
+} from './choices.ts';
+import { LineEdits } from './line-edits.ts';
+
+/** The rest follow once these are saved. */
+export const MAX_SHOWN = 100;
+
+/** What can be said about an unknown SKU, besides `product/ID` and `part/ID` for a new product of that part. */
+export const LEAVE_OUT = { once: 'leaveOut', always: 'notPrinted' } as const;
+
+/** `chosen` is what its field says, or else a suggestion that is certain. */
+export type Row<Q extends Question = Question> = Choices &
+  Readonly<{ question: Q; field: string; chosen: string }>;
+export type ProductRows = Readonly<{ product: Product; isNew: boolean; rows: readonly Row[] }>;
+
+/** The fields that some answers need beside their own. */
+export const detailField = (field: string, detail: 'parts' | 'part' | 'quantity' | 'argument' | 'remember') =>
+  `${field}-${detail}`;
+
+const partOf = (part: string, quantity: number) => ({
+  part,
+  quantity,
+  fileId: null,
+  plateIndex: null,
+  material: null,
+  colour: null,
+});
+
+/** What has been said about one product. A new one has the id `NEW` followed by its SKU. */
+type Said = Readonly<{ product: Product; skus: string[]; options: Map<string, OptionAnswer> }>;
+const NEW = ' new ';
+
+class Plan {
+  readonly issues: z.core.$ZodIssue[] = [];
+  readonly edits: LineEdits;
+  readonly #ignored: SingleInput[] = [];
+  readonly #said = new Map<string, Said>();
+  readonly #products: Map<string, Product>;
+  readonly #translator: Translator;
+  readonly #shop: QuestionShop;
+  readonly #values: Partial<Values>;
+  answered = 0;
+
+  constructor(translator: Translator, shop: QuestionShop, values: Partial<Values>) {
+    this.#translator = translator;
+    this.#shop = shop;
+    this.#values = values;
+    this.#products = new Map(shop.products);
+    this.edits = new LineEdits(shop.orders);
+  }
+
+  product(id: string): Product {
+    return this.#products.get(id) as Product;
+  }
+
+  /** The questions about options and values, given the answers so far. */
+  questions(): Exclude<Question, { type: 'product' }>[] {
+    for (const [id, said] of this.#said) this.#products.set(id, answeredProduct(said));
+    return openQuestions({ ...this.#shop, products: this.#products }).filter((one) => one.type !== 'product');
+  }
+
+  #about(product: Product): Said {
+    return getOrAdd(this.#said, product.id, () => ({ product, skus: [], options: new Map() }));
+  }
+
+  #parse<T>(schema: z.ZodType<T>, field: string, blank: string): T | undefined {
+    const { data, error } = schema.safeParse(this.#values[field] ?? blank);
+    for (const issue of error?.issues ?? []) this.issues.push({ ...issue, path: [field] });
+    return data;
+  }
+
+  #quantity(field: string, blank: string): number {
+    return this.#parse(amount(PartsPerProduct, WHOLE, '.'), detailField(field, 'quantity'), blank) ?? 1;
+  }
+
+  #row<Q extends Question>(question: Q, key: readonly string[], choices: Choices): Row<Q> {
+    const field = asFieldName([question.type, ...key].join('/'));
+    const chosen = this.#values[field] ?? (question.certain ? choices.suggested : undefined) ?? '';
+    return { ...choices, question, field, chosen };
+  }
+
+  askProduct(question: QuestionOf<'product'>): Row<QuestionOf<'product'>> {
+    const { sku, name, suggestion, lines } = question;
+    const suggested = suggestion === null ? undefined : `product/${suggestion}`;
+    const row = this.#row(question, [valueKey(sku)], { choices: [], suggested });
+    const [, type = row.chosen, id = ''] = /^(product|part)\/(.*)$/s.exec(row.chosen) ?? [];
+    const product = this.#shop.products.get(id);
+    if (type === 'product' && product) this.#about(product).skus.push(sku);
+    else if (type === 'part')
+      this.#about(
+        newRecord(productFields, {
+          id: NEW + sku,
+          sku,
+          name: titleOf(name),
+          priceCents: this.edits.line(lines.at(-1))?.priceCents ?? null,
+          parts: [partOf(id, this.#quantity(row.field, '1'))],
+          createdAt: 0,
+        }),
+      );
+    else if (type === LEAVE_OUT.once || type === LEAVE_OUT.always) {
+      this.edits.remove(lines);
+      if (type === LEAVE_OUT.always) this.#ignored.push({ type: 'store.ignore', sku });
+    } else return row;
+    this.answered += 1;
+    return row;
+  }
+
+  askOption(question: QuestionOf<'option'>): Row {
+    const { option: name } = question;
+    const product = this.product(question.product);
+    const offered = optionChoices(this.#translator, this.#shop, product, question);
+    const row = this.#row(question, [product.sku, nameKey(name)], offered);
+    const answer = offered.choices.find(({ id }) => id === row.chosen)?.answer;
+    if (answer === undefined) return row;
+    this.answered += 1;
+    if (answer === 'ignore') {
+      this.#ignored.push({ type: 'store.ignore', option: name });
+      return row;
+    }
+    const { options } = this.#about(product);
+    const { kind = 'nothing', filament = 0 } = answer;
+    const parts = appliesToParts(kind) ? this.#ticked(row.field, [...product.parts.keys()]) : [];
+    const others = [
+      // An option for the main colour takes the place of the product's list of colours.
+      ...optionsOf(product).filter((one) => !isMainColour(one) || product.options.some(isMainColour)),
+      ...[...options.values()].map((one) => ({
+        kind: one.kind ?? 'nothing',
+        filament: one.filament ?? 0,
+        parts: one.parts ?? [],
+      })),
+    ];
+    if (others.some((other) => setSameColour(other, { kind, filament, parts })))
+      this.issues.push(customIssue(row.field, 'sameColour'));
+    options.set(nameKey(name), { name, ...answer, ...(answer.kind && { parts }), values: [] });
+    return row;
+  }
+
+  #ticked(field: string, offered: readonly number[]): number[] {
+    const keys = splitKeys(this.#values[detailField(field, 'parts')]);
+    return offered.filter((position) => keys.includes(String(position)));
+  }
+
+  /** Undefined until a person has ticked or added a part, or has given the template's value. */
+  #ownParts(field: string, product: Product, name: string): Omit<ValueAnswer, 'value'> | undefined {
+    const option = optionCalled(product, name);
+    const { open, fixed } = partsToChoose(product, option);
+    const added = this.#values[detailField(field, 'part')];
+    const chosen = [
+      ...this.#ticked(field, open).flatMap((position) => product.parts[position] ?? []),
+      ...(added ? [partOf(added, this.#quantity(field, '1'))] : []),
+    ];
+    const argument =
+      option.parameter && this.#parse(blankAsNull(OptionName), detailField(field, 'argument'), '');
+    if (chosen.length === 0) return argument ? { argument } : undefined;
+    const parts = [...fixed.flatMap((position) => product.parts[position] ?? []), ...chosen];
+    return { parts, ...(argument && { argument }) };
+  }
+
+  askValue(question: QuestionOf<'value'>): Row {
+    const { option: name, kind, value, lines } = question;
+    const product = this.product(question.product);
+    const offered = valueChoices(this.#translator, this.#shop, product, question);
+    const row = this.#row(question, [product.sku, nameKey(name), kind, valueKey(value)], offered);
+    const chosen =
+      offered.choices.length === 0 ? 'own' : offered.choices.find(({ id }) => id === row.chosen)?.answer;
+    const answer =
+      chosen !== 'own'
+        ? chosen
+        : kind === 'quantity'
+          ? { quantity: this.#quantity(row.field, '') }
+          : this.#ownParts(row.field, product, name);
+    if (answer === undefined) return row;
+    this.answered += 1;
+    if (value === '' && answer.sameAs !== undefined && !this.#values[detailField(row.field, 'remember')])
+      this.edits.addValue(lines, { option: name, value: answer.sameAs });
+    else
+      getOrAdd(this.#about(product).options, nameKey(name), () => ({ name, values: [] })).values.push({
+        value,
+        ...answer,
+      });
+    return row;
+  }
+
+  commands(): SingleInput[] {
+    const products = [...this.#said.values()].map((said): SingleInput => {
+      const { id, sku, name, priceCents } = said.product;
+      if (!id.startsWith(NEW))
+        return { type: 'product.answer', id, skus: said.skus, options: answersIn(said) };
+      const { parts, options } = answeredProduct(said);
+      return { type: 'product.create', sku, name, priceCents, parts, options } as SingleInput;
+    });
+    // Answers change no line's id, whereas an edit may.
+    return [...products, ...this.#ignored, ...this.edits.commands()];
+  }
+}
+
+export const appliesToParts = (kind: string) => kind === 'colour' || kind === 'material' || kind === 'text';
+
+/** A part that a value adds takes after those that it stands in for, so their colours and texts are settled first. */
+const answersIn = ({ options }: Said) =>
+  [...options.values()].sort((a, b) => Number(addsParts(a)) - Number(addsParts(b)));
+const addsParts = ({ values }: OptionAnswer) => values.some(({ parts }) => parts !== undefined);
+
+function answeredProduct(said: Said): Product {
+  const { product, skus } = said;
+  const answered = withAnswers(product, answersIn(said), (part) => part as Product['parts'][number]);
+  return { ...('code' in answered ? product : answered), aliases: [...product.aliases, ...skus] };
+}
+
+export function planAnswers(translator: Translator, shop: QuestionShop, values: Partial<Values>) {
+  const plan = new Plan(translator, shop, values);
+  const unknown = openQuestions(shop).filter((one) => one.type === 'product');
+  const items = unknown.slice(0, MAX_SHOWN).map((one) => plan.askProduct(one));
+  const byProduct = Map.groupBy(plan.questions(), ({ product }) => product);
+  const shown = [...byProduct].slice(0, MAX_SHOWN);
+  const optionRows = new Map(
+    shown.map(([id, asked]) => [
+      id,
+      asked.flatMap((one) => (one.type === 'option' ? plan.askOption(one) : [])),
+    ]),
+  );
+  const rest = Map.groupBy(plan.questions(), ({ product }) => product);
+  const products = [...optionRows].map(([id, options]): ProductRows => {
+    const rows = (rest.get(id) ?? []).flatMap((question): Row[] => {
+      if (question.type === 'value') return [plan.askValue(question)];
+      return question.type === 'combination'
+        ? [{ question, field: question.id, chosen: '', choices: [] }]
+        : [];
+    });
+    // Each value follows the question about its option.
+    const nameOf = ({ question }: Row) => ('option' in question ? nameKey(question.option) : '');
+    return {
+      product: plan.product(id),
+      isNew: id.startsWith(NEW),
+      rows: [...Map.groupBy([...options, ...rows], nameOf).values()].flat(),
+    };
+  });
+  return {
+    items,
+    products,
+    hasMore: unknown.length > MAX_SHOWN || byProduct.size > MAX_SHOWN,
+    answered: plan.answered,
+    cancelled: plan.edits.emptied(),
+    issues: plan.issues,
+    commands: plan.commands(),
+  };
+}

@@ -1,0 +1,52 @@
+/** What a buyer chose or typed, on the screens that follow an order. */
+import type { Shop } from '#shared/domain/model.ts';
+import { buyersTexts, type LineValue } from '#shared/domain/orders/option-schema.ts';
+import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import { titleOf } from '#shared/domain/orders/title.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { formatValue } from './format-order.ts';
+
+/** The buyer's text stands out, and keeps its spaces and line breaks. */
+export function LineValues({ values }: Readonly<{ values: readonly LineValue[] }>) {
+  const shown = values.filter(({ value }) => value !== '');
+  if (shown.length === 0) return null;
+  return (
+    <p className="order-line-facts" translate="no">
+      {shown.map((one, position) =>
+        one.isText ? (
+          <span key={position}>
+            {one.option && `${one.option}: `}
+            <bdi className="buyers-text">{one.value}</bdi>
+          </span>
+        ) : (
+          <span key={position}>{formatValue(one)}</span>
+        ),
+      )}
+    </p>
+  );
+}
+
+function lineOfJob({ jobs, orders }: Shop, id: string | null | undefined): OrderLine | undefined {
+  const job = jobs.get(id);
+  const order = orders.get(job?.order);
+  const item = job && order?.items.find((one) => one.jobs.includes(job.id));
+  return item && order?.lines.find((line) => line.id === item.line);
+}
+
+/** The line that a job prints for, if it has an order. */
+export const useLineOfJob = (id: string | null | undefined) =>
+  useReplica(({ tables }) => lineOfJob(tables, id));
+
+/** `Name keychain: Emma`. Renders nothing unless the job's line has a buyer's text. */
+export function BuyersText({ job }: Readonly<{ job: string | null | undefined }>) {
+  const { isolate } = useTranslator();
+  const line = useLineOfJob(job);
+  const texts = line ? buyersTexts(line).flatMap(({ value }) => (value === '' ? [] : isolate(value))) : [];
+  if (line === undefined || texts.length === 0) return null;
+  return (
+    <p translate="no">
+      {titleOf(line.name)}: <span className="buyers-text">{texts.join(' / ')}</span>
+    </p>
+  );
+}
