@@ -11,6 +11,7 @@ import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
   canBeSame,
+  colourCount,
   defaultPlate,
   entryOf,
   findPart,
@@ -252,7 +253,12 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const namedPlate = isMerged && origin ? refOf(origin) : given.namedPlate;
   const job = { ...given, part: part.id, name: part.name, namedPlate };
   const preferred = entry ?? namedPlate ?? job;
-  const plate = defaultPlate(library, { ...preferred, part: part.id, material: mainMaterial(job.materials) });
+  const shows = job.order === null ? undefined : colourCount(job.materials);
+  const plate = defaultPlate(
+    library,
+    { ...preferred, part: part.id, material: mainMaterial(job.materials) },
+    shows,
+  );
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));

@@ -12,18 +12,21 @@ import { putPlate } from '../parts/handlers.ts';
 import {
   awaitsSlicing,
   canBeSame,
+  colourCount,
   defaultPlate,
   entryOf,
   getPart,
-  hasMaterialOf,
+  isInMaterial,
   isVersionOf,
   latestVersion,
   type Library,
   libraryOf,
+  type LibraryPlate,
   lookUpPart,
   mainMaterial,
   partOf,
   partOfModel,
+  platesOf,
 } from '../parts/plates.ts';
 import { type Colours, coloursOf, type PartChoice, refOf } from '../parts/schema.ts';
 import { visibleFilaments, type Wanted } from '../parts/stock.ts';
@@ -131,14 +134,17 @@ export function inLatestVersion<T extends PartChoice | OrderLine>(draft: Draft, 
 
 /**
  * Like `withCurrentPart`. A merge makes the choice name its plate, so that it returns with that plate. So does a split
- * that would leave it without a plate in its material.
+ * that would leave it without a plate in its material, or with as many colours.
  */
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice, before);
   const plate = defaultPlate(before, choice);
   if (plate === undefined || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
-  return isMerged || !hasMaterialOf(libraryOf(draft), draft.get('parts', next.part), plate)
+  const isAlike = (one: LibraryPlate) =>
+    isInMaterial(one, mainMaterial(plate.filaments)) &&
+    colourCount(one.filaments) === colourCount(plate.filaments);
+  return isMerged || !platesOf(libraryOf(draft), draft.get('parts', next.part)).some(isAlike)
     ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
     : next;
 }

@@ -155,6 +155,11 @@ it.each([
   expect([coloursOf('O'), required()]).toEqual([[colours], [colours]]);
 });
 
+it('follows its lettered plate to another part, rather than being printed plain', () => {
+  shop.do({ type: 'part.setPlate', id: 'sign', fileId: BOX }, signs('O'), partOfFiles('other', 'sign'));
+  expect([shop.order('O').items[0]?.part, required()]).toEqual(['other', [[BLACK, RED]]]);
+});
+
 it("leaves an order as it was when the shop's setting changes, but not a minimum stock", () => {
   const setting = (anyColour: boolean): CommandInput => ({ type: 'settings.edit', anyColour });
   shop.do(order('A', [{ fileId: BOX, quantity: 1 }]), product({ minimumStock: 1 }), setting(true));

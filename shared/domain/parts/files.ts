@@ -7,7 +7,6 @@ import {
   isModel,
   type LibraryFile,
   type Plate,
-  type PlateFilament,
 } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
@@ -22,6 +21,7 @@ import { putPlate, withoutSlice } from './handlers.ts';
 import { partName, platePartName } from './name.ts';
 import {
   awaitsSlicing,
+  colourCount,
   defaultPlate,
   entryOf,
   findPart,
@@ -41,7 +41,6 @@ import {
   type PartPlate,
   scaleOf,
 } from './schema.ts';
-import { visibleFilaments } from './stock.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
@@ -208,9 +207,6 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
   if (last && plates.every(({ replacedBy }) => replacedBy))
     putPlate(draft, part.id, { ...last, replacedBy: null });
 }
-
-/** Supports in another material do not count. */
-const colourCount = (filaments: readonly PlateFilament[] = []) => visibleFilaments(filaments).length;
 
 /** The records that may need a file. A `Shop` qualifies. */
 type Work = {

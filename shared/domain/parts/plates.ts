@@ -19,6 +19,7 @@ import {
   type PlateRef,
   scaleOf,
 } from './schema.ts';
+import type { OrderItem } from '../orders/schema.ts';
 import type { Table } from '../model.ts';
 
 type Lookup<T> = Pick<Table<T>, 'get'>;
@@ -175,6 +176,12 @@ export const canBeSame = (a: string | null, b: string | null) =>
 export const isInMaterial = ({ filaments }: Pick<LibraryPlate, 'filaments'>, material: string | null) =>
   canBeSame(mainMaterial(filaments), material);
 
+/** How many of a plate's filaments show. Supports in another material do not. */
+export function colourCount(filaments: readonly Amount[] = []): number {
+  const main = mainMaterial(filaments);
+  return filaments.filter(({ material }) => canBeSame(material, main)).length;
+}
+
 /** Whether the part has a plate in the material of this one. */
 export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
   platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
@@ -189,8 +196,13 @@ export function awaitsSlicing(library: Library, { part: id, material = null }: P
  * The plate that stands for a choice until a printer is known: the named one or else the first that states enough,
  * preferably in the chosen material. Undefined if the part has no plates. A model is sliced for each material, so only a
  * named plate stands in for another material's.
+ * @param shows how many colours an order has fixed. A plate with that many comes before any other.
  */
-export function defaultPlate(library: Library, choice: Partial<PartChoice>): LibraryPlate | undefined {
+export function defaultPlate(
+  library: Library,
+  choice: Partial<PartChoice | OrderItem>,
+  shows = 'held' in choice ? choice.colours?.length : undefined,
+): LibraryPlate | undefined {
   const { fileId = null, plateIndex = null, material = null } = choice;
   const part = findPart(library, choice.part);
   const named = latestRevision(part, { fileId, plateIndex });
@@ -203,7 +215,10 @@ export function defaultPlate(library: Library, choice: Partial<PartChoice>): Lib
     ({ filaments }) =>
       filaments.length >= (choice.colours?.length ?? 0) && filaments.every((one) => one.material),
   );
-  const candidates = [...own, ...best, ...complete, ...plates];
+  const all = [...own, ...best, ...complete, ...plates];
+  const candidates = shows
+    ? [...all.filter(({ filaments }) => colourCount(filaments) === shows), ...all]
+    : all;
   return candidates.find((plate) => isInMaterial(plate, material)) ?? (part?.model ? own : candidates)[0];
 }
 
