@@ -183,13 +183,25 @@ function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Li
   return { ...record, ...next, name: name ?? record.name };
 }
 
-/** An item keeps its colours. Only a filament that its plate has gained, or a first plate, adds to them. */
-function followItem(draft: Draft, before: Library, given: OrderItem): OrderItem {
+/**
+ * An item keeps its colours on another plate. Only a filament that this adds, or a first plate, adds to them.
+ * @param before the library in which `given` was
+ */
+export function withSameColours(
+  draft: Draft,
+  before: Library,
+  given: OrderItem,
+  moved: OrderItem,
+): OrderItem {
   const { anyColour } = draft.settings;
-  const item = followOrdered(draft, before, withFixedColours(before, given, anyColour));
-  if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), item, anyColour);
-  const colours = carriedOver(draft, wantedBy(before, { ...given, held: [] }, anyColour), item);
-  return { ...item, colour: colours[0] ?? null, colours };
+  if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), moved, anyColour);
+  const colours = carriedOver(draft, wantedBy(before, { ...given, held: [] }, anyColour), moved);
+  return { ...moved, colour: colours[0] ?? null, colours };
+}
+
+function followItem(draft: Draft, before: Library, item: OrderItem): OrderItem {
+  const fixed = withFixedColours(before, item, draft.settings.anyColour);
+  return withSameColours(draft, before, item, followOrdered(draft, before, fixed));
 }
 
 /**

@@ -155,6 +155,26 @@ it.each([
   expect([coloursOf('O'), required()]).toEqual([[colours], [colours]]);
 });
 
+it.each([
+  [[WHITE], [BLACK]],
+  [
+    [WHITE, BLACK],
+    [BLACK, RED],
+  ],
+])('keeps them in a new version that was sliced in %j', (sliced, colours) => {
+  shop.do(signs('O'), colouredFile('next', ...sliced));
+  shop.do({ type: 'part.revise', id: 'sign', plates: [{ fileId: fileId('next') }], oldPartsGood: false });
+  expect([coloursOf('O'), required()]).toEqual([[colours], [colours]]);
+});
+
+it('makes a line without a colour wait, rather than mix those in which its product is sold', () => {
+  shop.do(product({ colours: ['Red', 'Blue'] }), count('PT-0001', 5, 'Red'), count('PT-0001', 2, 'Blue'));
+  shop.do(order('O', [{ sku: 'LID', quantity: 7 }]));
+  expect([shop.order('O').state, shop.stock(), required()]).toEqual(['open', 7, []]);
+  shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 7, colour: 'Red' }] });
+  expect([shop.order('O').good, required()]).toEqual([5, [['Red']]]);
+});
+
 it('follows its lettered plate to another part, rather than being printed plain', () => {
   shop.do({ type: 'part.setPlate', id: 'sign', fileId: BOX }, signs('O'), partOfFiles('other', 'sign'));
   expect([shop.order('O').items[0]?.part, required()]).toEqual(['other', [[BLACK, RED]]]);

@@ -5,7 +5,7 @@ import { adjustOpenJobs } from '../jobs/handlers.ts';
 import { changePlate } from '../prints/follow-plates.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { inLatestVersion } from './choices.ts';
+import { inLatestVersion, libraryBefore, withSameColours } from './choices.ts';
 import { liveJobs } from './jobs.ts';
 import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
 import { addStock } from './stock.ts';
@@ -34,7 +34,7 @@ export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Orde
     const isHandedOver = order.deliveredAt !== null;
     if (!isHandedOver) addStock(draft, item.part, item.held);
     const moved = {
-      ...inLatestVersion(draft, rest),
+      ...withSameColours(draft, libraryBefore(draft), rest, inLatestVersion(draft, rest)),
       jobs: waiting.map(({ id }) => id),
       ...(!isHandedOver && { held: [], fixedCost: NO_FIXED_COST }),
     };
