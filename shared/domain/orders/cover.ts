@@ -1,14 +1,18 @@
 /** Runs `allocate` for a part, and stores the result in its orders, its stock and its jobs. */
 import { sumBy } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
-import { goodPartsOn, jobPartsOn } from '../jobs/parts.ts';
+import { closeJob } from '../jobs/handlers.ts';
+import { countParts, goodPartsOn, jobPartsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
+import { releaseWaiting } from '../jobs/reservations.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import { libraryOf } from '../parts/plates.ts';
 import type { MadeOf } from '../parts/schema.ts';
 import { type Filter, madeOf, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
+import { replan } from '../prints/rejects.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -17,7 +21,7 @@ import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
 import { isUndecided } from './colours.ts';
 import { findOwnedJob } from './cost.ts';
-import { endJob, isLive, liveJobs, sizeJob } from './jobs.ts';
+import { isLive, liveJobs } from './lookup.ts';
 import { isOrdered, neededParts, type Order, type OrderItem } from './schema.ts';
 import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
 import { getOrAdd } from '../../lib/maps.ts';
@@ -173,4 +177,34 @@ function editItem(edits: ItemEdits, { order, item }: ItemClaim, cover: Cover | u
     held: withEntries(item.held, cover.taken),
     ...(item.toSlice !== undefined && { toSlice: cover.toPrint }),
   });
+}
+
+/** What a job has left to do. Its own finished parts that are still on a printer are `uncollected`. */
+type Task = Readonly<{ lacks: number; uncollected: number; toPrint: number; coveredBy: Id[] }>;
+
+/** Makes the job wait with `toPrint` parts. */
+function sizeJob(draft: Draft, job: Job, { lacks, uncollected, toPrint, coveredBy }: Task): void {
+  const planned = job.goodParts + job.runningParts + toPrint;
+  const parts = Math.max(job.goodParts - uncollected + lacks, toPrint > 0 ? planned : 1);
+  resize(draft, job, { parts, coveredParts: Math.max(0, parts - planned), coveredBy });
+}
+
+function resize(draft: Draft, job: Job, size: Pick<Job, 'parts' | 'coveredParts' | 'coveredBy'>): void {
+  const isSame = size.parts === job.parts && size.coveredParts === job.coveredParts;
+  if (!isSame) replan(draft, job, { ...job, ...size }, draft.at);
+  else if (!isSameValue(size.coveredBy, job.coveredBy)) draft.put('jobs', { ...job, ...size });
+}
+
+/**
+ * Ends a job that has nothing left to do. A running print keeps it open.
+ * @param filled how many parts it was for, at most, if they have all arrived. 0 if they are no longer wanted.
+ */
+function endJob(draft: Draft, job: Job, filled: number): void {
+  const started = job.goodParts + job.runningParts;
+  const parts = Math.max(1, Math.min(job.parts ?? started, filled || started));
+  const size = { parts, coveredParts: Math.max(0, parts - started), coveredBy: [] };
+  if (job.running > 0) return resize(draft, job, size);
+  releaseWaiting(draft, job);
+  if (filled === 0 && job.goodParts === 0) return closeJob(draft, job, 'Cancelled', draft.at);
+  closeJob(draft, countParts({ ...job, ...size }, [...draft.printsOf(job.id)], draft.at), 'Done', draft.at);
 }

@@ -22,9 +22,8 @@ import type { Draft } from '../state/draft.ts';
 import { type Id, Note } from '../text.ts';
 import { withCurrentPart } from './choices.ts';
 import { supplyItem, trySupplyItem } from './supply.ts';
-import { liveJobs } from './jobs.ts';
 import { byPart, bySku } from '../state/keys.ts';
-import { findByExternalId } from './lookup.ts';
+import { findByExternalId, liveJobs } from './lookup.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
 import {
   isActive,

@@ -31,7 +31,7 @@ import { BoughtParts } from './bought.ts';
 import { ChoiceInput, withCurrentPart } from './choices.ts';
 import { withFixedColours } from './colours.ts';
 import { resolveSkusOf } from './handlers.ts';
-import { keepApart } from './job-colours.ts';
+import { keepApart } from './add-job.ts';
 import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
 import { OptionsInput, toOption } from './option-input.ts';

@@ -20,7 +20,7 @@ import { Name } from '../parts/schema.ts';
 import { BoughtParts, resolveBoughtParts } from './bought.ts';
 import { ChoiceInput, inLatestVersion, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
-import { keepApart } from './job-colours.ts';
+import { keepApart } from './add-job.ts';
 import { byPart, bySku } from '../state/keys.ts';
 import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields, skusOf } from './schema.ts';
 import { type OptionInput, OptionsInput, toOption } from './option-input.ts';

@@ -3,7 +3,7 @@ import { edit } from '../handler.ts';
 import { followShop } from '../jobs/colours.ts';
 import { editSettings } from '../settings/handlers.ts';
 import { inIdOrder } from '../text.ts';
-import { colouredAs } from './job-colours.ts';
+import { colouredAs } from './add-job.ts';
 import { minimumsIn } from './stock.ts';
 
 export const editShopSettings: typeof editSettings = {

@@ -24,7 +24,8 @@ import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { ChoiceInput } from './choices.ts';
 import { inColours, inEachColour, usableBy, wantedBy } from './colours.ts';
-import { addJob, asShop, isLive } from './jobs.ts';
+import { addJob, asShop } from './add-job.ts';
+import { isLive } from './lookup.ts';
 import { Colour, type Product } from './schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */

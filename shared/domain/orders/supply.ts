@@ -8,10 +8,10 @@ import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { isUndecided } from './colours.ts';
-import { colouredAs } from './job-colours.ts';
+import { addJob, asShop, colouredAs } from './add-job.ts';
 import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
 import { restock, takeStock, usableIn } from './stock.ts';
-import { addJob, asShop, liveJobs } from './jobs.ts';
+import { liveJobs } from './lookup.ts';
 
 /**
  * Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced.

@@ -6,7 +6,7 @@ import { changePlate } from '../prints/follow-plates.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { inLatestVersion, libraryBefore, withSameColours } from './choices.ts';
-import { liveJobs } from './jobs.ts';
+import { liveJobs } from './lookup.ts';
 import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
 import { addStock } from './stock.ts';
 import { trySupplyItem } from './supply.ts';

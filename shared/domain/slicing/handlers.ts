@@ -10,7 +10,7 @@ import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
 import { followSlicing } from '../orders/supply.ts';
-import { liveJobs } from '../orders/jobs.ts';
+import { liveJobs } from '../orders/lookup.ts';
 import type { Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
 import { requirePart } from '../parts/handlers.ts';

@@ -1,14 +1,39 @@
-/** Gives the jobs of orders and stock the colours that were asked for. They keep them when their plate changes. */
-import { edit } from '../handler.ts';
+/** Queues the job of an order or of a minimum stock, in the colours that were asked for. It keeps them on any plate. */
+import { edit, refuse } from '../handler.ts';
+import { createJob } from '../jobs/handlers.ts';
 import { withMaterials } from '../jobs/materials.ts';
 import { isOwned, type Job } from '../jobs/schema.ts';
 import { libraryOf } from '../parts/plates.ts';
 import type { PartChoice } from '../parts/schema.ts';
 import { visibleFilaments } from '../parts/stock.ts';
+import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
+import { jobInputsOf } from './choices.ts';
 import { keptApart, wantedBy } from './colours.ts';
+
+/** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
+export const asShop = (meta: Meta): Meta => ({
+  ...meta,
+  actor: { operator: meta.actor.operator, workstation: meta.actor.workstation },
+});
+
+export function addJob(
+  draft: Draft,
+  choice: PartChoice,
+  inputs: Partial<Pick<Job, 'customer' | 'dueAt' | 'orderDueAt' | 'approval' | 'priority'>> & {
+    parts: number;
+  },
+  owner: Partial<Pick<Job, 'order' | 'stockKey' | 'submittedBy'>>,
+  meta: Meta,
+): CommandResult {
+  const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs }).data;
+  if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: inputs.parts } });
+  const created = createJob.handle(draft, body, meta);
+  const job = created.ok ? draft.get('jobs', created.id) : undefined;
+  return job ? edit(draft, 'jobs', job.id, { ...owner, ...colouredAs(draft, job, choice) }) : created;
+}
 
 /** The fields that make a job print in the colours of a choice. */
 export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
