@@ -37,7 +37,9 @@ class Earnings {
   }
 
   figures(): ProfitFigures {
-    const [income, cost, ms] = [this.#income, this.#cost, this.#printMs];
+    const income = this.#income;
+    const cost = this.#cost;
+    const ms = this.#printMs;
     const cents = income.cents === null || cost.cents === null ? null : income.cents - cost.cents;
     const complete = income.complete && cost.complete;
     return {

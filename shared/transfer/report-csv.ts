@@ -58,7 +58,9 @@ export function* profitCsv({
   yield* writeCsv([header]);
   for (const row of rows) {
     const cells = [
-      ...[row.name, row.orders, row.units],
+      row.name,
+      row.orders,
+      row.units,
       ...PROFIT_FIGURES.map((name) => money(row[name])),
       row.printSeconds === null ? null : (row.printSeconds / 3_600).toFixed(2),
       PROFIT_FIGURES.flatMap((name) => (row[name].complete ? [] : FIGURE_NAMES[name].toLowerCase())).join(

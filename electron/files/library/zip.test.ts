@@ -8,7 +8,8 @@ import { samplePath } from '../slicer/testing/files.ts';
 import { sha256 } from './testing/gcode.ts';
 import { TestShop } from './testing/test-shop.ts';
 
-const [LID, BASE] = [binaryStlOf(box(30, 20, 10)), binaryStlOf(box(30, 20, 5))];
+const LID = binaryStlOf(box(30, 20, 10));
+const BASE = binaryStlOf(box(30, 20, 5));
 const TEXT = Buffer.from('Hello');
 
 async function add(bytes: Uint8Array) {

@@ -49,7 +49,8 @@ export function salesValues({ labourRateCents, taxPercent, storeFees }: Settings
 export function changedFees(body: Readonly<Record<string, unknown>>, changed: (field: string) => boolean) {
   if (!FEE_STORES.some((store) => changed(`${store}Percent`) || changed(`${store}PerOrder`))) return {};
   const storeFees = FEE_STORES.flatMap((store) => {
-    const [percent, perOrder] = [body[`${store}Percent`], body[`${store}PerOrder`]];
+    const percent = body[`${store}Percent`];
+    const perOrder = body[`${store}PerOrder`];
     return percent === null && perOrder === null
       ? []
       : { store, percent: Number(percent), perOrderCents: Number(perOrder) };
