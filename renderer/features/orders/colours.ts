@@ -40,10 +40,11 @@ export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
   const required = requiredBy(shop, ordered);
   const suits = suitsChoice(shop, ordered);
   const usual = requiredBy(shop, { ...ordered, fileId: null, plateIndex: null, material: null });
+  const isUsual = usual.material !== null && canBeSame(usual.material, item.material);
   const isAsAsked = (made: MadeOf) =>
     suits(made) && (required.colours.length > 0 || made.colours.length === 0);
   const others = item.held.filter((entry) => !isAsAsked(entry));
   return [{ ...required, quantity: item.wanted - countOf(others) }, ...others]
     .filter(({ quantity }) => quantity > 0)
-    .map((entry) => (canBeSame(usual.material, item.material) ? comparedWith(required, entry) : entry));
+    .map((entry) => (isUsual ? comparedWith(required, entry) : entry));
 }

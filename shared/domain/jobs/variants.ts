@@ -166,7 +166,8 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
     () => true,
   ];
   // The body stays the body, even if the plate has it in the colour of the job's lettering.
-  const [body, jobBody] = [bodyOf(filaments), bodyOf(asked)];
+  const body = bodyOf(filaments);
+  const jobBody = bodyOf(asked);
   if (body >= 0 && jobBody >= 0 && canBeSame(mainMaterial(filaments), mainMaterial(asked)))
     pairs[body] = jobBody;
   for (const accepts of tests)

@@ -6,7 +6,9 @@ import { BOX, colouredFile, LID, order, OrderShop, product } from '../testing/or
 import { partOfFiles } from '../testing/parts.ts';
 import { printer, spool } from '../testing/shop-fixture.ts';
 
-const [BLACK, RED, WHITE] = ['#000000', '#ff0000', '#ffffff'] as const;
+const BLACK = '#000000';
+const RED = '#ff0000';
+const WHITE = '#ffffff';
 
 let shop: OrderShop;
 beforeEach(() => {
