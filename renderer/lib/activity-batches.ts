@@ -41,6 +41,7 @@ const CREATED_TABLES = {
   'spool.create': 'spools',
   'printer.create': 'printers',
   'job.create': 'jobs',
+  'order.create': 'orders',
 } as const;
 
 const isCreate = (action: string): action is keyof typeof CREATED_TABLES =>

@@ -308,7 +308,7 @@ describe('orders', () => {
     expect(detail()).toMatch(/^4 for Zed Ltd/);
   });
 
-  it('lists an unknown SKU once for all its orders, until a product has it', () => {
+  it('lists the orders that wait for an answer in one item, until a product has their SKU', () => {
     const shop = orderShop().do(
       order('A', [lids('LID'), lids('LID')]),
       order('B', [lids('lid')], { customer: 'Zed' }),

@@ -63,10 +63,12 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
       cell(order) {
         const { good, wanted } = summaryOf(order);
         return (
-          <>
-            <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
-            {order.state === 'open' && <PartsBar good={good} wanted={wanted} />}
-          </>
+          wanted > 0 && (
+            <>
+              <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
+              {order.state === 'open' && <PartsBar good={good} wanted={wanted} />}
+            </>
+          )
         );
       },
     },

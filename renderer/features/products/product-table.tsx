@@ -93,8 +93,9 @@ function productColumns(
 function Name({ product, colours }: ProductRow) {
   const translator = useTranslator();
   const { t, number } = translator;
-  const { name, retired, parts } = product;
-  const partCount = sumBy(parts, 'quantity');
+  const { name, retired, parts, options } = product;
+  const partCount = options.some(({ kind }) => kind === 'parts') ? 0 : sumBy(parts, 'quantity');
+  const offered = options.filter(({ kind }) => kind !== 'nothing').map((option) => option.name);
   return (
     <>
       <div className="product-line">
@@ -105,6 +106,7 @@ function Name({ product, colours }: ProductRow) {
         {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}
         {retired && <span className="tag">{t('products.retired')}</span>}
       </div>
+      {offered.length > 0 && <p className="order-line-facts">{joinFacts(...offered)}</p>}
       {colours.length > 0 && (
         <p className="order-line-facts">
           {colours.map(({ colour, stock, coming }) => (

@@ -61,6 +61,7 @@ export const activity: Translation<typeof english> = {
     spools: '{{number}} Spulen auf einmal hinzugefügt',
     printers: '{{number}} Drucker auf einmal hinzugefügt',
     jobs: '{{number}} Aufträge auf einmal hinzugefügt',
+    orders: '{{number}} Bestellungen auf einmal hinzugefügt',
     delivered: '{{number}} Bestellungen auf einmal ausgeliefert',
     edited: '{{number}} Spulen auf einmal bearbeitet',
     moved: '{{number}} Spulen auf einmal umgelagert',

@@ -62,6 +62,7 @@ export const optionScreens: Translation<typeof english> = {
     hint: 'So heißt sie in anderen Onlineshops. Mehrere mit Kommas trennen.',
     aliases: 'Andere Namen für {{value}}',
     skus: 'SKUs für {{value}}',
+    argument: 'Was die Vorlage für {{value}} erhält',
   },
   trial: {
     title: 'Kombination ausprobieren',
@@ -92,6 +93,7 @@ export const optionScreens: Translation<typeof english> = {
     commonParts: 'Nur die Teile, die immer gedruckt werden',
     anotherPart: 'Ein Teil, das dem Produkt fehlt',
     missing: '{{option}} fehlt',
+    once: 'Nur diesmal, nicht für jede Bestellung mit dieser SKU',
     remember: 'Immer verwenden, wenn die Angabe fehlt',
     combination: 'Für diese Werte zusammen hat das Produkt keine Teile.',
     editProduct: 'Produkt bearbeiten…',

@@ -63,6 +63,7 @@ export const activity = {
     spools: 'added {{number}} spools at once',
     printers: 'added {{number}} printers at once',
     jobs: 'added {{number}} jobs at once',
+    orders: 'added {{number}} orders at once',
     delivered: 'delivered {{number}} orders at once',
     edited: 'edited {{number}} spools at once',
     moved: 'moved {{number}} spools at once',

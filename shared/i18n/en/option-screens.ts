@@ -60,6 +60,7 @@ export const optionScreens = {
     hint: 'What other stores call it. Separate them with commas.',
     aliases: 'Other names for {{value}}',
     skus: 'SKUs for {{value}}',
+    argument: 'What the template gets for {{value}}',
   },
   trial: {
     title: 'Try a combination',
@@ -89,6 +90,7 @@ export const optionScreens = {
     commonParts: 'Only the parts that are always printed',
     anotherPart: 'A part that the product lacks',
     missing: '{{option}} is missing',
+    once: 'Only this time, not for every order with this SKU',
     remember: 'Use this whenever an order does not say',
     combination: 'The product has no parts for these values together.',
     editProduct: 'Edit the product…',

@@ -13,8 +13,8 @@ const line = (sku: string, values: Readonly<Record<string, string>> = {}) => ({
   values: Object.entries(values).map(([option, value]) => ({ option, value })),
 });
 
-function titleOf({ question }: Row): string {
-  if (question.type === 'value') return `${question.option}: ${question.value}`;
+function titleOf({ question, variant }: Row): string {
+  if (question.type === 'value') return `${question.option}: ${variant ?? question.value}`;
   return question.type === 'product' ? question.sku : question.type === 'option' ? question.option : '?';
 }
 
@@ -137,6 +137,22 @@ it.each([
   form.save();
   expect(printed(shop, 'A')).toEqual(['1 lid Blue']);
   expect(formFor(shop.do(order('B', [line('LID')]))).titles()).toEqual(later);
+});
+
+it.each([
+  ['a list of colours', { colours: ['Red', 'Blue'] }],
+  ['no options', {}],
+])('remembers which colour each SKU stands for, in a product with %s', (_, fields) => {
+  const lines = [line('LID-R'), line('LID-B')];
+  const shop = new OrderShop().do(product(fields), order('A', lines));
+  const form = formFor(shop);
+  for (const [sku, colour] of Object.entries({ 'LID-R': 'Red', 'LID-B': 'Blue' })) {
+    form.answer(sku, 'product/PD', { colour });
+    if ('colours' in fields) form.answer(`Colour: ${sku}`, `same/${colour}`);
+  }
+  form.save();
+  shop.do(order('B', lines));
+  for (const id of ['A', 'B']) expect(printed(shop, id)).toEqual(['1 lid Red', '1 lid Blue']);
 });
 
 it('leaves items out, and cancels an order that has nothing else', () => {

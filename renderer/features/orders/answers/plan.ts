@@ -6,12 +6,13 @@ import type { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type OptionAnswer, type ValueAnswer, withAnswers } from '#shared/domain/orders/answers.ts';
-import { isMainColour, optionsOf } from '#shared/domain/orders/configure.ts';
+import { isMainColour, MAIN_COLOUR, optionsOf } from '#shared/domain/orders/configure.ts';
 import { OptionName } from '#shared/domain/orders/option-input.ts';
 import { nameKey, valueKey } from '#shared/domain/orders/option-names.ts';
 import { openQuestions, type Question, type QuestionShop } from '#shared/domain/orders/questions.ts';
-import { PartsPerProduct, type Product, productFields } from '#shared/domain/orders/schema.ts';
+import { Colour, PartsPerProduct, type Product, productFields } from '#shared/domain/orders/schema.ts';
 import { titleOf } from '#shared/domain/orders/title.ts';
+import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
 import { asFieldName } from '../../../components/forms/field-name.ts';
@@ -35,14 +36,16 @@ export const MAX_SHOWN = 100;
 /** What can be said about an unknown SKU, besides `product/ID` and `part/ID` for a new product of that part. */
 export const LEAVE_OUT = { once: 'leaveOut', always: 'notPrinted' } as const;
 
-/** `chosen` is what its field says, or else a suggestion that is certain. */
+/** `chosen` is what its field says, or else a suggestion that is certain. `variant` is a SKU that may stand for the value. */
 export type Row<Q extends Question = Question> = Choices &
-  Readonly<{ question: Q; field: string; chosen: string }>;
+  Readonly<{ question: Q; field: string; chosen: string; variant?: string | undefined }>;
 export type ProductRows = Readonly<{ product: Product; isNew: boolean; rows: readonly Row[] }>;
 
 /** The fields that some answers need beside their own. */
-export const detailField = (field: string, detail: 'parts' | 'part' | 'quantity' | 'argument' | 'remember') =>
-  `${field}-${detail}`;
+export const detailField = (
+  field: string,
+  detail: 'parts' | 'part' | 'quantity' | 'colour' | 'argument' | 'remember' | 'once',
+) => `${field}-${detail}`;
 
 const partOf = (part: string, quantity: number) => ({
   part,
@@ -90,6 +93,10 @@ class Plan {
     return getOrAdd(this.#said, product.id, () => ({ product, skus: [], options: new Map() }));
   }
 
+  #addValue(product: Product, name: string, answer: ValueAnswer): void {
+    getOrAdd(this.#about(product).options, nameKey(name), () => ({ name, values: [] })).values.push(answer);
+  }
+
   #parse<T>(schema: z.ZodType<T>, field: string, blank: string): T | undefined {
     const { data, error } = schema.safeParse(this.#values[field] ?? blank);
     for (const issue of error?.issues ?? []) this.issues.push({ ...issue, path: [field] });
@@ -112,8 +119,13 @@ class Plan {
     const row = this.#row(question, [valueKey(sku)], { choices: [], suggested });
     const [, type = row.chosen, id = ''] = /^(product|part)\/(.*)$/s.exec(row.chosen) ?? [];
     const product = this.#shop.products.get(id);
-    if (type === 'product' && product) this.#about(product).skus.push(sku);
-    else if (type === 'part')
+    if (type === 'product' && product) {
+      this.#about(product).skus.push(sku);
+      const colour =
+        mayNameColour(question, product) &&
+        this.#parse(blankAsNull(Colour), detailField(row.field, 'colour'), '');
+      if (colour) this.#addValue(product, MAIN_COLOUR.name, { value: colour, skus: [sku] });
+    } else if (type === 'part')
       this.#about(
         newRecord(productFields, {
           id: NEW + sku,
@@ -183,11 +195,24 @@ class Plan {
     return { parts, ...(argument && { argument }) };
   }
 
-  askValue(question: QuestionOf<'value'>): Row {
+  /** Lines that have no values, but a SKU of their own, may each be for another variant. */
+  askValues(question: QuestionOf<'value'>): Row[] {
+    const { sku: own } = this.product(question.product);
+    const variantOf = (at: Question['lines'][number]) => {
+      const { sku = null, values = [] } = this.edits.line(at) ?? {};
+      return sku === null || values.length > 0 || sameText(sku, own) ? undefined : sku;
+    };
+    return [...Map.groupBy(question.lines, variantOf)].map(([variant, lines]) =>
+      this.#askValue({ ...question, lines }, variant),
+    );
+  }
+
+  #askValue(question: QuestionOf<'value'>, variant: string | undefined): Row {
     const { option: name, kind, value, lines } = question;
     const product = this.product(question.product);
     const offered = valueChoices(this.#translator, this.#shop, product, question);
-    const row = this.#row(question, [product.sku, nameKey(name), kind, valueKey(value)], offered);
+    const key = [product.sku, nameKey(name), kind, valueKey(value), variant ?? ''];
+    const row = { ...this.#row(question, key, offered), variant };
     const chosen =
       offered.choices.length === 0 ? 'own' : offered.choices.find(({ id }) => id === row.chosen)?.answer;
     const answer =
@@ -198,13 +223,12 @@ class Plan {
           : this.#ownParts(row.field, product, name);
     if (answer === undefined) return row;
     this.answered += 1;
-    if (value === '' && answer.sameAs !== undefined && !this.#values[detailField(row.field, 'remember')])
-      this.edits.addValue(lines, { option: name, value: answer.sameAs });
-    else
-      getOrAdd(this.#about(product).options, nameKey(name), () => ({ name, values: [] })).values.push({
-        value,
-        ...answer,
-      });
+    const { sameAs } = answer;
+    const isTicked = (box: 'once' | 'remember') => Boolean(this.#values[detailField(row.field, box)]);
+    if (value === '' && sameAs !== undefined && (variant ? isTicked('once') : !isTicked('remember')))
+      this.edits.addValue(lines, { option: name, value: sameAs });
+    else if (variant) this.#addValue(product, name, { ...answer, value: sameAs ?? variant, skus: [variant] });
+    else this.#addValue(product, name, { ...answer, value });
     return row;
   }
 
@@ -220,6 +244,10 @@ class Plan {
     return [...products, ...this.#ignored, ...this.edits.commands()];
   }
 }
+
+/** Whether the SKU may mean the product in one colour, which nothing else would ask about. */
+export const mayNameColour = ({ values, certain }: QuestionOf<'product'>, product: Product) =>
+  !certain && values.length === 0 && !optionsOf(product).some(({ kind }) => kind === 'colour');
 
 export const appliesToParts = (kind: string) => kind === 'colour' || kind === 'material' || kind === 'text';
 
@@ -249,7 +277,7 @@ export function planAnswers(translator: Translator, shop: QuestionShop, values: 
   const rest = Map.groupBy(plan.questions(), ({ product }) => product);
   const products = [...optionRows].map(([id, options]): ProductRows => {
     const rows = (rest.get(id) ?? []).flatMap((question): Row[] => {
-      if (question.type === 'value') return [plan.askValue(question)];
+      if (question.type === 'value') return plan.askValues(question);
       return question.type === 'combination'
         ? [{ question, field: question.id, chosen: '', choices: [] }]
         : [];

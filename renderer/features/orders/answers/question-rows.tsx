@@ -18,14 +18,20 @@ import { parsePurpose } from '../../products/options/option-values.ts';
 import { PartTicks } from '../../products/options/part-ticks.tsx';
 import { formatPart } from '../../products/options/purposes.ts';
 import { partOption, printableParts, productOption, productsOnSale } from '../../today/record-pickers.tsx';
+import { ColourField } from '../form/choice-fields.tsx';
 import { useSetValues } from '../form/use-set-values.ts';
 import { formatValue, shownSku } from '../format-order.ts';
 import { optionCalled, partsToChoose, type QuestionOf } from './choices.ts';
-import { appliesToParts, detailField, LEAVE_OUT, type Row } from './plan.ts';
+import { appliesToParts, detailField, LEAVE_OUT, mayNameColour, type Row } from './plan.ts';
 
 const MAX_NAMED = 3;
 
-type LayoutProps = Readonly<{ title: string; detail?: string; question: Question; children: ReactNode }>;
+type LayoutProps = Readonly<{
+  title: string;
+  detail?: string | undefined;
+  question: Question;
+  children: ReactNode;
+}>;
 
 function Layout({ title, detail, question, children }: LayoutProps) {
   const { t } = useTranslator();
@@ -89,6 +95,7 @@ export function ItemQuestion({ row }: Readonly<{ row: Row<QuestionOf<'product'>>
   const library = useLibrary();
   const { question, field, chosen, suggested } = row;
   const { sku, name } = question;
+  const product = products.get(/^product\/(.*)/s.exec(chosen)?.[1]);
   const values = useCallback(
     () => [
       ...productsOnSale(products).map((id) => `product/${id}`),
@@ -120,6 +127,9 @@ export function ItemQuestion({ row }: Readonly<{ row: Row<QuestionOf<'product'>>
         values={values}
         describe={describe}
       />
+      {product && mayNameColour(question, product) && (
+        <ColourField name={detailField(field, 'colour')} parts={product.parts} />
+      )}
       {chosen.startsWith('part/') && (
         <TextField
           name={detailField(field, 'quantity')}
@@ -166,7 +176,7 @@ type ProductQuestionProps = Readonly<{ row: Row; product: Product; isNew: boolea
 /** An option, a value or a combination that the product does not know. */
 export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
   const { t } = useTranslator();
-  const { question, field, chosen, choices } = row;
+  const { question, field, chosen, choices, variant } = row;
   if (question.type === 'product') return null;
   if (question.type === 'combination')
     return (
@@ -200,10 +210,12 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
     );
   }
   const { option, kind, value } = question;
+  const scope = variant ? 'once' : 'remember';
   const isOwn = choices.length === 0 || chosen === 'own';
   return (
     <Layout
       title={value === '' ? t('optionScreens.answers.missing', { option }) : formatValue(question)}
+      detail={variant}
       question={question}
     >
       {choices.length > 0 && <AnswerSelect row={row} label={t('optionScreens.answers.whatToPrint')} />}
@@ -212,7 +224,7 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
       )}
       {isOwn && kind === 'parts' && <OwnParts field={field} product={product} option={option} />}
       {value === '' && chosen.startsWith('same/') && (
-        <CheckboxField name={detailField(field, 'remember')} label={t('optionScreens.answers.remember')} />
+        <CheckboxField name={detailField(field, scope)} label={t(`optionScreens.answers.${scope}`)} />
       )}
       {value === '' && chosen === '' && question.lines.length > 1 && (
         <div className="option-foot">

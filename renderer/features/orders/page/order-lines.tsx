@@ -48,7 +48,15 @@ function Line(summary: LineProps) {
         {number(line.quantity)}
       </td>
       <td role="cell" data-label={t('orderScreens.goodParts')}>
-        {hasUnknownSku(line) ? isActive(order) && <AnswerButton /> : <Parts {...summary} />}
+        {hasUnknownSku(line) ? (
+          isActive(order) ? (
+            <AnswerButton />
+          ) : (
+            t('orderScreens.obstacles.unanswered')
+          )
+        ) : (
+          <Parts {...summary} />
+        )}
       </td>
       <td role="cell" data-label={t('orderScreens.unitPrice')}>
         <Money amount={{ cents: line.priceCents, complete: true }} currency={summary.order.currency} />
