@@ -2,6 +2,7 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { within } from '../platform/deadline.ts';
 import type { Library } from './library-interface.ts';
 
@@ -21,7 +22,7 @@ export function readPlatePicture(
   about: About,
 ): Promise<Picture | null> | null {
   const { print, job }: About = { ...about, ...about.item };
-  const plate = shop.prints.get(print?.id) ?? shop.jobs.get(job?.id);
+  const plate = shop.prints.get(print?.id) ?? viewJob(shop, shop.jobs.get(job?.id));
   const file = shop.files.get(plate?.fileId);
   if (!file?.thumbnails.length) return null;
   return within(READ_MS, library.openThumbnail(file.id, plate?.plateIndex ?? undefined), null).catch(

@@ -10,6 +10,7 @@ import {
   type Change,
   type Entities,
   type Indexes,
+  type Job,
   type LiveState,
   type Shop,
   type State,
@@ -18,6 +19,7 @@ import {
   TABLES,
 } from '#shared/domain/model.ts';
 import { fileIdsIn } from '#shared/domain/parts/schema.ts';
+import { figuresIn, viewJob } from '#shared/domain/jobs/figures.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
 import { MemoryArchive } from '#shared/domain/state/tables.ts';
 import type { Id, OptionalId } from '#shared/domain/text.ts';
@@ -27,7 +29,20 @@ type Show = <T extends TableName>(table: T, record: Entities[T] | undefined) => 
 
 function showIn(state: State, submitter: Id): Show {
   const records = new Draft(state);
-  return (table, record) => shownTo(records, submitter, table, record);
+  return (table, record) => {
+    const shown = shownTo(records, submitter, table, record);
+    return table === 'jobs' && shown
+      ? ({ ...shown, figures: figuresFor(state, submitter, shown as Job) } as typeof shown)
+      : shown;
+  };
+}
+
+/** An operator may have given a submitter's job a part that they cannot read, and so cannot take its figures from. */
+function figuresFor(state: State, submitter: Id, job: Job): Job['figures'] {
+  const part = state.parts.get(job.part);
+  return part === undefined || (part.submittedBy === submitter && part.mergedInto === null)
+    ? job.figures
+    : figuresIn(viewJob(state, job));
 }
 
 /** It copies nothing, and so follows the state. */

@@ -6,6 +6,7 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printer, Shop, State } from '#shared/domain/model.ts';
 import { summariseJob } from '#shared/domain/notifications/outbox.ts';
 import type { EventType, ShopEvent } from '#shared/domain/notifications/schema.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
@@ -164,7 +165,7 @@ function printerState(
     state: getPrinterState(printer),
     reported: printer.connection === null ? null : (live?.state ?? 'offline'),
     attention: stop?.action === 'release' ? 'fault' : stop ? attentionOf(stop) : null,
-    job: job ? summariseJob(job) : null,
+    job: job ? summariseJob(viewJob(shop, job)) : null,
     print: running ? { id: running.id, name: nameOfPrint(shop, running) } : null,
     progressPercent: round(live?.progress, 100),
     remainingMinutes: round(live?.remainingSeconds, 1 / 60),

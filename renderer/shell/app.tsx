@@ -21,6 +21,7 @@ import { useTranslator } from '../store/preferences/language-store.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { selectHasRecords, useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Announcements } from './announcements.tsx';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
 import { usePageActions } from './page-actions.ts';
@@ -133,7 +134,7 @@ function AppFrame() {
   const recordName = useReplica(({ tables }) =>
     screen === 'orders'
       ? tables.orders.get(item)?.customer
-      : (screen === 'files' ? part : tables.jobs.get(item))?.name,
+      : (screen === 'files' ? part : viewJob(tables, tables.jobs.get(item)))?.name,
   );
   const shop = useShopName();
 

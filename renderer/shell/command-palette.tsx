@@ -10,6 +10,7 @@ import { FileName } from '../components/file-name.tsx';
 import { setFilter } from '../features/filters-store.ts';
 import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
+import { jobView } from '../store/replica/names.ts';
 import { useOlderOrders } from '../features/orders/older-orders.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
@@ -170,7 +171,7 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   ];
   return (
     <div className="palette-job">
-      <FileName file={job.name} />
+      <FileName file={jobView(job).name} />
       <p className="muted wrap">{joinFacts(...facts)}</p>
     </div>
   );
@@ -206,7 +207,7 @@ function OlderJobs({ text, onRecord }: OlderProps) {
         <Command.Item
           key={job.id}
           value={`older:${job.id}`}
-          onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: job.name })}
+          onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: jobView(job).name })}
         >
           <ListChecks size={14} />
           <JobResult job={job} />

@@ -4,6 +4,7 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { isListed } from '#shared/domain/parts/schema.ts';
 import { keywordsOf } from '#shared/domain/orders/search.ts';
+import { jobView } from '../store/replica/names.ts';
 import { sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 import { rowOf } from '../features/files/selectors.ts';
@@ -53,7 +54,10 @@ const filaments = weakMemo((table: Shop['filaments']) =>
     toSearchEntry('filament', record.id, productName(record), [record.note, record.article]),
   ),
 );
-const jobEntry = (job: Job) => toSearchEntry('job', job.id, job.name, [job.file, job.note, job.customer]);
+function jobEntry(job: Job) {
+  const { id, name, file, note, customer } = jobView(job);
+  return toSearchEntry('job', id, name, [file, note, customer]);
+}
 const jobs = weakMemo((table: Shop['jobs']) =>
   [...table.values()].filter(({ completedAt }) => completedAt === null).map(jobEntry),
 );

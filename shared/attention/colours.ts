@@ -1,9 +1,10 @@
 /** Finds the jobs that wait for a colour only because their file has it. It may be a default that nobody chose. */
 import type { PlanInput } from '../dispatch/model.ts';
-import { holdsStock, isOnHold } from '../domain/jobs/schema.ts';
+import { holdsStock, isOnHold, plateOf } from '../domain/jobs/schema.ts';
 import { filamentSuits } from '../domain/jobs/suitability.ts';
 import { unrecordedIn } from '../domain/machines/slot-states.ts';
 import type { Job, JobMaterial } from '../domain/model.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { findPlate } from '../domain/parts/plates.ts';
 import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
 import { about, type ItemOf, SHOP } from './item.ts';
@@ -33,16 +34,17 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
     material: group[0]?.entry.material ?? null,
     colour: group[0]?.entry.colour ?? null,
     shade: group[0] && otherShade(shop.filaments.values(), group[0].entry)?.colour,
-    jobs: group.map(({ job }) => ({ id: job.id, name: job.name })),
+    jobs: group.map(({ job }) => ({ id: job.id, name: viewJob(shop, job).name })),
   }));
 }
 
 /** The materials of a waiting job whose colour is required only by its file. */
 function fromFile({ files }: PlanInput['shop'], job: Job): JobMaterial[] {
-  const file = files.get(job.fileId);
+  const { fileId, plateIndex } = plateOf(job);
+  const file = files.get(fileId);
   const isDecided = job.ownColourRule || job.runningParts + job.goodParts > 0;
   if (!file || isDecided || !holdsStock(job) || isOnHold(job)) return [];
-  const sliced = findPlate(file, job.plateIndex)?.filaments ?? [];
+  const sliced = findPlate(file, plateIndex)?.filaments ?? [];
   return job.materials.filter(
     ({ colour, colourRequired }) => colourRequired && sliced.some(({ colourHex }) => colourHex === colour),
   );

@@ -1,8 +1,9 @@
 /** What watched folders could not turn into jobs. */
 import type { Health } from '../contract/health.ts';
 import type { WatchedFolder } from '../domain/folder/schema.ts';
-import { missingFromPlate, plateName } from '../domain/jobs/files.ts';
+import { missingFromPlate } from '../domain/jobs/files.ts';
 import { findPlate } from '../domain/parts/plates.ts';
+import { plateName } from '../domain/jobs/figures.ts';
 import type { LibraryFile, Shop } from '../domain/model.ts';
 import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
 

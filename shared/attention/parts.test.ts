@@ -43,7 +43,8 @@ const library = (shop: ShopFixture) =>
     .map((part) => `${part.name}: ${platesOf(shop, part).length}`);
 
 const waiting = (shop: ShopFixture) =>
-  [...shop.jobs.values()]
+  shop
+    .liveJobs()
     .filter((job) => job.completedAt === null && waitingCopies(job) > 0)
     .map((job) => `${waitingCopies(job)} × ${job.file.split('_')[0]}`);
 

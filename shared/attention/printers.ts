@@ -14,6 +14,8 @@ import { asIfOn, shutdownOf } from '../domain/machines/power.ts';
 import { destinationsOf } from '../domain/orders/destinations.ts';
 import { customersOf } from '../domain/orders/plate-customers.ts';
 import { SETUP_PROBLEMS } from '../domain/printers/connection-schema.ts';
+import { estimateOf } from '../domain/prints/duration.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
 import { emptyToolsOf, standingFault } from '../domain/machines/status.ts';
 import { reportedContent } from '../domain/machines/slot-states.ts';
@@ -54,7 +56,10 @@ type Facts = Readonly<{
 
 export const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer', id, name });
 
-export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.name ?? id });
+export const namedJob = (shop: Shop, id: string): Named => ({
+  id,
+  name: viewJob(shop, shop.jobs.get(id))?.name ?? id,
+});
 
 export function summarise(shop: Shop, print: Print): PrintSummary {
   const job = shop.jobs.get(print.job);
@@ -251,7 +256,7 @@ function overdueItem({ shop, printer, subject, status, running, now }: Facts): A
     status?.state === 'paused'
   )
     return null;
-  const seconds = print.estimateSeconds ?? shop.jobs.get(print.job)?.estimateSeconds ?? Infinity;
+  const seconds = estimateOf(print, shop.jobs.get(print.job)) ?? Infinity;
   if (now < print.startedAt + seconds * 1_000) return null;
   return { ...about('overdue', 'task', subject), action: 'finish', print: running };
 }

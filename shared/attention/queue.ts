@@ -6,6 +6,7 @@ import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
 import type { Shop } from '../domain/model.ts';
 import { failureHold } from '../domain/preflight/automatic.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printers.ts';
@@ -34,10 +35,10 @@ export function queueItems(
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
     ...open.filter(awaitsApproval).map((job): AttentionItem => ({
-      ...about('approval', 'task', { type: 'job', id: job.id, name: job.name }),
+      ...about('approval', 'task', { type: 'job', id: job.id, name: viewJob(shop, job).name }),
       action: 'approve',
       customer: job.customer,
-      submission: jobSubmission(shop, job),
+      submission: jobSubmission(shop, viewJob(shop, job)),
     })),
     ...group(
       'late',

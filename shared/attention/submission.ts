@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { senderName } from '../domain/access/names.ts';
 import { waitingCopies, waitingParts } from '../domain/jobs/schema.ts';
-import type { Job, Order, Shop } from '../domain/model.ts';
+import type { JobView, Order, Shop } from '../domain/model.ts';
 import type { LibraryPlate } from '../domain/parts/plates.ts';
 import { joinFacts } from '../i18n/bidi.ts';
 import type { Translator } from '../i18n/translator.ts';
@@ -20,7 +20,7 @@ export type Submission = z.output<typeof Submission>;
 const times = (amount: number | null | undefined, factor: number) =>
   amount ? Math.round(amount * factor) : null;
 
-export const jobSubmission = (shop: Shop, job: Job): Submission => ({
+export const jobSubmission = (shop: Shop, job: JobView): Submission => ({
   sender: senderName(shop, job.submittedBy) ?? '',
   quantity: waitingParts(job),
   weightMg: times(job.weightMg, waitingCopies(job)),

@@ -8,6 +8,8 @@ import type * as model from '../domain/model.ts';
 import { Principal } from '../domain/access/permissions.ts';
 import { Plate } from '../domain/files/schema.ts';
 import { Scope } from '../domain/access/schema.ts';
+import { storedShape } from '../domain/fields.ts';
+import { jobViewFields } from '../domain/jobs/schema.ts';
 import { Source, USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
 import { OrderFigures } from './orders.ts';
@@ -33,7 +35,7 @@ export const Printer = z
     }),
   })
   .meta({ id: 'Printer' });
-export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
+export const Job = z.object(storedShape(jobViewFields)).meta({ id: 'Job' });
 export const Print = z
   .object({
     ...SHAPES.prints,

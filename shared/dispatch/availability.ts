@@ -5,6 +5,7 @@ import { ejectionsLeft, willEject } from '../domain/ejection/rules.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { asIfOn, isOnStandby, shutdownOf } from '../domain/machines/power.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
+import { estimateOf } from '../domain/prints/duration.ts';
 import { needsConsent } from '../domain/preflight/blockers.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import { HOUR_MS } from '../lib/time.ts';
@@ -71,7 +72,7 @@ export function runningTimes({ shop, statuses, now }: Surroundings, printer: Pri
   const status = statuses.get(printer.id);
   const isLive = status?.stale === false && (status.state === 'printing' || status.state === 'paused');
   const remaining = isLive ? status.remainingSeconds : null;
-  const estimate = print?.estimateSeconds ?? shop.jobs.get(print?.job)?.estimateSeconds ?? null;
+  const estimate = estimateOf(print, shop.jobs.get(print?.job));
   const plannedEnd = startAt + (estimate === null ? DEFAULT_PRINT_MS : estimate * 1_000);
   const printingMs = remaining === null ? plannedEnd - now : remaining * 1_000;
   const endAt = now + timeLeftMs(printer, print, printingMs, now);

@@ -4,6 +4,7 @@ import type { Job, Printer } from '../domain/model.ts';
 import { isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
 import type { Blocker } from '../domain/preflight/schema.ts';
 import { allBlockers, emptySensors, preflight } from '../domain/preflight/preflight.ts';
+import { plateOf } from '../domain/jobs/schema.ts';
 import { distinct } from '../lib/arrays.ts';
 import type { Model, PrinterState } from './model.ts';
 import type { Nearest } from './waits.ts';
@@ -58,7 +59,7 @@ function nearestIncompatible(
 export function incompatibilities(model: Model) {
   const groups = distinct(model.printers.map(({ group }) => group));
   const samples = groups.map(({ sample }) => sample).filter(isAutomatic);
-  const jobs = [...model.jobs.values()].map(({ job }) => job).filter(({ fileId }) => fileId !== null);
+  const jobs = [...model.jobs.values()].map(({ job }) => job).filter((job) => plateOf(job).fileId !== null);
   const byGroup = new Map<PrinterState['group'], Nearest | undefined>();
   return {
     ofJob: (job: Job) =>

@@ -6,6 +6,7 @@ import type { Order } from '../domain/orders/schema.ts';
 import { platesOf } from '../domain/parts/plates.ts';
 import { needsSlicing } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { distinctBy } from '../lib/arrays.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
@@ -55,7 +56,7 @@ export function* missingPlates(
     (timelines.get(gap.printer.id) ?? []).filter(({ job }) => job === gap.job.id).map(() => gap),
   );
   if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
-  const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
+  const parts = used.map(({ job }) => ({ id: job.part ?? '', name: viewJob(shop, job).name }));
   const byModel = [...Map.groupBy(used, ({ printer }) => modelOf(printer))];
   const models = byModel.sort(([, a], [, b]) => b.length - a.length).map(([model]) => model);
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };

@@ -6,6 +6,7 @@ import { isStarted } from '../domain/orders/handlers.ts';
 import { partsToSlice } from '../domain/orders/schema.ts';
 import { findPart, type Library, platesOf } from '../domain/parts/plates.ts';
 import { refOf } from '../domain/parts/schema.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { getPrinterState } from '../domain/printers/state.ts';
 import { printsOnPlates } from '../domain/prints/collection.ts';
 import { meshOf, modelWarnings, printedSize } from '../domain/slicing/models.ts';
@@ -69,7 +70,10 @@ function describePart({ shop, own }: Input, id: string | null | undefined, stage
 }
 
 function describeJob(input: Input, job: Job, onPlate: Print | undefined): OwnPrint {
-  const { id, name, completedAt, declineReason, copies, done, failed, parts, rejectedParts } = job;
+  const { id, name, completedAt, declineReason, copies, done, failed, parts, rejectedParts } = viewJob(
+    input.own,
+    job,
+  );
   const stage = stageOf(job, onPlate);
   const order = input.own.orders.get(job.order);
   // An order would go on lacking the parts of a cancelled job.

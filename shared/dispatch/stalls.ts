@@ -10,6 +10,7 @@ import { isHard } from '../domain/preflight/blockers.ts';
 import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import type { Id } from '../domain/text.ts';
 import { addTo } from '../lib/maps.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { isInService } from './availability.ts';
 import { nearestFilament } from './explain.ts';
 import { leavesRest } from './last-plates.ts';
@@ -48,7 +49,9 @@ export function* findStalls(
 ): Generator<undefined, ReadonlyMap<Id, Stall>> {
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
   const waiting = waitingJobs(model, left);
-  const unclaimed = new Map(waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(job)]));
+  const unclaimed = new Map(
+    waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(viewJob(model.shop, job))]),
+  );
   const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job);
   function claim(job: Job | undefined, printer: Printer): void {
     if (job)

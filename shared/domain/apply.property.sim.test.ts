@@ -22,6 +22,7 @@ import {
 import { entryOf, findPart, latestRevision, platesOf } from './parts/plates.ts';
 import { isUndoneStart } from './prints/lookup.ts';
 import { summarise, usageBySpool } from './prints/usage.ts';
+import { jobViews } from './testing/records.ts';
 import { reservationsOf } from './prints/schema.ts';
 import { productKey } from './state/keys.ts';
 import { inQueueOrder } from './jobs/queue.ts';
@@ -196,7 +197,7 @@ describe('invariants after every command', () => {
 
   it('a job plans just enough plates for its parts, and counts them from its prints', async () => {
     await assertInvariant(() => ({ shop }) => {
-      for (const job of shop.jobs.values()) {
+      for (const job of jobViews(shop)) {
         const prints = (outcome: Print['outcome']) =>
           [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
         const done = prints('done');
@@ -425,7 +426,7 @@ describe('parts after every command', () => {
     await assertInvariant(
       () =>
         ({ shop }) => {
-          for (const job of shop.jobs.values()) {
+          for (const job of jobViews(shop)) {
             const part = shop.parts.get(job.part);
             if (job.completedAt !== null) continue;
             expect(part?.mergedInto ?? null).toBeNull();

@@ -5,6 +5,7 @@ import type { CommandResult } from './results.ts';
 import { RECENT_JOBS } from './state/archive-append.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
+import { jobViews } from './testing/records.ts';
 import { CommandSchema, type Command, type CommandInput } from './commands.ts';
 import { type Change, TABLES } from './model.ts';
 import { Tables } from './state/tables.ts';
@@ -146,7 +147,7 @@ describe('for any command sequence', () => {
             expect(printer.print).toBe(running.find((print) => print.printer === printer.id)?.id ?? null);
           }
           for (const spool of shop.spools.values()) {
-            const jobs = [...shop.jobs.values()].filter((candidate) => candidate.spool === spool.id);
+            const jobs = jobViews(shop).filter((candidate) => candidate.spool === spool.id);
             const weightOfJobs = (...status: string[]) =>
               jobs
                 .filter((candidate) => status.includes(candidate.status))

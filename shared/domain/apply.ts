@@ -26,10 +26,11 @@ import { checkChanged, checkNamed, missingPermission } from './command-access.ts
 import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
+import { viewRecord } from './jobs/figures.ts';
 import { followParts } from './orders/choices.ts';
 import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
 import { adoptPlates, adoptUpload } from './parts/files.ts';
-import { changedParts } from './parts/plates.ts';
+import { changedParts, libraryOf } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
@@ -128,7 +129,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   reviewEjections(draft);
   reviewTrials(draft);
   rememberFirstPrices(draft, isUndo);
-  logActivity(draft, command, meta);
+  logActivity(draft, command, meta, (table, record) => viewRecord(libraryOf(draft), table, record));
   withdrawSpareUploads(draft);
   releaseLoadedSpools(draft);
   if (command.type === 'file.add') adoptUpload(draft, command);

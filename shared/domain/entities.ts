@@ -7,7 +7,7 @@ import { type FieldMap, managed, type RecordOf, storedShape, type StoredShape } 
 import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
 import { seenFileFields, watchedFolderFields } from './folder/schema.ts';
-import { jobFields } from './jobs/schema.ts';
+import { jobFields, jobViewFields } from './jobs/schema.ts';
 import { journalFields, ledgerFields } from './journal/schema.ts';
 import { orderFields, productFields } from './orders/schema.ts';
 import { partFields } from './parts/schema.ts';
@@ -89,6 +89,9 @@ export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable
 export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);
 
 export const fieldsOf = (table: TableName): FieldMap => ALL_TABLES[table].fields;
+/** The fields of a record as the activity log and exports have it. */
+export const viewFieldsOf = (table: TableName): FieldMap =>
+  table === 'jobs' ? jobViewFields : fieldsOf(table);
 export const idPrefixOf = (table: NumberedTable): string => ALL_TABLES[table].idPrefix;
 
 type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];

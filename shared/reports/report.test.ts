@@ -115,7 +115,7 @@ it.each([
     id: 'J',
     printer: 'P1',
   });
-  const estimate = shop.jobs.get('J')!.estimateSeconds!;
+  const estimate = shop.jobs.get('J')!.figures.estimateSeconds!;
   shop.do(reportsOf(shop, 'P1').advance('starting')).advance(seen * estimate * 1_000);
   shop.do(reportsOf(shop, 'P1').end('done'));
   expect(report(shop).total.printSeconds / estimate).toBeCloseTo(counted);

@@ -16,6 +16,7 @@ import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
 import { nameOfPrint } from '../domain/prints/names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
 import { orderCosts } from './customers.ts';
@@ -58,7 +59,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
     case 'printer':
       return { id: print.printer, name: shop.printers.get(print.printer)?.name ?? '' };
     case 'job':
-      return { id: print.job, name: job?.name ?? nameOfPrint(shop, print) };
+      return { id: print.job, name: viewJob(shop, job)?.name ?? nameOfPrint(shop, print) };
     case 'customer':
       return job?.stockKey ? STOCK : customerNamed(job?.customer ?? '');
     case 'person': {

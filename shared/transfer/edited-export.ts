@@ -8,6 +8,7 @@ import type { State } from '../domain/model.ts';
 import { liveOrArchived } from '../domain/state/archives.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { exportedValuesSteps, formerSkusSteps } from './export-history.ts';
+import { viewRecord } from '../domain/jobs/figures.ts';
 import { rowError } from './import-planner.ts';
 import { fingerprint, identityOf, readExportCode } from './sheets/export-code.ts';
 import type { Row, SheetItem } from './sheets/read.ts';
@@ -119,7 +120,8 @@ function recordFinder({ table }: Sheet, shop: State) {
   const withSku = new Map(onSaleLast.map((product) => [bySku(product.sku), product]));
   return ({ given: { id, sku }, exportCode }: Row) => {
     const code = readExportCode(exportCode);
-    let record: Fields | undefined = typeof id === 'string' ? liveOrArchived(shop, table, id) : undefined;
+    let record: Fields | undefined =
+      typeof id === 'string' ? viewRecord(shop, table, liveOrArchived(shop, table, id)) : undefined;
     if (table === 'products' && typeof sku === 'string') {
       const isExportedSku = code?.fingerprintOf('sku') === fingerprint(sku);
       record = (isExportedSku ? byIdentity.get(code.identity) : undefined) ?? withSku.get(bySku(sku));

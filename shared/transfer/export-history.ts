@@ -2,10 +2,10 @@
  * Works out what an export without codes held, from the activity log. It was made at the moment when the records were
  * most like its rows.
  */
-import { fieldsOf } from '../domain/entities.ts';
 import type { ActivityChange, Change, Product, State } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
+import { viewFieldsOf } from '../domain/entities.ts';
 import { type Fields, mappableColumns, type Sheet } from './sheets/sheet.ts';
 import { exportedRows } from './sheets/write.ts';
 
@@ -94,7 +94,7 @@ export function* formerSkusSteps({
 
 /** Leaves out the values that an earlier version logged in another form. */
 function valuesBefore({ table }: Sheet, { before }: ActivityChange): Fields {
-  const fields = fieldsOf(table);
+  const fields = viewFieldsOf(table);
   return Object.fromEntries(
     Object.entries(before ?? {}).filter(([name, value]) => fields[name]?.schema.safeParse(value).success),
   );

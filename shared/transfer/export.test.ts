@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { Tables } from '../domain/state/tables.ts';
+import { jobViews } from '../domain/testing/records.ts';
 import { exportShop } from './export.ts';
 import { shopOf, shops } from './testing/shops.ts';
 
@@ -33,7 +34,7 @@ it('includes every record in full', async () => {
       expect(filaments).toEqual([...shop.filaments.values()]);
       expect(spools).toEqual([...shop.spools.values()]);
       expect(printers).toEqual([...shop.printers.values()]);
-      expect(jobs).toEqual([...shop.jobs.values()]);
+      expect(jobs).toEqual(jobViews(shop));
       expect(prints).toEqual([...shop.prints.values()]);
       expect(activity).toHaveLength(shop.archive.activity.length);
     }),

@@ -2,6 +2,7 @@
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import { hasArchive, type State } from '../domain/model.ts';
+import { viewRecord } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
 import { archivedRecords } from '../domain/state/archived-records.ts';
 
@@ -39,6 +40,6 @@ function* sections(state: State): Generator<readonly [name: string, records: Ite
 
 function* recordsOf(state: State, table: EntityTable): Generator<object> {
   const archived = hasArchive(table) ? archivedRecords<Readonly<{ id: Id }>>(state.archive[table]) : [];
-  for (const record of archived) if (!state[table].has(record.id)) yield record;
-  yield* state[table].values();
+  for (const record of archived) if (!state[table].has(record.id)) yield viewRecord(state, table, record);
+  for (const record of state[table].values()) yield viewRecord(state, table, record);
 }

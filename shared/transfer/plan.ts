@@ -11,6 +11,7 @@ import type { State } from '../domain/model.ts';
 import { liveOrArchived } from '../domain/state/archives.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { type ImportPlan, ImportPlanner } from './import-planner.ts';
+import { viewRecord } from '../domain/jobs/figures.ts';
 import { DryRun } from './dry-run.ts';
 import { readRows } from './rows.ts';
 import type { Sheet } from './sheets/sheet.ts';
@@ -59,7 +60,9 @@ function valueComparer(sheet: Sheet, before: State, after: State) {
   const oldRowOf = exportedRows(sheet, before);
   const newRowOf = exportedRows(sheet, after);
   return (id: string): readonly ChangedValue[] => {
-    const [was, is] = [before, after].map((shop) => liveOrArchived(shop, sheet.table, id));
+    const [was, is] = [before, after].map((shop) =>
+      viewRecord(shop, sheet.table, liveOrArchived(shop, sheet.table, id)),
+    );
     if (was === undefined || is === undefined) return [];
     const oldRow = oldRowOf(was);
     const newRow = newRowOf(is);

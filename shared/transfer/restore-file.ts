@@ -2,11 +2,13 @@
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
-import { ENTITIES, type Entities, type EntityTable } from '../domain/entities.ts';
+import { type Entities, type EntityTable, viewFieldsOf } from '../domain/entities.ts';
 import { DEFAULT_SETTINGS, settingsFields } from '../domain/settings/schema.ts';
 import { createSchema, defaultOf, mapFields, storedSchema } from '../domain/fields.ts';
+import { withMaterials } from '../domain/jobs/materials.ts';
 import { isFinished } from '../domain/state/indexes.ts';
-import type { Change, State } from '../domain/model.ts';
+import { figuresIn } from '../domain/jobs/figures.ts';
+import type { Change, JobView, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
@@ -29,7 +31,7 @@ const ADAPTED: Partial<Record<EntityTable, z.ZodRawShape>> = {
 
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
-  const shape = mapFields(ENTITIES[table].fields, (field) => {
+  const shape = mapFields(viewFieldsOf(table), (field) => {
     const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
@@ -40,6 +42,13 @@ function exportedRecord<T extends EntityTable>(table: T) {
 const withPartsToPrint = (job: Entities['jobs']) =>
   job.order !== null && (job.parts ?? Infinity) <= job.goodParts ? { ...job, parts: job.goodParts + 1 } : job;
 
+/** An export has no library, so its jobs keep the figures that it shows. */
+const withOwnFigures = (job: JobView) => ({
+  ...job,
+  ...(job.materials.length === 0 && withMaterials([job])),
+  figures: figuresIn(job),
+});
+
 const RECORDS = {
   settings: createSchema(settingsFields).extend({ id: z.literal(DEFAULT_SETTINGS.id) }),
   filaments: exportedRecord('filaments'),
@@ -49,7 +58,7 @@ const RECORDS = {
   parts: z.preprocess(withOwnScale, exportedRecord('parts')),
   products: exportedRecord('products'),
   orders: exportedRecord('orders'),
-  jobs: exportedRecord('jobs').transform(withPartsToPrint),
+  jobs: exportedRecord('jobs').transform((job) => withPartsToPrint(withOwnFigures(job as JobView))),
 } as const;
 
 const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });

@@ -3,6 +3,7 @@ import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { fileIdsIn } from '../domain/parts/schema.ts';
 import type { Order, Part, Product, State } from '../domain/model.ts';
 import { leadsToCurrent } from '../domain/orders/imports.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
 import { isClosed } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
@@ -108,8 +109,8 @@ export function* orderRecords(file: State, shop: State): Generator<OrderRecord> 
 function orderCommand(order: Order, file: State, shop: State): UnvalidatedCommand {
   // A job that was skipped may have left its id to another.
   const isRestored = (id: string) => {
-    const exported = file.jobs.get(id);
-    const restored = shop.jobs.get(id);
+    const exported = viewJob(file, file.jobs.get(id));
+    const restored = viewJob(shop, shop.jobs.get(id));
     return (
       exported !== undefined && restored?.file === exported.file && restored.customer === exported.customer
     );

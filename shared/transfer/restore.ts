@@ -13,6 +13,7 @@ import type { State } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { canonical } from '../domain/canonical.ts';
 import { usedSecondsOf } from '../domain/maintenance/due.ts';
+import { viewRecord } from '../domain/jobs/figures.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
@@ -107,7 +108,7 @@ class RestorePlanner {
   restore(sheet: RestoredSheet, row: Fields): void {
     const { table } = sheet;
     const id = String(row['id']);
-    const existing: Fields | undefined = liveOrArchived(this.#shop, table, id);
+    const existing: Fields | undefined = viewRecord(this.#shop, table, liveOrArchived(this.#shop, table, id));
     if (existing === undefined) return this.#addIfItFits(() => this.#add(sheet, id, row));
     const path = formatPath([table, id]);
     if (IDENTITY[table].every((field) => existing[field] === row[field]))

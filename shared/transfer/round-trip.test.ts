@@ -9,6 +9,7 @@ import type { Job, Shop } from '../domain/model.ts';
 import { isFinished } from '../domain/state/indexes.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { commandLogs } from '../domain/testing/commands.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { BYTE_ORDER_MARK, DELIMITERS, unescapeFormula, parseCsv, writeCsv } from './csv.ts';
 import { planSteps } from './plan.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -139,7 +140,7 @@ describe('a job whose spool was retired mid-print', () => {
       errors: [],
       warnings: [{ line: 2, message: 'spool empty is retired: the job will use PLA Red instead' }],
     });
-    expect(other.jobs.get('J')).toMatchObject({
+    expect(viewJob(other, other.jobs.get('J'))).toMatchObject({
       status: 'Queued',
       spool: null,
       material: 'PLA',

@@ -4,6 +4,7 @@ import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
 import { needsLoading } from '#shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import type { Job, Printer, Spool } from '#shared/domain/model.ts';
@@ -50,7 +51,8 @@ function startFirst(farm: Farm, mayLoad: boolean, idle: readonly Printer[]): boo
 /** Loads the fullest spool in place of the one that the queue needs last, which keeps changes few. */
 function loadFor(farm: Farm, facts: ShopFacts, job: Job, printer: Printer, queue: readonly Job[]): boolean {
   const { spools, filaments } = farm.shop;
-  const supplies = (spool: Spool | undefined, { materials, weightMg }: Job) => {
+  const supplies = (spool: Spool | undefined, wanted: Job) => {
+    const { materials, weightMg } = viewJob(farm.shop, wanted);
     const filament = spool && filaments.get(spool.filament);
     return (
       !!filament &&

@@ -3,6 +3,7 @@ import { workingTime } from '#shared/dispatch/hours.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import type { Farm, Policy } from './farm.ts';
 import { CLOSES, END, MONDAY, OPENS, type Order } from './workload.ts';
 
@@ -58,7 +59,7 @@ export class Ledger {
   }
 
   result(): Result {
-    const all = [...this.#farm.shop.jobs.values()];
+    const all = [...this.#farm.shop.jobs.values()].map((job) => viewJob(this.#farm.shop, job));
     const orders = this.#orders.flatMap(({ at, dueAt, lines }) => {
       const jobs = all.filter(
         ({ fileId }) => fileId !== null && lines.some(({ plates }) => plates.has(fileId)),

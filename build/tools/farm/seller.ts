@@ -7,6 +7,7 @@ import { fnv1a } from '#shared/domain/state/fnv.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { reportsOf } from '#shared/domain/testing/connected.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { addTo } from '#shared/lib/maps.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Farm } from './farm.ts';
@@ -85,12 +86,13 @@ class Seller {
       }
       farm.do({ type: 'job.dispatch', id, ...start });
       farm.do(reportsOf(farm.shop, start.printer).advance('starting'));
+      const { colour, estimateSeconds } = viewJob(farm.shop, job);
       // The nth plate of a part and colour has the same luck, however the plates before it were planned.
-      const kind = `${job.part}/${job.colour}`;
+      const kind = `${job.part}/${colour}`;
       addTo(this.#starts, kind, 1);
       const luck = new Random(fnv1a(`${this.#seed}/${kind}/${this.#starts.get(kind)}`));
       const progress = luck.chance(FAILURE_RATE) ? luck.next() : 1;
-      const ms = (job.estimateSeconds ?? 0) * 1_000 * (0.95 + 0.15 * luck.next()) * progress;
+      const ms = (estimateSeconds ?? 0) * 1_000 * (0.95 + 0.15 * luck.next()) * progress;
       this.#running.set(start.printer, { endedAt: farm.now + Math.round(ms), progress });
       this.result.plates += 1;
     }

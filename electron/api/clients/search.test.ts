@@ -4,10 +4,10 @@ import { DAY_MS } from '#shared/lib/time.ts';
 import { SegmentedArchive } from '../../cluster/replica/state-machine/archives.ts';
 import { Digest } from '../../cluster/replica/state-machine/digest.ts';
 import { MemoryArchive, Tables } from '#shared/domain/state/tables.ts';
-import type { Archive, Job } from '#shared/domain/model.ts';
+import type { Archive, Job, JobView } from '#shared/domain/model.ts';
 import { searchJobs } from './search.ts';
 
-function done(n: number, fields: Partial<Job> = {}): Job {
+function done(n: number, fields: Partial<JobView> = {}): JobView {
   return makeRecord('jobs', {
     id: `J-${n}`,
     printer: 'MK4S-1',

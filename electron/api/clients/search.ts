@@ -15,11 +15,12 @@ import type { Archive, Job, Order, RawBlock } from '#shared/domain/model.ts';
 import { findByExternalId } from '#shared/domain/orders/lookup.ts';
 import { orderMatches } from '#shared/domain/orders/search.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
-import { isSamePart } from '#shared/domain/parts/plates.ts';
+import { findPart, isSamePart } from '#shared/domain/parts/plates.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;
@@ -54,7 +55,7 @@ export async function searchJobs(
     (params.status === null || job.status === params.status) &&
     (params.part === undefined || isSamePart(workstation.shop, job.part, params.part)) &&
     isCompletedWithin(job, params) &&
-    matchesTerms(job, words, context());
+    matchesTerms(viewJob(workstation.shop, job), words, context());
   const mayMatchLine = (line: string) => isCompletedWithin({ completedAt: parseCompletedAt(line) }, params);
   return search(
     { archive: () => workstation.shop.archive.jobs, mayMatch, mayMatchLine, matches },
@@ -158,10 +159,10 @@ function* buildPrefilter(
   };
 }
 
-/** Above this many matching spools, any job with a spool passes the prefilter. */
-const MAX_SPOOLS = 20;
+/** Above this many matching spools or parts, any job with one passes the prefilter. */
+const MAX_IDS = 20;
 
-/** Builds a test for records that may match the word through their spool or the printer that printed them. */
+/** Builds a test for records that may match the word through their part, their spool or the printer that printed them. */
 function buildIndirectFilter(shop: Workstation['shop'], word: string) {
   const { spools, filaments } = shop;
   const printers = matchingPrinters(shop, word).map(({ id }) => `"printer":${JSON.stringify(id)}`);
@@ -172,9 +173,14 @@ function buildIndirectFilter(shop: Workstation['shop'], word: string) {
   const matchingSpools =
     filamentIds.size === 0 ? [] : [...spools.values()].filter(({ filament }) => filamentIds.has(filament));
   const ids = matchingSpools.map(({ id }) => `"spool":${JSON.stringify(id)}`);
+  // A part may have been renamed since its jobs were archived.
+  const parts = [...shop.parts.keys()]
+    .filter((id) => findPart(shop, id)?.name.toLowerCase().includes(word))
+    .map((id) => `"part":${JSON.stringify(id)}`);
   return (text: string) =>
+    (parts.length > MAX_IDS ? text.includes('"part":"') : parts.some((id) => text.includes(id))) ||
     printers.some((printer) => text.includes(printer)) ||
-    (ids.length > MAX_SPOOLS ? text.includes('"spool":"') : ids.some((id) => text.includes(id)));
+    (ids.length > MAX_IDS ? text.includes('"spool":"') : ids.some((id) => text.includes(id)));
 }
 
 function parseCompletedAt(line: string): number | null {

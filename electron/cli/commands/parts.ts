@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { LibraryFile, RECORDS } from '#shared/contract/v2.ts';
-import { plateName } from '#shared/domain/jobs/files.ts';
+import { plateName } from '#shared/domain/jobs/figures.ts';
 import { platesOf, withFile } from '#shared/domain/parts/plates.ts';
 import { awaitsReview, isListed, isOutdated, SIDES } from '#shared/domain/parts/schema.ts';
 import type { Stock } from '#shared/domain/parts/stock.ts';

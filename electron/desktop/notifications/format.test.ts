@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Job, Spool } from '#shared/domain/model.ts';
+import type { Job, JobView, Spool } from '#shared/domain/model.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 import { aHealth, jobChange, members, spoolChange } from '../testing/fake-workstation.ts';
 import type { AppNotification } from './types.ts';
@@ -18,7 +18,7 @@ const black = makeRecord('filaments', {
   createdAt: 0,
 });
 const filaments = new Map([[black.id, black]]);
-const job = (fields: Partial<Job> = {}) =>
+const job = (fields: Partial<JobView> = {}) =>
   jobChange('J-0042', 'Done', { name: 'bracket', ...fields }).entity as Job;
 const spool = (fields: Partial<Spool> = {}) => spoolChange('S-0007', 79_600, fields).entity as Spool;
 
@@ -56,6 +56,7 @@ it.each<[AppNotification, string, string]>([
       printers: new Map(),
       jobs: new Map(),
       parts: new Map(),
+      files: new Map(),
       filaments,
     }),
   ).toEqual({
@@ -85,6 +86,7 @@ it.each<[AppNotification, string, string]>([
       printers: new Map(),
       jobs: new Map(),
       parts: new Map(),
+      files: new Map(),
       filaments,
     }),
   ).toEqual({
@@ -106,6 +108,7 @@ it('produces two short lines of plain text for any names', async () => {
           printers: new Map(),
           jobs: new Map(),
           parts: new Map(),
+          files: new Map(),
           filaments: named,
         });
         expect(title.length).toBeLessThanOrEqual(60);

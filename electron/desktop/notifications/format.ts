@@ -6,6 +6,7 @@ import { formatShopHealth } from '#shared/contract/health-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import type { AppNotification } from './types.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
@@ -19,7 +20,7 @@ const MAX_BODY_LENGTH = 200;
 const MAX_NAME_LENGTH = 48;
 
 /** The records that name printers, prints and the filament on a spool. */
-type Names = Pick<Shop, 'filaments' | 'printers' | 'jobs' | 'parts'>;
+type Names = Pick<Shop, 'filaments' | 'printers' | 'jobs' | 'parts' | 'files'>;
 
 export function formatNotification(
   translator: Translator,
@@ -54,7 +55,7 @@ function formatRaw(translator: Translator, notification: AppNotification, shop: 
     case 'attention':
       return formatAlarms(translator, notification.items);
     case 'finished': {
-      const file = sanitiseName(notification.job.name);
+      const file = sanitiseName(viewJob(shop, notification.job).name);
       const { printer } = notification;
       return {
         title: t('desktop.notices.finished'),

@@ -2,7 +2,7 @@
 import { NO_SHOP, type Health, type Member } from '#shared/contract/health.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
-import type { Change, Job, Spool } from '#shared/domain/model.ts';
+import type { Change, Job, JobView, Spool } from '#shared/domain/model.ts';
 import type { Library } from '../../api/library-interface.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
@@ -79,7 +79,7 @@ export function members(...unreachable: readonly string[]): Member[] {
   }));
 }
 
-export function jobChange(id: string, status: Job['status'] | null, fields: Partial<Job> = {}): Change {
+export function jobChange(id: string, status: Job['status'] | null, fields: Partial<JobView> = {}): Change {
   if (status === null) return { table: 'jobs', id, entity: null };
   const defaults = { printer: 'MK4S-1', spool: 'S-0001', file: 'bracket.gcode', weightMg: 1_000, note: '' };
   const completedAt = status === 'Done' || status === 'Cancelled' ? 0 : null;

@@ -6,6 +6,7 @@ import { connect } from '#shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
+import { jobViews } from '#shared/domain/testing/records.ts';
 import { box, textStlOf } from '../../files/models/testing/models.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { forkGcode } from '../../files/slicer/testing/forks.ts';
@@ -28,7 +29,7 @@ async function serve() {
     for (const [field, value] of Object.entries(fields)) body.set(field, value);
     return fetch(uploadUrl, { method: 'POST', headers, body });
   };
-  return { ...served, headers, uploadUrl, upload, jobs: () => [...served.solo.shop.jobs.values()] };
+  return { ...served, headers, uploadUrl, upload, jobs: () => jobViews(served.solo.shop) };
 }
 
 describe('sending from a slicer', () => {

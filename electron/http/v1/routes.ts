@@ -8,6 +8,7 @@ import type { Job, JobStatus, State } from '#shared/domain/model.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { HttpError } from '../errors.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { createListQueue, type ListQueue } from '../list-queue.ts';
 import { registerOpenApi } from '../plugins/openapi.ts';
 import { disableCaching } from '../plugins/security.ts';
@@ -55,7 +56,9 @@ const writeErrors = (...statuses: number[]) => errors(413, 415, 422, 504, ...sta
 const seconds = (milliseconds: number) => milliseconds / 1000;
 
 /** Legacy clients expect a printer and a spool on every job, so fall back to the latest print, then to ''. */
-function jobRow(job: Job, { prints, archive }: State): answers.JobRow {
+function jobRow(stored: Job, shop: State): answers.JobRow {
+  const { prints, archive } = shop;
+  const job = viewJob(shop, stored);
   const print = job.print === null ? undefined : (prints.get(job.print) ?? archive.prints.get(job.print));
   return {
     id: job.id,

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
 import { type Frame, ChangeBuffer, DEFAULT_BUFFER_LIMITS } from './change-buffer.ts';
@@ -8,6 +8,7 @@ import { job } from './testing/tables.ts';
 let watcher: Watcher;
 let index: number;
 const workstation = {
+  shop: new ShopFixture(),
   get appliedIndex() {
     return index;
   },

@@ -5,6 +5,8 @@
 import { drain } from '#shared/domain/steps.ts';
 import { partitionPoint } from '#shared/lib/arrays.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
+import type { Library } from '#shared/domain/parts/plates.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import type { ChangeBatch, Workstation } from '../../api/workstation-interface.ts';
 
 /** The oldest batches are evicted first. `bytes` counts only serialised batches. */
@@ -53,6 +55,17 @@ function* serialiseBatch(
   const archived = yield* serialiseList(batch.appends, maxLength - changes.length);
   return `{"from":${from},"to":${to},"changes":${changes},"archived":${archived}}`;
 }
+
+/** Adds the jobs' figures at once, since the library may have changed by the time that the batch is serialised. */
+const withViews = (library: Library, batch: ChangeBatch): ChangeBatch => ({
+  ...batch,
+  changes: batch.changes.map((one) =>
+    one.table === 'jobs' && one.entity ? { ...one, entity: viewJob(library, one.entity) } : one,
+  ),
+  appends: batch.appends.map((one) =>
+    one.archive === 'jobs' ? { ...one, entity: viewJob(library, one.entity) } : one,
+  ),
+});
 
 /** The array is compacted once this many entries have been evicted. */
 const COMPACT_THRESHOLD = 1_024;
@@ -137,7 +150,14 @@ export class ChangeBuffer {
     }
     const { to } = batch;
     const changes = Math.max(1, batch.changes.length + batch.appends.length);
-    const frame: BufferEntry = { from: this.#index, to, changes, batch, bytes: null, isEvicted: false };
+    const frame: BufferEntry = {
+      from: this.#index,
+      to,
+      changes,
+      batch: withViews(this.#workstation.shop, batch),
+      bytes: null,
+      isEvicted: false,
+    };
     this.#frames.push(frame);
     this.#changes += changes;
     this.#index = to;

@@ -6,6 +6,7 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { KindName } from '#shared/contract/v2.ts';
 import type { Kind } from '#shared/domain/results.ts';
 import type { Activity, Entities, State } from '#shared/domain/model.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
@@ -58,6 +59,7 @@ export function present(shop: State, kind: KindName, record: object): object {
     const task = record as Records['tasks'];
     return { ...task, due: isDue(task, shop.printers.get(task.printer), Date.now()) };
   }
+  if (kind === 'jobs') return viewJob(shop, record as Records['jobs']);
   if (kind === 'prints') return presentPrint(shop, record as Records['prints']);
   if (kind === 'files') return presentFile(shop, record as Records['files']);
   if (kind === 'printers') {

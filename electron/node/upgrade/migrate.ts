@@ -8,6 +8,7 @@ import { migrateAccess } from './migrate-access.ts';
 import { migrateBooks } from './migrate-books.ts';
 import { migrateColours } from './migrate-colours.ts';
 import { assumeClearedPlates } from './migrate-ejection.ts';
+import { migrateJobs } from './migrate-jobs.ts';
 import { migrateOwners } from './migrate-owners.ts';
 import { markProjectsUnread } from './migrate-models.ts';
 import { migrateOptions } from './migrate-options.ts';
@@ -61,6 +62,7 @@ function renameStoreFields(shop: OldShop): void {
  */
 export async function* migrate(records: Records): AsyncIterable<string> {
   const shop = await OldShop.read(records);
-  for (const step of STEPS) step(shop);
+  // The other steps read the fields that the last one drops.
+  for (const step of [...STEPS, migrateJobs]) step(shop);
   yield* await shop.toRecords();
 }

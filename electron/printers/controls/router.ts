@@ -14,6 +14,7 @@ import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { sleep, within } from '../../platform/deadline.ts';
 import type { ControlOutbox } from '../outbox/control-outbox.ts';
 import { DriverError } from '../drivers/driver.ts';
@@ -253,7 +254,7 @@ export class ControlRouter {
     const { printers, prints, jobs } = this.#ports.shop();
     const print = prints.get(printers.get(id)?.print);
     const job = print?.attempt?.fileName === file ? jobs.get(print.job) : undefined;
-    return (job?.file ?? file ?? '').slice(0, MAX_STATUS_TEXT);
+    return (viewJob(this.#ports.shop(), job)?.file ?? file ?? '').slice(0, MAX_STATUS_TEXT);
   }
 
   /** The job's print that a cancellation is meant for, unless it has to go to the printer directly. */

@@ -4,6 +4,7 @@ import type { Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity, weightOf } from '#shared/domain/files/weight.ts';
 import type { Filament, LiveState, Print } from '#shared/domain/model.ts';
 import { spoolsInTurn } from '#shared/domain/prints/schema.ts';
+import { estimateOf } from '#shared/domain/prints/duration.ts';
 import type { FileDetails } from '#shared/domain/prints/sighting-schema.ts';
 import { MAX_MG, Parts, Seconds } from '#shared/domain/quantities.ts';
 import { extrudedMm, type UsageProfile } from '../../files/usage/profile.ts';
@@ -111,7 +112,7 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
     isGuess: print.attempt === null,
     inTurn: spoolsInTurn(print),
     objects: profile?.objects.length || (plate?.objectCount ?? null),
-    estimateSeconds: print.estimateSeconds ?? shop.jobs.get(print.job)?.estimateSeconds ?? null,
+    estimateSeconds: estimateOf(print, shop.jobs.get(print.job)),
   };
 }
 

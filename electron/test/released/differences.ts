@@ -1,4 +1,5 @@
 /** Every intended difference between what a release had and what today's build makes of it. */
+import { FIGURES } from '#shared/domain/jobs/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import {
   andMore,
@@ -142,6 +143,12 @@ const ROWS = [
   ...['from', 'includes', 'doubt'].map((field) => unchecked(`rows.${field}`)),
 ];
 
+/** They are no longer stored. A job is compared as `viewJob` shows it, so they must have kept their values. */
+const COMPUTED_FIGURES: Difference = {
+  paths: [...FIGURES, 'weightMg', 'material', 'colour', 'spool'],
+  apply: (jobs) => jobs,
+};
+
 const AREA_EDGES = ['FromX', 'ToX', 'FromY', 'ToY'].map((edge) => `clears${edge}Mm`);
 
 const ADJUSTMENTS = ['setupCents', 'discountCents', 'refundedCents'];
@@ -198,6 +205,8 @@ const AFTER_12: Differences = {
     set('span', null),
     set('reportedSpools', []),
     set('chargedByReports', false),
+    // `migrate-jobs.test.ts` checks that it is the job's.
+    derived('estimateSeconds', ({ estimateSeconds }) => estimateSeconds ?? ANY),
     ...['collectedAt', 'booked'].map(unchecked),
   ],
   '/prints': [unchecked('span')],
@@ -232,7 +241,7 @@ const AFTER_12: Differences = {
     ...TERMS.map((field) => set(field, null)),
     set('fixedCharges', { labour: [], feeCents: null }),
   ],
-  jobs: [set('coveredParts', 0), set('coveredBy', [])],
+  jobs: [COMPUTED_FIGURES, unchecked('figures'), set('coveredParts', 0), set('coveredBy', [])],
 };
 
 /** By released format, what the next one has changed. Add to the last one whenever you extend the migration. */

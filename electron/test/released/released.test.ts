@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { SESSION_PATH } from '#shared/contract/access.ts';
+import type { Job, LibraryFile, Part } from '#shared/domain/model.ts';
 import { SHAPES } from '#shared/domain/entities.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { shopKeysDir } from '../../node/data-dir/access.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { RELEASES } from '../../node/upgrade/releases.ts';
 import { decrypt } from '../../platform/aes-gcm.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
@@ -30,6 +32,18 @@ function withArchives(records: Record<string, Fields[]>): Fields {
   const tables = Object.keys(records).map((name) => name.replace('archive.', ''));
   const recordsIn = (table: string) => [...(records[`archive.${table}`] ?? []), ...(records[table] ?? [])];
   return Object.fromEntries(tables.map((table) => [table, inIdOrder(recordsIn(table))]));
+}
+
+/** Adds the figures that jobs no longer store. */
+function withViews(records: Fields): Fields {
+  const {
+    jobs = [],
+    parts = [],
+    files = [],
+  } = records as Partial<{ jobs: Job[]; parts: Part[]; files: LibraryFile[] }>;
+  const byId = <R extends { id: string }>(list: R[]) => new Map(list.map((one) => [one.id, one]));
+  const library = { parts: byId(parts), files: byId(files) };
+  return { ...records, jobs: jobs.map((job) => viewJob(library, job)) };
 }
 
 it('has a data folder and a backup of every release', () => {
@@ -62,7 +76,7 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
 
   it.runIf(stored)('keeps every record, field by field', () => {
     const before = withArchives(stored?.records ?? {});
-    const after = withArchives(shop.records);
+    const after = withViews(withArchives(shop.records));
     const tables = Object.keys({ ...before, ...after });
     const expected = tables.map((table) => [table, expectedOf(fixture, table, before[table] ?? [])]);
     expect(compare(Object.fromEntries(expected), after)).toEqual([]);

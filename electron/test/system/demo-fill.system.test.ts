@@ -5,6 +5,8 @@ import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { sampleShop } from '#shared/sample/shop.ts';
 import { prepareDemoData } from '../../cli/demo/demo-data.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
+import { plateOf } from '#shared/domain/jobs/schema.ts';
 import { seedShop } from '../../cli/demo/demo-fill.ts';
 import { MACHINES } from '../../cli/demo/demo-printers.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../support/http.ts';
@@ -38,10 +40,10 @@ it('uploads the sample files and makes jobs from them', async () => {
   const commands = (await prepareDemoData({ url: served.url })).map(({ command }) => command);
   await seedShop(served.url, commands);
   const { files, jobs } = served.solo.shop;
-  const manual = [...jobs.values()].filter((job) => job.completedAt === null && job.fileId === null);
+  const manual = [...jobs.values()].filter((job) => job.completedAt === null && plateOf(job).fileId === null);
   expect(new Set(manual.map((job) => job.printer))).toEqual(new Set(['X1C-1']));
   expect([files.size, jobs.size]).toEqual([13, 84]);
-  expect(jobs.get('J-0061')).toMatchObject({ estimateSeconds: 3259 });
+  expect(viewJob(served.solo.shop, jobs.get('J-0061'))).toMatchObject({ estimateSeconds: 3259 });
   expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
   const { shop } = served.solo;
   const fits = (id: string) =>

@@ -97,10 +97,7 @@ describe('importing', () => {
     shop.do({ type: 'settings.edit', approvalRequired: true });
     await save('sign_any-colour.gcode', OTHER);
     await pass();
-    expect([...shop.jobs.values()]).toMatchObject([
-      { approval: null },
-      { approval: 'pending', anyColour: true },
-    ]);
+    expect(shop.liveJobs()).toMatchObject([{ approval: null }, { approval: 'pending', anyColour: true }]);
   });
 
   it('replaces the job of a file that is overwritten, across restarts and with two workstations', async () => {
@@ -108,7 +105,7 @@ describe('importing', () => {
     await watch('b');
     for (const contents of [SIGN, OTHER, SIGN]) {
       await save('sign.gcode', contents).then(() => pass());
-      expect([...shop.jobs.values()]).toMatchObject([{ status: 'Queued', fileId: sha256(contents) }]);
+      expect(shop.liveJobs()).toMatchObject([{ status: 'Queued', fileId: sha256(contents) }]);
       const { entries } = world;
       for (const self of ['a', 'b']) start(self);
       await pass();
@@ -132,11 +129,7 @@ describe('importing', () => {
     const exports = [entries, entries, changed].map((one, n) => zipSync(one, { mtime: `2027-01-0${n + 1}` }));
     for (const contents of exports) await save('box.gcode.3mf', contents).then(() => pass());
     const [first, , third] = exports.map((contents) => sha256(Buffer.from(contents)));
-    expect([shop.files.size, ...[...shop.jobs.values()].map(({ fileId }) => fileId)]).toEqual([
-      3,
-      first,
-      third,
-    ]);
+    expect([shop.files.size, ...shop.liveJobs().map(({ fileId }) => fileId)]).toEqual([3, first, third]);
   });
 
   it('queues a file once if its writer stalls in the comments at its end', async () => {
@@ -157,7 +150,7 @@ describe('importing', () => {
     shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
     start();
     await pass();
-    expect([...shop.jobs.values()].map(({ status }) => status)).toEqual(['Cancelled', 'Cancelled']);
+    expect(shop.liveJobs().map(({ status }) => status)).toEqual(['Cancelled', 'Cancelled']);
   });
 
   it.skipIf(isWindows)('ignores temporary and hidden files, links, pipes and folders', async () => {
@@ -218,7 +211,7 @@ describe('a file that is being written', () => {
     expect([jobs().length, [...shop.files.values()][0]?.plates[0]?.mayBeCut]).toEqual([1, true]);
     await appendFile(path('part_PLA.gcode'), 'G1 X3 Z0.6 E100\nM84\n');
     await pass(3, MINUTE_MS);
-    expect([...shop.jobs.values()]).toMatchObject([{ fileId: [...shop.files.keys()][1] }]);
+    expect(shop.liveJobs()).toMatchObject([{ fileId: [...shop.files.keys()][1] }]);
   });
 
   it('waits for a preallocated file whose size and times never change', async () => {
@@ -398,7 +391,7 @@ describe('what needs a person', () => {
     await rename(path('sign.gcode'), path('sign_PETG.gcode')).then(() => pass());
     start();
     await pass();
-    expect([[...shop.jobs.values()].map(({ material }) => material), today()]).toEqual([['PETG'], []]);
+    expect([shop.liveJobs().map(({ material }) => material), today()]).toEqual([['PETG'], []]);
   });
 
   it('shows a share that stays away, and carries on when it returns', async () => {

@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { jobViews } from '#shared/domain/testing/records.ts';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { integrationAddress } from '#shared/contract/lan.ts';
 import { addToken } from '../../http/auth/testing/sessions.ts';
@@ -93,7 +94,7 @@ it.skipIf(!REQUIRED.every((path) => existsSync(`/usr/${path}`)))(
     }, WAIT);
     await press('Tab', 'Tab', 'space');
     await expect
-      .poll(() => [...solo.shop.jobs.values()], WAIT)
+      .poll(() => jobViews(solo.shop), WAIT)
       .toMatchObject([{ file: 'pyramid.gcode', material: 'PLA', nozzleUm: 400, status: 'Queued' }]);
   },
 );

@@ -5,7 +5,7 @@
  */
 import { expect, it, onTestFinished } from 'vitest';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import type { Job, Print, Printer, Spool } from '#shared/domain/model.ts';
+import type { JobView, Print, Printer, Spool } from '#shared/domain/model.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 import { fetchAsOwner } from '../support/owner.ts';
@@ -139,7 +139,9 @@ it('recorded spool weights match the scale after a full day', async () => {
   let refused = 0;
   /** One operator's round: ends running prints and starts queued jobs. */
   const round = async (me: Operator, mine: (printer: Printer) => boolean): Promise<boolean> => {
-    const jobs = new Map<string | null, Job>((await me.list<Job>('jobs')).map((job) => [job.id, job]));
+    const jobs = new Map<string | null, JobView>(
+      (await me.list<JobView>('jobs')).map((job) => [job.id, job]),
+    );
     const spools = await me.list<Spool>('spools');
     const prints = new Map((await me.list<Print>('prints')).map((print) => [print.id, print]));
     for (const printer of (await me.list<Printer>('printers')).filter(mine)) {
@@ -171,7 +173,7 @@ it('recorded spool weights match the scale after a full day', async () => {
   const endPrint = async (
     me: Operator,
     print: Print,
-    job: Job | undefined,
+    job: JobView | undefined,
     spools: readonly Spool[],
   ): Promise<void> => {
     if (job === undefined) throw new Error('a print without its job');
@@ -228,7 +230,7 @@ it('recorded spool weights match the scale after a full day', async () => {
     open = both.some((left) => left);
   }
 
-  const jobs = await ada.list<Job>('jobs');
+  const jobs = await ada.list<JobView>('jobs');
   expect(jobs.filter(({ status }) => status === 'Done')).toHaveLength(JOBS);
   expect([changes, failures]).toEqual([3, 1]);
   const before = await ada.list<Spool>('spools');

@@ -7,6 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fileId, model } from '#shared/domain/testing/files.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 import { createTempDir } from '../support/fixtures.ts';
+import { jobViews } from '#shared/domain/testing/records.ts';
 import { until } from '../support/until.ts';
 import { binaryStlOf, box } from '../../files/models/testing/models.ts';
 import { fixturePath } from '../../files/slicer/testing/files.ts';
@@ -69,7 +70,7 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     expect(plates).toMatchObject([
       { quantity: partCount, slice: { isFull: true, warnings: ['Long bridges'] } },
     ]);
-    expect([...shop.jobs.values()]).toMatchObject([{ parts: 50, partsPerPlate: partCount }]);
+    expect(jobViews(shop)).toMatchObject([{ parts: 50, partsPerPlate: partCount }]);
     await until('the folder is removed', () => !existsSync(directory));
   });
 

@@ -10,7 +10,14 @@ import type { Task } from '#shared/domain/maintenance/schema.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
-import { filamentName, filamentOn, jobName, partName, printName } from '../../store/replica/names.ts';
+import {
+  filamentName,
+  filamentOn,
+  jobName,
+  jobView,
+  partName,
+  printName,
+} from '../../store/replica/names.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '#shared/domain/results.ts';
@@ -415,7 +422,7 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
 
 /** An archived job is not in the replica, but the activity has the name of its file. */
 const newJobOf = (activity: Activity) =>
-  useReplica.getState().tables.jobs.get(idOf(activity, 'jobs'))?.name ??
+  jobView(useReplica.getState().tables.jobs.get(idOf(activity, 'jobs')))?.name ??
   runName(text(after(activity, 'jobs', 'file')));
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */

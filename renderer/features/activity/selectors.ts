@@ -1,5 +1,5 @@
 /** Selectors for the activity screen. */
-import type { Activity, Shop } from '#shared/domain/model.ts';
+import type { Activity, ActivityChange, Shop } from '#shared/domain/model.ts';
 import { isUnchanged } from '#shared/domain/activity/activity.ts';
 import { isCorrection } from '#shared/domain/undo/undo-correction.ts';
 import { isUnchangedSince, isPrintAction } from '#shared/domain/undo/undo-print.ts';
@@ -11,6 +11,7 @@ import {
 } from '#shared/domain/undo/undo.ts';
 import { isStillAsLeft, subjectOf } from '#shared/domain/activity/orders.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
+import { viewRecord } from '#shared/domain/jobs/figures.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
 import { jobName } from '../../store/replica/names.ts';
@@ -137,12 +138,15 @@ export function canUndo(activity: Activity, undone: ReadonlySet<string>): boolea
   return isUndoable(activity) && !undone.has(activity.id);
 }
 
+const readerOf = (shop: Shop) => (table: ActivityChange['table'], id: string) =>
+  viewRecord(shop, table, shop[table].get(id));
+
 /** Whether every record is still as the activity left it. */
 export function isCurrent(activity: Activity, shop: Shop): boolean {
   const { action, changes } = activity;
   const subject = subjectOf(activity, action);
   if (subject !== undefined) return isStillAsLeft(subject, shop[subject.table].get(subject.id));
-  return changes.every((change) => isUnchanged(change, shop[change.table].get(change.id)));
+  return changes.every((change) => isUnchanged(change, readerOf(shop)(change.table, change.id)));
 }
 
 /** Whether to show the Undo button. Only a hint: the state machine decides when the command is applied. */
@@ -164,7 +168,7 @@ export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
     const isEdit = changes.every(({ before }) => before !== null && !('retired' in before));
     return isEdit || isCurrent(activity, shop);
   }
-  if (!changes.every((change) => isUnchangedSince(change, (table, id) => shop[table].get(id)))) return false;
+  if (!changes.every((change) => isUnchangedSince(change, readerOf(shop)))) return false;
   if (action !== 'printer.clear') return true;
   return changes.every(({ id }) => {
     const last = lastPrintOn(shop.prints, id);

@@ -8,6 +8,7 @@ import { planDispatch, shopWait } from '#shared/dispatch/planner.ts';
 import { previewStarts } from '#shared/dispatch/preview.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { TICK_MS } from '../../lib/clock.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
@@ -102,7 +103,7 @@ export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }
 /** A job's plates, weight and print time. They are from the records that the forecast saw, so that no print counts twice. */
 export const useTotals = (job: Job) =>
   useSelection(forecastStore, ({ input: { shop }, plates }) =>
-    totalsOf(shop.jobs.get(job.id) ?? job, shop.prints, plates),
+    totalsOf(viewJob(shop, shop.jobs.get(job.id) ?? job), shop.prints, plates),
   );
 
 /** Selects plain data from the spool changes, starts and next jobs. Null until they have been computed. */

@@ -4,6 +4,7 @@ import { formatDecision, formatWait } from '#shared/dispatch/messages.ts';
 import { ruleOf, type Wait } from '#shared/dispatch/waits.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { usePlan } from './plan-store.ts';
@@ -61,7 +62,7 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
       <strong>
         <TextWithIds>
           {t(isLater ? 'schedule.plate.startsLater' : 'schedule.plate.starts', {
-            file: job.name,
+            file: jobView(job).name,
           })}
         </TextWithIds>
       </strong>{' '}

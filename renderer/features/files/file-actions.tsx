@@ -12,7 +12,7 @@ import {
   TriangleAlert,
 } from 'lucide-react';
 import { useState } from 'react';
-import { plateName } from '#shared/domain/jobs/files.ts';
+import { plateName } from '#shared/domain/jobs/figures.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { partName } from '#shared/domain/parts/name.ts';

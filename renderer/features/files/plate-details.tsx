@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import { formatBlocker, formatFix } from '#shared/contract/blocker-messages.ts';
 import { modelOf } from '#shared/dispatch/missing-plates.ts';
 import { mayBeCut, type PlateFilament } from '#shared/domain/files/schema.ts';
-import { plateName } from '#shared/domain/jobs/files.ts';
+import { plateName } from '#shared/domain/jobs/figures.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { latestRevision, type LibraryPlate } from '#shared/domain/parts/plates.ts';
 import { isSameSetup } from '#shared/domain/parts/suggestions.ts';

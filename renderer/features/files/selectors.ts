@@ -1,7 +1,6 @@
 /** Searches and sorts the parts in the library. A part has the folders and tags of its files. */
 import type { Health } from '#shared/contract/health.ts';
 import { newRecord } from '#shared/domain/fields.ts';
-import { jobFields } from '#shared/domain/jobs/schema.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import { materialsOf } from '#shared/domain/jobs/variants.ts';
 import { ownModelName } from '#shared/domain/machines/models.ts';
@@ -10,6 +9,7 @@ import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import type { Job, LibraryFile, Printer, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { fileIdsIn, isListed, type Part } from '#shared/domain/parts/schema.ts';
+import { jobViewFields } from '#shared/domain/jobs/schema.ts';
 import { countOf } from '#shared/domain/parts/stock.ts';
 import { needsSlicing } from '#shared/domain/preflight/blockers.ts';
 import { compatibilityBlockers } from '#shared/domain/preflight/compatibility.ts';
@@ -113,7 +113,7 @@ export const modelsOf = weakMemo((printers: Shop['printers']) =>
 /** The models that a plate is sliced for. Each has no blockers if one of its printers can print the plate. */
 export function modelsFor(printers: Shop['printers'], { file, plateIndex, filaments }: LibraryPlate) {
   // Preflight judges jobs, so this one asks for nothing but the plate.
-  const job = newRecord(jobFields, {
+  const job = newRecord(jobViewFields, {
     id: '',
     file: file.name,
     fileId: file.id,

@@ -1,9 +1,9 @@
 import { Box } from 'lucide-react';
 import { useState } from 'react';
 import { thumbnailPath } from '#shared/contract/uploads.ts';
-import type { Job, LibraryFile } from '#shared/domain/model.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
-import type { FilePlate } from '#shared/domain/parts/schema.ts';
+import type { FilePlate, PlateRef } from '#shared/domain/parts/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { partOfPlate, useLibrary } from './parts.ts';
 
@@ -63,9 +63,7 @@ export function PartThumbnail({ part }: Readonly<{ part: string | null | undefin
 }
 
 /** The picture for a job. Renders nothing unless its file is in the library. */
-export function JobThumbnail({
-  job: { fileId, plateIndex },
-}: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
+export function JobThumbnail({ job: { fileId, plateIndex } }: Readonly<{ job: PlateRef }>) {
   const file = useReplica(({ tables }) => tables.files.get(fileId));
   return file === undefined ? null : <Thumbnail file={file} plateIndex={plateIndex} />;
 }

@@ -7,6 +7,7 @@ import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { ReportsHeader } from '../reports/reports-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
+import { jobView } from '../../store/replica/names.ts';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -40,7 +41,7 @@ export function PrintsScreen() {
       print.id,
       nameOfPrint(useReplica.getState().tables, print, job),
       print.outside?.file,
-      job?.file,
+      jobView(job)?.file,
       printerName(print.printer),
       print.job,
       job?.customer,

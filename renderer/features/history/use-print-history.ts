@@ -44,6 +44,7 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
   const prints = useTable('prints');
   const jobs = useTable('jobs');
   const parts = useTable('parts');
+  const files = useTable('files');
   const archived = useStore(archives.prints.store);
   const archivedJobs = jobsById(useStore(archives.jobs.store).loaded?.records ?? []);
   const jobOf = ({ job }: Print) => jobs.get(job) ?? archivedJobs.get(job);
@@ -63,7 +64,7 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
 
   return {
     prints: endedPrints(matches, prints.values(), archived.loaded?.records ?? []),
-    nameOf: (print) => nameOfPrint({ jobs, parts }, print, jobOf(print)),
+    nameOf: (print) => nameOfPrint({ jobs, parts, files }, print, jobOf(print)),
     hasMore: archiveOpen
       ? archived.loaded !== null && archived.loaded.next !== null
       : mayHaveArchivedPrints({ jobs, prints }),

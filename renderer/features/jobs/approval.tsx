@@ -3,9 +3,10 @@ import { useEffect, useState } from 'react';
 import { z } from 'zod';
 import { senderName } from '#shared/domain/access/names.ts';
 import { reviewOf } from '#shared/domain/jobs/approval.ts';
-import type { Job } from '#shared/domain/model.ts';
+import type { Job, JobView } from '#shared/domain/model.ts';
 import { Note } from '#shared/domain/text.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { jobView } from '../../store/replica/names.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -24,7 +25,7 @@ export function useSubmitter({ submittedBy }: Job): string | undefined {
 const READING_MS = 1_500;
 
 /** Returns the latest version of the job and its plates that has been on screen long enough to be read. */
-function useReviewed(job: Job) {
+function useReviewed(job: JobView) {
   const part = useReplica(({ tables }) => tables.parts.get(job.part));
   const [reviewed, setReviewed] = useState({ job, part });
   useEffect(() => {
@@ -37,7 +38,7 @@ function useReviewed(job: Job) {
 export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boolean }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
-  const reviewed = useReviewed(job);
+  const reviewed = useReviewed(jobView(job));
   const { id } = job;
   // A sent model is an order. Declining only its job would leave the order open, and asking for its parts.
   const order = useRecord('orders', job.order);

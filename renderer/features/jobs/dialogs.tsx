@@ -3,6 +3,7 @@ import { BY_ID, dialog, NotFoundDialog, recordDialog } from '../../components/de
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { DeclineJob } from './approval.tsx';
 import { EditJob, NewJob } from './forms/job-forms.tsx';
+import { jobView } from '../../store/replica/names.ts';
 import { RejectParts } from './forms/parts-forms.tsx';
 import { CancelJob, FinishPrint } from './forms/print-forms.tsx';
 import { StartPrint } from './forms/start-form.tsx';
@@ -33,6 +34,6 @@ function FinishForm({ id, print: printId }: Readonly<{ id: string; print: string
 }
 
 function RejectForm({ id, finished }: Readonly<{ id: string; finished?: z.output<typeof FinishedJob> }>) {
-  const job = useRecord('jobs', id) ?? (finished && { id, ...finished });
+  const job = jobView(useRecord('jobs', id)) ?? (finished && { id, ...finished });
   return job ? <RejectParts job={job} /> : <NotFoundDialog kind="job" id={id} />;
 }

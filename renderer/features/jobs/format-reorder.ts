@@ -2,10 +2,11 @@
 import type { Job } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { formatPriority } from '../../lib/format-job.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './queue-moves.ts';
 import { shopTimeZone } from '../../store/replica/time-zone.ts';
 
-const nameIn = (queue: readonly Job[], id: string) => queue.find((job) => job.id === id)?.name ?? id;
+const nameIn = (queue: readonly Job[], id: string) => jobView(queue.find((job) => job.id === id))?.name ?? id;
 
 const positionParams = ({ number }: Translator, queue: readonly Job[], id: string) => ({
   job: nameIn(queue, id),

@@ -7,6 +7,7 @@ import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { ApprovalButtons } from './approval.tsx';
 import { FinishJob } from './finish-job.tsx';
@@ -54,7 +55,7 @@ export function JobActions({ job, isOnPage = false }: Readonly<{ job: Job; isOnP
         </Allowed>
       )}
       <Allowed needs="job.repeat">
-        <ActionMenu label={t('jobs.more', { job: job.name })} actions={menu} />
+        <ActionMenu label={t('jobs.more', { job: jobView(job).name })} actions={menu} />
       </Allowed>
     </div>
   );

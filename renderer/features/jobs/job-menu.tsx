@@ -24,6 +24,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { selectAvailableMoves } from './optimistic-queue.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { colourChoice } from './job-colour.tsx';
 import { isOpen } from './selectors.ts';
 import {
@@ -62,7 +63,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
       label: t('jobs.again'),
       icon: <CopyPlus size={ICON_SIZE} />,
       needs: 'job.repeat',
-      run: () => openDialog({ form: 'job.repeat', id, name: job.name, copies: job.copies }),
+      run: () => openDialog({ form: 'job.repeat', id, name: jobView(job).name, copies: job.copies }),
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {

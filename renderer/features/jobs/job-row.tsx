@@ -13,6 +13,7 @@ import { formatPriority } from '../../lib/format-job.ts';
 import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -58,7 +59,7 @@ export function jobColumns(
           <PartThumbnail part={job.part} />
           <div>
             <a href={routeHref('jobs', job.id)}>
-              <FileName file={job.name} />
+              <FileName file={jobView(job).name} />
             </a>
             <Byline job={job} />
           </div>

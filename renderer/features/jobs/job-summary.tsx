@@ -5,6 +5,7 @@ import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
@@ -26,7 +27,7 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   const translator = useTranslator();
   const printer = useRecord('printers', printerId);
   const library = useLibrary();
-  const variant = printer === undefined ? job : variantFor(library, job, printer);
+  const variant = printer === undefined ? jobView(job) : variantFor(library, job, printer);
   const known = spools.flatMap((one): ShownMaterial | [] => {
     if (one.spool) return one;
     const filament = printer && unrecordedIn(printer)[(one.slot ?? 0) - 1];
@@ -38,9 +39,9 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   return (
     <div className="job-facts">
       <JobThumbnail job={print ?? variant} />
-      <p className="file" title={job.name}>
+      <p className="file" title={jobView(job).name}>
         <a href={routeHref('jobs', job.id)}>
-          <FileName file={job.name} />
+          <FileName file={jobView(job).name} />
         </a>
       </p>
       <p className="job-spool">

@@ -9,6 +9,7 @@ import { SelectRow } from '../../components/table-controls.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, type Selection, selectRange, toggleRow, withAll } from '../../lib/selection.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { JobActions } from './job-actions.tsx';
 import { jobColumns, type JobProps } from './job-row.tsx';
@@ -212,7 +213,7 @@ export function JobList({
       rows={jobs}
       columns={columns}
       getKey={idOf}
-      rowLabel={({ name }) => t('jobs.row', { job: name })}
+      rowLabel={(job) => t('jobs.row', { job: jobView(job).name })}
       rowHeight={ROW_HEIGHT}
       rowComponent={placeCell && SortableRow}
       stackAt={68}

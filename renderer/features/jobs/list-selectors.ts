@@ -3,6 +3,7 @@ import type { Forecast } from '#shared/dispatch/forecast.ts';
 import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 import { totalsOf } from './totals.ts';
@@ -91,7 +92,7 @@ export function matchingJobs(
 }
 
 /** The good parts that a job is to give. */
-export const partsOf = ({ parts, copies, partsPerPlate }: Job): number => parts ?? copies * partsPerPlate;
+export const partsOf = (job: Job): number => job.parts ?? job.copies * jobView(job).partsPerPlate;
 
 function sortValue(job: Job, column: JobColumn, context: ListContext): number | string | null {
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
@@ -100,15 +101,15 @@ function sortValue(job: Job, column: JobColumn, context: ListContext): number | 
     case 'place':
       return 0;
     case 'name':
-      return job.name;
+      return jobView(job).name;
     case 'customer':
       return job.customer || null;
     case 'parts':
       return partsOf(job);
     case 'filament':
-      return `${materialsOf(job, context).join()} ${job.colour ?? ''}`;
+      return `${materialsOf(job, context).join()} ${jobView(job).colour ?? ''}`;
     case 'time':
-      return totalsOf(job, context.prints, context.forecast?.plates)?.ms ?? null;
+      return totalsOf(jobView(job), context.prints, context.forecast?.plates)?.ms ?? null;
     case 'finish':
       return job.completedAt ?? outlook?.finishAt ?? null;
     case 'due':

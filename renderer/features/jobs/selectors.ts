@@ -11,6 +11,7 @@ import {
 } from '#shared/domain/jobs/search.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { addTo } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';
@@ -75,7 +76,7 @@ export function filterJobs(
     const passes =
       (filter === 'All' || job.status === filter) &&
       isCompletedWithin(job, dateRange) &&
-      matchesTerms(job, terms, related);
+      matchesTerms(jobView(job), terms, related);
     if (!passes || seen.has(job.id)) return false;
     seen.add(job.id);
     return true;

@@ -1,7 +1,7 @@
 /** What a job takes in all. Each printer has its own plate, so this is not the job's figures times its copies. */
 import type { Forecast } from '#shared/dispatch/forecast.ts';
 import { waitingCopies, waitingParts } from '#shared/domain/jobs/schema.ts';
-import type { Job, Shop } from '#shared/domain/model.ts';
+import type { JobView, Shop } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -16,7 +16,7 @@ const printsByJob = weakMemo((prints: Shop['prints']) =>
  * Adds up the job's prints, those that are planned, and its own plate for the rest. `ms` is null without a print time.
  * @returns null if the job used other plates, and its prints are archived
  */
-export function totalsOf(job: Job, prints: Shop['prints'], plan: Forecast['plates'] | undefined) {
+export function totalsOf(job: JobView, prints: Shop['prints'], plan: Forecast['plates'] | undefined) {
   const { parts, partsPerPlate, estimateSeconds } = job;
   const printed = printsByJob(prints).get(job.id) ?? [];
   const archived = Math.max(0, job.done + job.running - printed.length);

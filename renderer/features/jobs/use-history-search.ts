@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { matchesTerms, normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { createHistorySearch, type HistorySource } from './history-search-store.ts';
 import type { HistoryQuery } from '../../store/archive/archive-reader.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -23,7 +24,7 @@ export function useArchiveSearch<Q, R extends Readonly<{ id: string }>>(
 
 export function jobMatches(job: Job, { text }: HistoryQuery): boolean {
   const { tables } = useReplica.getState();
-  return matchesTerms(job, splitTerms(normaliseQuery(text)), {
+  return matchesTerms(jobView(job), splitTerms(normaliseQuery(text)), {
     ...tables,
     printerName: printerNames(tables.printers),
   });

@@ -1,5 +1,6 @@
 import type { Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { jobView } from '../../store/replica/names.ts';
 
 type PrintTables = Pick<Shop, 'printers' | 'prints' | 'jobs'>;
 
@@ -10,7 +11,8 @@ export function formatPrintChanges(
   after: PrintTables,
 ): readonly string[] {
   if (before.printers === after.printers) return [];
-  const fileOf = ({ prints, jobs }: PrintTables, print: string) => jobs.get(prints.get(print)?.job)?.name;
+  const fileOf = ({ prints, jobs }: PrintTables, print: string) =>
+    jobView(jobs.get(prints.get(print)?.job))?.name;
   return [...after.printers.values()].flatMap(({ id: printer, print }) => {
     const previous = before.printers.get(printer)?.print ?? null;
     if (print === previous) return [];

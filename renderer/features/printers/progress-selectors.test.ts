@@ -23,7 +23,7 @@ it('prefers the progress that the printer reports, with or without a time estima
   const material = print.materials[0]!;
   expect(estimateUsedMg(material, print, job, 45 * MINUTE_MS, 0.1)).toBe(12_000);
   expect(estimateUsedMg(material, print, job, 45 * MINUTE_MS, 0)).toBe(0);
-  expect(estimateUsedMg(material, print, { estimateSeconds: null }, 0, 0.5)).toBe(60_000);
+  expect(estimateUsedMg(material, print, { figures: {} }, 0, 0.5)).toBe(60_000);
 });
 
 it('excludes usage already charged to an earlier spool', () => {

@@ -3,11 +3,12 @@ import { ejectingSince, timeLeftMs } from '#shared/domain/ejection/duration.ts';
 import type { Job, Print, PrintMaterial, Shop } from '#shared/domain/model.ts';
 import { expectedUsageMg, countedMg } from '#shared/domain/prints/usage.ts';
 import { estimatedProgress } from '#shared/domain/prints/weighing.ts';
+import { estimateOf } from '#shared/domain/prints/duration.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { type LivePrinter, runStatusOf } from '../../store/live/live-state.ts';
 
-type Running = Pick<Print, 'startedAt' | 'estimateSeconds'>;
-type Estimated = Pick<Job, 'estimateSeconds'>;
+type Running = Pick<Print, 'startedAt' | 'estimateSeconds' | 'fileId' | 'plateIndex' | 'outside'>;
+type Estimated = Pick<Job, 'figures'>;
 
 /** 0.1 g, the resolution of a typical scale. */
 const ROUNDING_MG = 100;
@@ -24,7 +25,7 @@ export function estimateUsedMg(
   now: number,
   reported: number | null = null,
 ): number {
-  const estimateSeconds = print.estimateSeconds ?? job.estimateSeconds;
+  const estimateSeconds = estimateOf(print, job);
   const measuredMg = countedMg(material);
   const part =
     reported ?? (estimateSeconds === null ? null : estimatedProgress(now, print.startedAt, estimateSeconds));
@@ -45,7 +46,7 @@ export function reportedFraction(live: LivePrinter): number | null {
 
 /** Returns the expected end time, or null without an estimate. */
 export function doneAt(print: Running, job: Estimated): number | null {
-  const estimateSeconds = print.estimateSeconds ?? job.estimateSeconds;
+  const estimateSeconds = estimateOf(print, job);
   return estimateSeconds === null ? null : print.startedAt + estimateSeconds * 1_000;
 }
 

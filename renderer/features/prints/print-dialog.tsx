@@ -13,6 +13,7 @@ import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
+import { jobView } from '../../store/replica/names.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -163,18 +164,20 @@ function JobField({ print }: PrintProps) {
   const jobs = useTable('jobs');
   const chosen = useWatch<Values>({ name: 'job' });
   const key = nameKey(partName(useTitle(print)));
-  const matches = (job: Job) => Number(nameKey(partName(job.name)) === key);
+  const matches = (job: Job) => Number(nameKey(partName(jobView(job).name)) === key);
   const options = [...jobs.values()]
     .filter((job) => holdsStock(job) || job.id === print.job || job.id === chosen)
     .sort((a, b) => matches(b) - matches(a) || inQueueOrder(a, b));
   return (
     <SelectField name="job" label={t('usage.fields.job')}>
       <option value="">{t('usage.fields.noJob')}</option>
-      {options.map(({ id, name, customer }) => (
-        <option key={id} value={id}>
-          {joinFacts(name, customer)}
-        </option>
-      ))}
+      {options
+        .map((job) => jobView(job))
+        .map(({ id, name, customer }) => (
+          <option key={id} value={id}>
+            {joinFacts(name, customer)}
+          </option>
+        ))}
     </SelectField>
   );
 }

@@ -2,6 +2,7 @@ import type { Job, Shop } from '#shared/domain/model.ts';
 import { centsPerKgFor, rateFor } from '#shared/domain/prints/first-prices.ts';
 import { meanCentsPerKg, spoolsFor } from '#shared/domain/prints/job-cost.ts';
 import { ratesOf } from '#shared/domain/prints/prices.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { Rates } from '#shared/domain/prints/usage-schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -41,7 +42,7 @@ export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly 
     /** A material that no spool on record could give a price to. */
     unstocked: needed.find((entry) => spoolsFor(shop, entry).length === 0),
     /** A job without a print time. */
-    untimed: open.find(({ id, estimateSeconds }) => estimateSeconds === null && ids.includes(id))?.id,
+    untimed: open.find((job) => ids.includes(job.id) && viewJob(shop, job).estimateSeconds === null)?.id,
     /** A print whose spool, amount or time is not known. */
     unmeasured: ended.find(
       ({ usage, duration }) =>

@@ -223,9 +223,10 @@ const contains = (ids: ReadonlySet<string>, candidate: string | null) =>
 
 /** Whether any real record refers to a sample. */
 function isInUse({ jobs, spools, prints }: Tables): boolean {
-  for (const { id: recordId, printer, spool, completedAt } of jobs.values()) {
+  for (const { id: recordId, printer, materials, completedAt } of jobs.values()) {
     if (completedAt !== null || jobIdSet.has(recordId)) continue;
-    if (contains(printerIdSet, printer) || contains(spoolIdSet, spool)) return true;
+    if (contains(printerIdSet, printer) || materials.some(({ spool }) => contains(spoolIdSet, spool)))
+      return true;
   }
   for (const { id: recordId, filament, printer, retired } of spools.values()) {
     if (retired || spoolIdSet.has(recordId)) continue;

@@ -7,6 +7,7 @@ import { shutdownOf } from '#shared/domain/machines/power.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { isHeld } from '#shared/domain/preflight/automatic.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
@@ -42,7 +43,7 @@ export function directStart(
   if (!plan?.canStart) return null;
   const { command, warnings, loads, mapping } = plan.shown;
   const needsReview = warnings.length > 0 || loads > 0 || mapping.some(({ byHand }) => byHand);
-  return command.type === 'job.start' && !needsReview ? { name: job.name, command } : null;
+  return command.type === 'job.start' && !needsReview ? { name: viewJob(shop, job).name, command } : null;
 }
 
 export function useDirectStart(printer: string, job: string | null | undefined): Start | null {
@@ -51,12 +52,12 @@ export function useDirectStart(printer: string, job: string | null | undefined):
 }
 
 /** The start that dispatch would make. A printer that is switched off is left to dispatch, which wakes it first. */
-export function plannedStart({ jobs }: Shop, printer: Printer, preview: Preview | undefined): Start | null {
-  const job = jobs.get(preview?.job);
+export function plannedStart(shop: Shop, printer: Printer, preview: Preview | undefined): Start | null {
+  const job = shop.jobs.get(preview?.job);
   if (!preview || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
   const { decision, instead } = preview;
   return {
-    name: job.name,
+    name: viewJob(shop, job).name,
     instead,
     command: { type: 'job.start', id: job.id, printer: printer.id, decision },
   };

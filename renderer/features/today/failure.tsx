@@ -15,6 +15,7 @@ import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fi
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
+import { jobView } from '../../store/replica/names.ts';
 import { useClients } from '../../store/clients.ts';
 import { controlTargetOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
@@ -216,7 +217,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
       {(!releases || mayBeWhole(print)) && <ReasonFields reasons={reasons} isHeld={wasHeld} />}
       {stage === 'byHand' && <UsageFields print={print} defaults={estimates} hint={usage.hint(print)} />}
       {canRetry && <RetryField />}
-      {job?.completedAt === null && <EndsJob name={job.name} otherPrints={otherPrints} />}
+      {job?.completedAt === null && <EndsJob name={jobView(job).name} otherPrints={otherPrints} />}
       {plate && <CheckboxField name="cleared" label={t('printers.actions.clear')} />}
       <div className="task-done">
         <InlineNotice scope={scope} />

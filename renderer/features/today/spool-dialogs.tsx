@@ -17,6 +17,7 @@ import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fi
 import { grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
+import { jobView } from '../../store/replica/names.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useClients } from '../../store/clients.ts';
 import { controlTargetOf, type LivePrinter, livePrinter } from '../../store/live/live-state.ts';
@@ -81,7 +82,7 @@ function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
   const waits = useWaitsForSpool(printer);
   const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
     const reports = Boolean(connection?.machine.trays.length) || (status && emptyToolsOf(status).length > 0);
-    return status?.state === 'idle' && !reports ? jobs.get(change?.job)?.name : undefined;
+    return status?.state === 'idle' && !reports ? jobView(jobs.get(change?.job))?.name : undefined;
   });
   return (loaded) =>
     change && name && waits && !isDelayed && isWholeChange(change.loads, loaded)

@@ -5,13 +5,21 @@ import { productName } from '#shared/contract/refusal-messages.ts';
 import { modelName } from '#shared/domain/machines/models.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { type Replica, useReplica } from './replica-store.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
-import type { Filament, Shop } from '#shared/domain/model.ts';
+import type { Filament, Job, JobView, Shop } from '#shared/domain/model.ts';
 import { isolateRtl } from '#shared/i18n/bidi.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
-export const jobName = (id: string): string => useReplica.getState().tables.jobs.get(id)?.name ?? id;
+/** A live or archived job with its name and figures. When those change, the replica replaces the job. */
+export function jobView(job: Job): JobView;
+export function jobView(job: Job | undefined): JobView | undefined;
+export function jobView(job: Job | undefined): JobView | undefined {
+  return viewJob(useReplica.getState().tables, job);
+}
+
+export const jobName = (id: string): string => jobView(useReplica.getState().tables.jobs.get(id))?.name ?? id;
 
 export const partName = (id: string): string => useReplica.getState().tables.parts.get(id)?.name ?? id;
 

@@ -1,6 +1,6 @@
 /** Builders for records and health, so that tests specify only the relevant fields. */
 import type { Health, Member } from '#shared/contract/health.ts';
-import type { Filament, Job, Print, Printer, Spool } from '#shared/domain/model.ts';
+import type { Filament, JobView, Print, Printer, Spool } from '#shared/domain/model.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 
 export function aPrinter(fields: Partial<Printer> = {}): Printer {
@@ -26,7 +26,7 @@ export function aSpool(fields: Partial<Spool> = {}): Spool {
   });
 }
 
-export function aJob(fields: Partial<Job> = {}): Job {
+export function aJob(fields: Partial<JobView> = {}): JobView {
   return makeRecord('jobs', {
     id: 'J-0001',
     printer: 'MK4S-1',

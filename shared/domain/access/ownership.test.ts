@@ -30,7 +30,7 @@ describe('the same contents from several people', () => {
     send(KIM, 'tag', 'kim.gcode', 'again');
     expect([...shop.files.keys()]).toEqual([TAG]);
     expect(partsNow()).toEqual(['sam U-0003', 'kim U-0005', 'shop null']);
-    expect([...shop.jobs.values()].map((job) => `${job.name} ${job.file} ${job.part}`)).toEqual([
+    expect(shop.liveJobs().map((job) => `${job.name} ${job.file} ${job.part}`)).toEqual([
       'sam sam.gcode PT-0001',
       'kim kim.gcode PT-0002',
       'shop shop.gcode PT-0003',
@@ -133,7 +133,7 @@ describe('a submitter', () => {
     });
     shop.do({ type: 'part.setPlate', id: 'PT-0002', ...replace });
     shop.as(OPERATOR).do(order('O', [{ fileId: fileId('bracket'), quantity: 50 }]));
-    expect([...shop.jobs.values()]).toMatchObject([{ part: 'PT-0001', fileId: fileId('bracket') }]);
+    expect(shop.liveJobs()).toMatchObject([{ part: 'PT-0001', fileId: fileId('bracket') }]);
   });
 
   it.each(['woocommerce:78', 'taken'])('cannot give an order the external id %s', (externalId) => {

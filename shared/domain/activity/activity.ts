@@ -1,7 +1,7 @@
 /** Computes the before and after values that the activity log records for display and undo. */
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { type EntityTable, fieldsOf, isEntityTable } from '../entities.ts';
+import { type EntityTable, isEntityTable, viewFieldsOf } from '../entities.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Id } from '../text.ts';
 import { PRINTER_ACTIONS, type PrinterAction } from '../printers/connection-schema.ts';
@@ -10,10 +10,13 @@ export type LoggedTable = EntityTable;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Whether a field follows from other records. Logging it would report the same change twice. */
-const isDerived = (table: LoggedTable, name: string) => fieldsOf(table)[name]?.derived === true;
+const isDerived = (table: LoggedTable, name: string) => viewFieldsOf(table)[name]?.derived === true;
+
+/** Adds what is computed to a record. The log has what people saw. */
+export type View = (table: LoggedTable, record: object) => object;
 
 /** Returns the changes made by the current command. */
-export function collectChanges(draft: Draft): readonly ActivityChange[] {
+export function collectChanges(draft: Draft, view: View): readonly ActivityChange[] {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
     if (!isEntityTable(table)) continue;
@@ -22,8 +25,9 @@ export function collectChanges(draft: Draft): readonly ActivityChange[] {
     if (table === 'files' && after === undefined && before !== undefined)
       changes.push({ after: null, before: withoutDerived(table, before), id, table });
     if (after === undefined) continue;
-    if (before === undefined) changes.push({ after: withoutDerived(table, after), before: null, id, table });
-    else changes.push(...diffRecord(table, id, before, after));
+    if (before === undefined)
+      changes.push({ after: withoutDerived(table, view(table, after)), before: null, id, table });
+    else changes.push(...diffRecord(table, id, view(table, before), view(table, after)));
   }
   return changes;
 }

@@ -1,5 +1,5 @@
 /** Writes a command's entry in the activity log. */
-import { collectChanges } from './activity.ts';
+import { collectChanges, type View } from './activity.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Meta } from '../results.ts';
 import type { InternalCommand, SingleCommand } from '../commands.ts';
@@ -11,10 +11,11 @@ export function logActivity(
   draft: Draft,
   command: SingleCommand | InternalCommand,
   { at, actor }: Meta,
+  view: View,
 ): void {
   const { event } = draft;
   if (event === 'unlogged') return;
-  const changes = [...collectChanges(draft)];
+  const changes = [...collectChanges(draft, view)];
   // An empty change makes the event appear in the printer's history.
   if (event !== null && !changes.some(({ table }) => table === 'printers'))
     changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });

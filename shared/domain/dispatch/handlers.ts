@@ -8,6 +8,7 @@ import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
 import { editConfirmation, editConnection, isConnected, STALE_REPORT } from '../machines/connected.ts';
 import { doubtIdentity } from '../printers/lookalikes.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { startJob } from '../prints/start.ts';
 import { Id, inIdOrder } from '../text.ts';
 import { jobBlock, printerBlock } from '../preflight/automatic.ts';
@@ -45,7 +46,7 @@ export const dispatchJob = command(
       confirmation: confirmation && { ...confirmation, usedBy: print },
       consent,
     });
-    draft.event = { action: 'job.dispatch', printer: printer.id, note: job.name };
+    draft.event = { action: 'job.dispatch', printer: printer.id, note: viewIn(draft, job).name };
     return result;
   },
 );

@@ -37,7 +37,7 @@ function save(
   });
 }
 
-const openJobs = () => [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
+const openJobs = () => shop.liveJobs().filter(({ completedAt }) => completedAt === null);
 const queue = () => openJobs().map((job) => job.file + (job.held ? ' (held)' : ''));
 /** Not counting the one in `CONNECTED_SETUP`. */
 const partCount = () => [...shop.parts.values()].filter(({ mergedInto }) => mergedInto === null).length - 1;
@@ -60,10 +60,10 @@ describe('an unchanged plate', () => {
   ])('makes no job and no part while its job %s', (_, proceed) => {
     save('v1', 'AB');
     proceed();
-    const before = [...shop.jobs.values()];
+    const before = shop.liveJobs();
     save('v2', 'AB');
     save('v3', 'AB');
-    expect([[...shop.jobs.values()], partCount()]).toEqual([before, 2]);
+    expect([shop.liveJobs(), partCount()]).toEqual([before, 2]);
   });
 
   it('is queued under another name only once its job is over', () => {

@@ -10,7 +10,7 @@ import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import { askForApproval } from '../jobs/approval.ts';
-import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts';
+import { holdFields, isOwned, type Job, plateOf, waitingCopies } from '../jobs/schema.ts';
 import { variantsOf } from '../jobs/variants.ts';
 import { putPlate, replacePlate } from '../parts/handlers.ts';
 import { entryOf, latestRevision, type LibraryPlate, libraryOf, partOf, withFile } from '../parts/plates.ts';
@@ -59,7 +59,7 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const plates = findAll(file.plates.map(({ index }) => ({ fileId: file.id, plateIndex: index })));
   const earlier = findAll(draft.get('seenFiles', key)?.plates ?? []);
   const shopJobs = [...draft.openJobs()].filter(({ part }) => !draft.get('parts', part)?.submittedBy);
-  const known = [...earlier, ...findAll(shopJobs.sort(inIdOrder))];
+  const known = [...earlier, ...findAll(shopJobs.sort(inIdOrder).map(plateOf))];
   // A plate that has only been renumbered is not corrected by the one that has its number now.
   const missing = earlier.filter((old) => !plates.some((plate) => isUnchanged(old, plate)));
   const work: number[] = [];

@@ -118,7 +118,10 @@ export class Allocation {
 
   /** @param plate the one that the copy would use. A lighter one than the job's own needs less. */
   coversNextCopy(job: Job, plate: Pick<Job, 'materials'> = job): boolean {
-    const share = plate === job ? 1 : Math.min(1, sumBy(plate.materials, 'weightMg') / job.weightMg);
+    const share =
+      plate.materials === job.materials
+        ? 1
+        : Math.min(1, sumBy(plate.materials, 'weightMg') / sumBy(job.materials, 'weightMg'));
     return this.#claimsOf(job).every(
       ({ perCopyMg, coveredMg }) => coveredMg >= Math.floor(share * perCopyMg),
     );

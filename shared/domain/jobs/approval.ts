@@ -5,11 +5,12 @@ import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, isResult, notFound, refuse } from '../handler.ts';
 import { FilePlate, isSamePlate, MAX_PART_PLATES, type Part } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
+import { viewIn } from './figures.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, Note } from '../text.ts';
 import { closeJob, setApproval } from './handlers.ts';
-import { awaitsApproval, type Job, JobMaterial } from './schema.ts';
+import { awaitsApproval, type Job, JobMaterial, type JobView } from './schema.ts';
 
 /** The fields that decide what is printed, where and how often. */
 const ReviewedJob = z.object({
@@ -25,7 +26,7 @@ const ReviewedJob = z.object({
 });
 
 /** What an approver sends as `reviewed`. */
-export function reviewOf(job: Job, part: Part | undefined) {
+export function reviewOf(job: JobView, part: Part | undefined) {
   const otherPlates = part?.plates.filter((plate) => !plate.replacedBy && !isSamePlate(plate, job));
   return ReviewedJob.safeParse({ ...job, otherPlates }).data;
 }
@@ -47,7 +48,10 @@ export const approveJob = command(
   (draft, { id, reviewed }) => {
     const job = pendingJob(draft, id);
     if (isResult(job)) return job;
-    if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part))))
+    if (
+      reviewed !== undefined &&
+      !isSameValue(reviewed, reviewOf(viewIn(draft, job), draft.get('parts', job.part)))
+    )
       return refuse({ code: 'changedSince', params: { kind: 'job', id } });
     if (job.part !== null) edit(draft, 'parts', job.part, { unreviewed: false });
     return setApproval(draft, job, 'approved');

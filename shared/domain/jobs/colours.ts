@@ -9,7 +9,7 @@ import type { PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
-import { isOwned, type Job, type JobMaterial } from './schema.ts';
+import { isOwned, type Job, type JobMaterial, type JobView, plateOf } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
 
 type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
@@ -40,7 +40,7 @@ export function resolveColours(
   draft: Draft,
   next: PlateRef & MaterialFields,
   request: Request,
-  job?: Job,
+  job?: JobView,
 ): ColourFields {
   const stated = fileColours(draft, next);
   const current = job?.fileId === next.fileId && job.plateIndex === next.plateIndex ? job : undefined;
@@ -113,11 +113,11 @@ const copiesOf = (draft: Draft, job: Id) =>
   );
 
 /** Applies the shop's setting to the colours that come from the job's file. A job with a copy, an order or a minimum stock keeps its colours. */
-export function followShop(draft: Draft, job: Job): Job {
+export function followShop<J extends Job>(draft: Draft, job: J): J {
   const { anyColour } = draft.settings;
   if (job.ownColourRule || job.anyColour === anyColour || isOwned(job)) return job;
   if (copiesOf(draft, job.id).length > 0) return job;
-  const stated = fileColours(draft, job);
+  const stated = fileColours(draft, plateOf(job));
   const materials = job.materials.map((entry) =>
     entry.spool === null && entry.colour === stated.get(entry.tool)
       ? { ...entry, colourRequired: !anyColour }
@@ -132,12 +132,12 @@ export function followShop(draft: Draft, job: Job): Job {
  * @param job as it was before the start
  * @param contentOf what one of the variant's tools prints from
  */
-export function keepColours(
-  job: Job,
+export function keepColours<J extends Job>(
+  job: J,
   variant: Variant,
   print: Id,
   contentOf: (tool: number) => Content | null,
-): Job {
+): J {
   const isFirst = job.runningParts + job.goodParts === 0 && !isOwned(job);
   const jobTools = jobToolsOf(variant);
   const askedColours = [...job.askedColours];
@@ -155,7 +155,7 @@ export function keepColours(
 }
 
 /** Gives the job back the colours that it asked for, unless a copy in the kept colour exists or is printing. */
-export function releaseColours(draft: Draft, job: Job): Job {
+export function releaseColours<J extends Job>(draft: Draft, job: J): J {
   if (job.askedColours.length === 0) return followShop(draft, job);
   const copies = copiesOf(draft, job.id);
   const kept = job.askedColours.filter(({ print }) => copies.some(({ id }) => byId(id, print) >= 0));
@@ -165,7 +165,7 @@ export function releaseColours(draft: Draft, job: Job): Job {
 }
 
 /** For an undo: the `restored` job keeps the colours of the `current` one for as long as another copy has them. */
-export function restoreColours(draft: Draft, restored: Job, current: Job): Job {
+export function restoreColours(draft: Draft, restored: JobView, current: Job): JobView {
   if (restored.askedColours.length >= current.askedColours.length) return releaseColours(draft, restored);
   const { askedColours } = current;
   const materials = restored.materials.map((entry) => {

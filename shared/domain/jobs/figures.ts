@@ -1,6 +1,99 @@
-/** A job's name and plate figures. Read them only through `viewJob`. */
-import type { Library } from '../parts/plates.ts';
-import type { Job, JobView } from './schema.ts';
+/** Computes a job's name and figures from its part and its plate. The job stores only what differs from them. */
+import { sumBy } from '../../lib/arrays.ts';
+import { fileAsSentBy } from '../access/sent-file.ts';
+import type { LibraryFile } from '../files/schema.ts';
+import { entryOf, findPart, findPlate, type Library, libraryOf } from '../parts/plates.ts';
+import type { Part, PlateRef } from '../parts/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { FIGURES, type Figures, type Job, type JobMaterial, type JobView, plateOf } from './schema.ts';
 
-/** The job with its name, its plate's figures and the summary of its materials. */
-export const viewJob = (_library: Library, job: Job): JobView => job;
+/** The file's name, with the plate number if it has several: `box.gcode.3mf #2`. */
+export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): string =>
+  plates.length > 1 ? `${name} #${plateIndex}` : name;
+
+/** The total weight of the materials, and what the first one is. */
+export function summariseMaterials(materials: readonly JobMaterial[]) {
+  const { material = null, colour = null, spool = null } = materials[0] ?? {};
+  return { weightMg: sumBy(materials, 'weightMg'), material, colour, spool };
+}
+
+/** What the library says of a plate. */
+function libraryFigures(part: Part | undefined, file: LibraryFile | undefined, ref: PlateRef) {
+  const plate = file && findPlate(file, ref.plateIndex);
+  return {
+    file: file ? plateName(fileAsSentBy(file, part?.submittedBy ?? null), ref.plateIndex ?? 1) : '',
+    fileId: null,
+    plateIndex: null,
+    printerModel: file?.printerModel ?? null,
+    nozzleUm: file?.nozzleUm ?? null,
+    estimateSeconds: plate?.estimateSeconds ?? null,
+    partsPerPlate: entryOf(part, ref)?.quantity ?? 1,
+    widthMm: null,
+    depthMm: null,
+    heightMm: null,
+  };
+}
+
+type Viewed = Readonly<{ part: Part | undefined; file: LibraryFile | undefined; view: JobView }>;
+
+/** Records are immutable, so a view lasts as long as its job, part and file. */
+const views = new WeakMap<Job, Viewed>();
+
+/**
+ * The job with its name, its plate's figures and the summary of its materials. The result keeps its identity while its
+ * values stay the same.
+ */
+export function viewJob(library: Library, job: Job): JobView;
+export function viewJob(library: Library, job: Job | undefined): JobView | undefined;
+export function viewJob(library: Library, job: Job | undefined): JobView | undefined {
+  if (job === undefined) return undefined;
+  const part = findPart(library, job.part);
+  const file = library.files.get(job.figures.fileId);
+  const last = views.get(job);
+  if (last !== undefined && last.part === part && last.file === file) return last.view;
+  const figures = { ...libraryFigures(part, file, plateOf(job)), ...job.figures };
+  const added = {
+    ...figures,
+    name: part?.name ?? figures.name ?? figures.file,
+    ...summariseMaterials(job.materials),
+  };
+  const known = last?.view ?? (job as JobView);
+  const isSame = Object.entries(added).every(([name, value]) => known[name as keyof JobView] === value);
+  const view = isSame ? known : { ...job, ...added };
+  views.set(job, { part, file, view });
+  return view;
+}
+
+/** Like `viewJob`, in a draft. */
+export function viewIn(draft: Draft, job: Job): JobView;
+export function viewIn(draft: Draft, job: Job | undefined): JobView | undefined;
+export function viewIn(draft: Draft, job: Job | undefined): JobView | undefined {
+  return viewJob(libraryOf(draft), job);
+}
+
+/**
+ * Makes a job store the figures that `view` shows. An open job keeps those that its plate does not give, and an ended one
+ * keeps all, so that it outlives its file.
+ */
+export function withFigures(library: Library, view: JobView): JobView {
+  const part = findPart(library, view.part);
+  const computed: Figures = {
+    ...libraryFigures(part, library.files.get(view.fileId), view),
+    name: part ? view.name : view.file,
+    // A quantity is stored only on the plate.
+    ...(entryOf(part, view) && { partsPerPlate: view.partsPerPlate }),
+  };
+  const isFixed = view.completedAt !== null && (view.part ?? view.fileId) !== null;
+  const figures = figuresIn(view, (name) => isFixed || view[name] !== computed[name]);
+  return viewJob(library, { ...view, figures });
+}
+
+/** The view's figures, as a job stores them. */
+export const figuresIn = (
+  view: Figures,
+  isKept: (name: keyof Figures) => boolean = () => true,
+): Job['figures'] => Object.fromEntries(FIGURES.filter(isKept).map((name) => [name, view[name]]));
+
+/** A record of any table, as reads, exports and the activity log have it. */
+export const viewRecord = <R extends object | undefined>(library: Library, table: string, record: R): R =>
+  table === 'jobs' ? (viewJob(library, record as Job | undefined) as R) : record;

@@ -1,12 +1,7 @@
-/**
- * Fills in a job from one plate of its part. The values are copied, so a finished job keeps them after the file is
- * deleted.
- */
+/** Chooses the plate of a job's part that its materials are for. */
 import type { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
-import { fileAsSentBy } from '../access/sent-file.ts';
-import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
@@ -31,12 +26,13 @@ import {
 import { isSamePlate, type Part, type PlateRef, refOf } from '../parts/schema.ts';
 import { MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
+import { plateName, viewIn, withFigures } from './figures.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { fileColours } from './colours.ts';
 import { type MaterialsInput, withMaterials } from './materials.ts';
 import { expectedParts, requiredCopies } from './parts.ts';
-import { isOwned, type Job, type JobMaterial } from './schema.ts';
+import { isOwned, type JobMaterial, type JobView } from './schema.ts';
 import {
   isComplete,
   jobToolsOf,
@@ -56,10 +52,6 @@ export function parsePlateRef(text: string) {
   const [, fileId, plate] = /^([0-9a-f]{64}):([1-9]\d{0,5})$/.exec(text) ?? [];
   return fileId === undefined ? undefined : { fileId, plateIndex: Number(plate) };
 }
-
-/** The file's name, with the plate number if it has several: `box.gcode.3mf #2`. */
-export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): string =>
-  plates.length > 1 ? `${name} #${plateIndex}` : name;
 
 /** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
 export function jobFromPlate(
@@ -98,13 +90,13 @@ function missingFrom(
 }
 
 /** The job fields of a create or edit command. */
-type Body = Partial<Omit<Job, 'materials'>> & Readonly<{ materials?: z.output<typeof MaterialsInput> }>;
+type Body = Partial<Omit<JobView, 'materials'>> & Readonly<{ materials?: z.output<typeof MaterialsInput> }>;
 
 /**
  * Completes a command with what its plate says. Fields in the command win, except for the plate's quantity.
  * @param job the job being edited, if any. It is filled in again only if its plate changes, and never gets another part.
  */
-export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusal {
+export function resolveFiles(draft: Draft, body: Body, job?: JobView): Body | Refusal {
   const own = getPart(draft, job?.part);
   const { fileId = job?.fileId ?? null } = body;
   const plateIndex = body.plateIndex ?? (fileId === job?.fileId ? job.plateIndex : null);
@@ -142,7 +134,7 @@ function checkQuantity(draft: Draft, part: Part, plate: LibraryPlate, quantity?:
   return null;
 }
 
-function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: Job): Body | Refusal {
+function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: JobView): Body | Refusal {
   const filled = { ...jobFromPlate(plate), ...omitUndefined(body) };
   if (body.materials !== undefined) {
     const withTools = body.materials.map((entry, n) => ({
@@ -174,7 +166,7 @@ function completeMaterials(
   draft: Draft,
   { filaments }: LibraryPlate,
   body: Body,
-  job?: Job,
+  job?: JobView,
 ): PartialMaterial[] {
   const old = job?.materials ?? [];
   const fallback = body.material ?? materialOn(draft, body.spool ?? old[0]?.spool);
@@ -193,38 +185,41 @@ function completeMaterials(
 }
 
 /** A person's colours, and those of the copies so far, outlive a change of file. The old file's do not. */
-function hasOwnColour(draft: Draft, job: Job): (entry: JobMaterial) => boolean {
+function hasOwnColour(draft: Draft, job: JobView): (entry: JobMaterial) => boolean {
   const stated = fileColours(draft, job);
   return ({ tool, colour }) =>
     colour !== (stated.get(tool) ?? null) || job.askedColours.some((asked) => asked.tool === tool);
 }
 
 /** Makes a variant the job's own plate. */
-export function withVariant(draft: Draft, job: Job, variant: Variant): Job {
+export function withVariant(draft: Draft, job: JobView, variant: Variant): JobView {
   const { jobTools: _, materials, ...fields } = variant;
   const tools = jobToolsOf(variant);
-  const stored = draft.get('files', variant.fileId);
-  const file = stored && fileAsSentBy(stored, getPart(draft, job.part)?.submittedBy ?? null);
-  return {
+  const { fileId, plateIndex } = variant;
+  return withFigures(libraryOf(draft), {
     ...job,
     ...fields,
     ...withMaterials(materials),
-    file: file ? plateName(file, variant.plateIndex ?? 1) : job.file,
+    file: viewIn(draft, { ...job, figures: { fileId, plateIndex } }).file || job.file,
     askedColours: job.askedColours.flatMap((asked) => {
       const entry = materials[tools.indexOf(asked.tool)];
       return entry ? { ...asked, tool: entry.tool } : [];
     }),
-  };
+  });
 }
 
 /** Copies of one plate cannot count plates with another quantity, so the job counts parts once it uses such a plate. */
-export function countingFor(draft: Draft, job: Job, { partsPerPlate }: Pick<Job, 'partsPerPlate'>): Job {
+export function countingFor(
+  draft: Draft,
+  job: JobView,
+  { partsPerPlate }: Pick<JobView, 'partsPerPlate'>,
+): JobView {
   if (job.parts !== null || partsPerPlate === job.partsPerPlate) return job;
   return { ...job, parts: expectedParts(job, [...draft.printsOf(job.id)]) };
 }
 
 /** Gives a job that is assigned to a printer the plate for that printer, so that it reserves what that plate needs. */
-export function withPrintersPlate(draft: Draft, job: Job): Job {
+export function withPrintersPlate(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
   const variant = printer ? chooseVariant(job, bestFor(variantsOf(libraryOf(draft), job), printer)) : job;
   if (variant === job) return job;
@@ -236,7 +231,10 @@ export function withPrintersPlate(draft: Draft, job: Job): Job {
  * Returns the job as it would be printed now that its part may have changed: with the latest revision of its plate, or
  * another plate, or none. The caller recounts its copies.
  */
-export function withCurrentPlate(draft: Draft, given: Job): Job {
+export const withCurrentPlate = (draft: Draft, job: JobView): JobView =>
+  withFigures(libraryOf(draft), onCurrentPlate(draft, job));
+
+function onCurrentPlate(draft: Draft, given: JobView): JobView {
   const library = libraryOf(draft);
   // An order's job goes where its item goes.
   const named = given.order === null ? given.namedPlate : null;
@@ -251,7 +249,7 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const entry = entryOf(part, given);
   const origin = entry ?? entryOf(library.parts.get(given.part), given);
   const namedPlate = isMerged && origin ? refOf(origin) : given.namedPlate;
-  const job = { ...given, part: part.id, name: part.name, namedPlate };
+  const job = withFigures(library, { ...given, part: part.id, namedPlate });
   const preferred = entry ?? namedPlate ?? job;
   const shows = job.order === null ? undefined : colourCount(job.materials);
   const plate = defaultPlate(
@@ -260,7 +258,7 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
     shows,
   );
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
-  if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
+  if (isSamePlate(plate, job)) return withPrintersPlate(draft, job);
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
   // The colours of an order or of stock are what was asked for.
   const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
@@ -272,14 +270,14 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
 }
 
 /** A material that a person chose instead of the plate's outlives a change of plate. */
-function inOwnMaterial(library: Library, job: Job, plate: LibraryPlate): LibraryPlate {
+function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): LibraryPlate {
   if (plate.filaments.length > 1 || canBeSame(materialOf(library, job), mainMaterial(job.materials)))
     return plate;
   return { ...plate, filaments: plate.filaments.map((one) => ({ ...one, material: job.material })) };
 }
 
 /** Returns a refusal if the job is open and its file has been deleted, which an undo could bring about. */
-export function checkFilesExist(draft: Draft, job: Job): Refusal | null {
+export function checkFilesExist(draft: Draft, job: JobView): Refusal | null {
   const isMissing = job.completedAt === null && job.fileId !== null && !draft.get('files', job.fileId);
   return isMissing ? { code: 'fileDeleted', params: { job: job.id } } : null;
 }

@@ -17,11 +17,13 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { holdFields, isOwned, jobFields, staysOpen, waitingCopies } from './schema.ts';
-import type { Job, JobStatus, Spool } from '../model.ts';
+import { holdFields, isOwned, jobViewFields, staysOpen, storedJob, waitingCopies } from './schema.ts';
+import type { Job, JobStatus, JobView, Spool } from '../model.ts';
 import { copyMgOn, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
 import { Copies, Parts, Timestamp } from '../quantities.ts';
+import { viewIn, withFigures } from './figures.ts';
+import { libraryOf } from '../parts/plates.ts';
 import {
   accept,
   ById,
@@ -49,9 +51,9 @@ const FIRST_RANK = 2 ** 42;
 const RANKS_PER_ENTRY = 1_024;
 const newRank = ({ index, position = 0 }: Meta) => FIRST_RANK + index + position / RANKS_PER_ENTRY;
 
-type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
+type JobInputs = Omit<NewRecord<typeof jobViewFields>, 'id' | 'createdAt' | 'rank'>;
 
-const JobEdit = editSchema(jobFields).extend({
+const JobEdit = editSchema(jobViewFields).extend({
   materials: MaterialsInput.optional(),
   anyColour: z.boolean().nullable().optional().meta({
     description:
@@ -60,7 +62,7 @@ const JobEdit = editSchema(jobFields).extend({
 });
 
 /** Fields that can follow from a file or from other fields have no default, so that we can tell if they were given. */
-const NewJob = createSchema(jobFields)
+const NewJob = createSchema(jobViewFields)
   .extend(
     JobEdit.pick({
       file: true,
@@ -117,7 +119,7 @@ function addJob(
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
   const isUnreviewed = draft.settings.approvalRequired && draft.get('parts', inputs.part)?.unreviewed;
-  const given = newRecord(jobFields, {
+  const given = newRecord(jobViewFields, {
     ...inputs,
     name: inputs.name ?? inputs.file,
     copies,
@@ -130,7 +132,7 @@ function addJob(
     orderDueAt: actorCan(draft, meta, 'jobs.manage') ? orderDueAt : null,
     rank: newRank(meta),
   });
-  const job = withPrintersPlate(draft, given);
+  const job = withPrintersPlate(draft, withFigures(libraryOf(draft), given));
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
@@ -172,7 +174,7 @@ export const repeatJob = command(
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     const original = draft.getLiveOrArchived('jobs', old);
     if (original === undefined) return notFound('jobs', old);
-    const job = withCurrentPlate(draft, original);
+    const job = withCurrentPlate(draft, viewIn(draft, original));
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
     const copies = resolveCopies({ ...amount, parts }, { ...job, coveredParts: 0 });
@@ -189,7 +191,7 @@ export const repeatJob = command(
       draft,
       id,
       {
-        ...inputsOf(jobFields, inputs),
+        ...inputsOf(jobViewFields, inputs),
         ...materials,
         name: job.name,
         namedPlate: job.namedPlate,
@@ -229,8 +231,10 @@ export function unassignSpools(
 }
 
 /** The fields that an edit would change. */
-const changedFields = (fields: Partial<Job>, job: Job) =>
-  fieldNames(jobFields).filter((name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]));
+const changedFields = (fields: Partial<JobView>, job: JobView) =>
+  fieldNames(jobViewFields).filter(
+    (name) => fields[name] !== undefined && !isSameValue(fields[name], job[name]),
+  );
 
 const isResized = (
   job: Job,
@@ -244,7 +248,7 @@ export const editJob = command(
   },
   JobEdit,
   (draft, { id, anyColour, ...body }, meta) => {
-    const job = draft.getLiveOrArchived('jobs', id);
+    const job = viewIn(draft, draft.getLiveOrArchived('jobs', id));
     if (job === undefined) return notFound('jobs', id);
     const denied = checkJobAccess(draft, job, meta);
     if (denied !== null) return denied;
@@ -258,20 +262,22 @@ export const editJob = command(
     const { fileId = job.fileId, plateIndex = job.plateIndex } = fields;
     const request = { anyColour, colour: body.colour, materials: body.materials && fields.materials };
     const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request, job);
+    const before = draft.get('jobs', id);
     const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
     const result = updateJob(draft, job, { ...fields, ...colours, ...position }, meta);
-    const edited = draft.get('jobs', id) ?? job;
+    const edited = draft.get('jobs', id);
     // This includes an edit that completes the job, since rejecting a part would reopen it.
-    const needsReview = result.ok && edited !== job && job.completedAt === null && needsApproval(draft, meta);
-    return needsReview ? setApproval(draft, edited, 'pending') : result;
+    const needsReview =
+      result.ok && edited !== before && job.completedAt === null && needsApproval(draft, meta);
+    return needsReview && edited ? setApproval(draft, edited, 'pending') : result;
   },
 );
 
 /** Puts back the values that an edit replaced. Unlike `editJob`, it takes nothing from the job's file. */
-export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: Meta): CommandResult {
-  const job = draft.getLiveOrArchived('jobs', id);
+export function revertJobEdit(draft: Draft, id: Id, before: Partial<JobView>, meta: Meta): CommandResult {
+  const job = viewIn(draft, draft.getLiveOrArchived('jobs', id));
   if (job === undefined) return notFound('jobs', id);
-  const fields: Partial<Job> = Object.fromEntries(
+  const fields: Partial<JobView> = Object.fromEntries(
     Object.entries(before).filter(
       ([name]) => name in JobEdit.shape || name === 'ownColourRule' || name === 'askedColours',
     ),
@@ -282,34 +288,35 @@ export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: 
   return updateJob(draft, job, restored.parts === null ? fields : { ...fields, copies: undefined }, meta);
 }
 
-function updateJob(draft: Draft, job: Job, given: Partial<Job>, meta: Meta): CommandResult {
+function updateJob(draft: Draft, job: JobView, given: Partial<JobView>, meta: Meta): CommandResult {
   const { id } = job;
   const { part = job.part, file = job.file } = given;
   const fields = { ...given, name: part === null ? file : (draft.get('parts', part)?.name ?? job.name) };
   if (draft.get('jobs', id) === undefined) return editArchivedJob(draft, job, fields);
   const changed = changedFields(fields, job);
   const needsOpenJob = changed.some((name) =>
-    ['printing', 'finished'].includes(jobFields[name].lockedWhen ?? ''),
+    ['printing', 'finished'].includes(jobViewFields[name].lockedWhen ?? ''),
   );
-  if (!needsOpenJob) return edit(draft, 'jobs', id, withQueueDate(job, fields));
+  const next = withFigures(libraryOf(draft), { ...job, ...omitUndefined(withQueueDate(job, fields)) });
+  if (!needsOpenJob) return edit(draft, 'jobs', id, storedJob(next));
   if (job.completedAt !== null) return refuse({ code: 'jobEnded', params: { job: id } });
   const isRecoloured = differOnlyInColour(job.materials, fields.materials ?? job.materials);
   const locked = changed.find(
     (name) =>
-      jobFields[name].lockedWhen === 'printing' &&
+      jobViewFields[name].lockedWhen === 'printing' &&
       !(isRecoloured && (name === 'materials' || name === 'colour')),
   );
   if (locked !== undefined && job.running > 0)
     return refuse({ code: 'running', params: { job: id, field: locked } });
   const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
   if (typeof copies !== 'number') return refuse(copies);
-  const edited = { ...job, ...omitUndefined(withQueueDate(job, fields)), copies };
+  const edited = { ...next, copies };
   const hasSamePlate = edited.printer === job.printer && isSamePlate(edited, job);
   return replaceJob(draft, job, hasSamePlate ? edited : withPrintersPlate(draft, edited), meta);
 }
 
 /** A new due date also resets the date that the queue sorts by, unless `fields` sets that too. */
-function withQueueDate(job: Job, fields: Partial<Job>): Partial<Job> {
+function withQueueDate(job: Job, fields: Partial<JobView>): Partial<JobView> {
   const { dueAt } = fields;
   return dueAt === undefined || dueAt === job.dueAt ? fields : { orderDueAt: dueAt, ...fields };
 }
@@ -332,12 +339,13 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
 }
 
 /** Only descriptive fields of an archived job can be edited. */
-function editArchivedJob(draft: Draft, job: Job, fields: Partial<Job>): CommandResult {
+function editArchivedJob(draft: Draft, job: JobView, fields: Partial<JobView>): CommandResult {
   const { id } = job;
   const changed = changedFields(fields, job);
-  if (changed.some((name) => jobFields[name].lockedWhen !== undefined))
+  if (changed.some((name) => jobViewFields[name].lockedWhen !== undefined))
     return refuse({ code: 'jobEnded', params: { job: id } });
-  if (changed.length > 0) draft.updateArchived('jobs', job, { ...job, ...omitUndefined(fields) });
+  if (changed.length > 0)
+    draft.updateArchived('jobs', job, withFigures(libraryOf(draft), { ...job, ...omitUndefined(fields) }));
   return accept(id);
 }
 
@@ -374,13 +382,14 @@ export function jobForTransition(
 
 /** Completes a job that has no running or waiting copies. */
 export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
-  draft.put('jobs', {
-    ...releaseColours(draft, job),
+  const ended: JobView = {
+    ...viewIn(draft, releaseColours(draft, job)),
     status,
     runningParts: 0,
     coveredBy: [],
     held: false,
     completedAt: at,
-  });
+  };
+  draft.put('jobs', withFigures(libraryOf(draft), ended));
   adjustOpenJobs(draft, job.printer, -1);
 }

@@ -7,8 +7,9 @@ import { sumBy } from '../../lib/arrays.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { MAX_MG, PositiveMg } from '../quantities.ts';
+import { summariseMaterials } from './figures.ts';
 import type { Refusal } from '../results.ts';
-import type { Job, JobMaterial } from './schema.ts';
+import type { Job, JobMaterial, JobView } from './schema.ts';
 import { Id, requiredLine } from '../text.ts';
 
 /** The slicer's extruder or filament number, counted from 0. It identifies a material within a job or print. */
@@ -43,7 +44,7 @@ export const MaterialsInput = perTool(
   .refine((materials) => sumBy(materials, 'weightMg') <= MAX_MG, 'is too high');
 
 const SHORTHAND = ['weightMg', 'material', 'colour', 'spool'] as const;
-type Shorthand = Pick<Job, (typeof SHORTHAND)[number]>;
+type Shorthand = Pick<JobView, (typeof SHORTHAND)[number]>;
 export type MaterialFields = Shorthand & Pick<Job, 'materials'>;
 export type GivenMaterials = readonly (z.output<typeof MaterialsInput>[number] &
   Pick<JobMaterial, 'otherColours' | 'position'>)[];
@@ -67,8 +68,7 @@ export function withMaterials(given: GivenMaterials): MaterialFields {
       }),
     )
     .sort((a, b) => a.tool - b.tool);
-  const { material = null, colour = null, spool = null } = materials[0] ?? {};
-  return { materials, weightMg: sumBy(materials, 'weightMg'), material, colour, spool };
+  return { materials, ...summariseMaterials(materials) };
 }
 
 /**

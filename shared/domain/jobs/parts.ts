@@ -3,12 +3,12 @@
  * (`parts`). In the second case, `copies` is whatever it takes to reach that number.
  */
 import { sumBy } from '../../lib/arrays.ts';
-import type { Job, Print } from '../model.ts';
+import type { Job, JobView, Print } from '../model.ts';
 import { Copies, MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import { staysOpen, waitingCopies } from './schema.ts';
 
-type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick<Job, 'coveredParts'>>;
+type Amount = Pick<JobView, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick<Job, 'coveredParts'>>;
 
 export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
@@ -26,7 +26,7 @@ const startedPlates = (prints: readonly Print[]) =>
   prints.filter(({ outcome }) => outcome === 'running' || outcome === 'done').length;
 
 /** The good parts that the job's plates will give if no more are rejected. */
-export const expectedParts = (job: Job, prints: readonly Print[]) =>
+export const expectedParts = (job: JobView, prints: readonly Print[]) =>
   startedParts(prints) + (job.copies - startedPlates(prints)) * job.partsPerPlate;
 
 /** The number of plates that the job needs in all, given its prints so far. */
@@ -60,7 +60,7 @@ export function resolveCopies(
  * Returns the job with the part counts, plates and status that follow from all its prints.
  * @param at when the job ends, if this completes it
  */
-export function countParts(job: Job, prints: readonly Print[], at: number): Job {
+export function countParts(job: JobView, prints: readonly Print[], at: number): JobView {
   const counted = {
     ...job,
     // A job that has given up all its parts counts its plates.

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { input, managed, type RecordOf } from '../fields.ts';
+import { fieldNames, input, managed, newRecord, type RecordOf, storedShape } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { FilePlate } from '../parts/schema.ts';
+import { FilePlate, type PlateRef } from '../parts/schema.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import {
   Copies,
@@ -45,8 +45,8 @@ const AskedColour = JobMaterial.pick({ tool: true, colour: true, colourRequired:
 /** `print` is given for a print that failed after it had started. */
 const Failure = AttemptReason.extend({ printer: z.string(), print: z.string().optional() });
 
-export const jobFields = {
-  id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
+/** A job's name and the figures of one copy. `viewJob` takes them from the library, unless `figures` has them. */
+const figureFields = {
   name: managed(z.string().default(''), {
     description: 'What to call the job: the name of its part, or else `file`.',
     csv: ['Name'],
@@ -54,12 +54,75 @@ export const jobFields = {
     derived: true,
   }),
   file: input(requiredLine(1024), { csv: ['File', 'filepath', 'path', 'file name'] }),
+  fileId: input(Id.nullable().default(null), {
+    description: "The library file that the job's figures are from. `file` is only its name.",
+    lockedWhen: 'printing',
+    csv: ['File ID'],
+  }),
+  plateIndex: input(PlateIndex.nullable().default(null), {
+    description: "The file's plate, counted from 1.",
+    lockedWhen: 'printing',
+    csv: ['File plate'],
+  }),
+  printerModel: input(requiredLine(80).nullable().default(null), {
+    description: 'The printer model that the file was sliced for. Null accepts any.',
+    lockedWhen: 'finished',
+    csv: ['Sliced for', 'printer model'],
+  }),
+  nozzleUm: input(Nozzle.nullable().default(null), {
+    unit: 'um',
+    lockedWhen: 'printing',
+    csv: ['Nozzle (mm)', 'nozzle', 'nozzle_mm'],
+  }),
+  /** Estimated print time of one copy. */
+  estimateSeconds: input(Seconds.nullable().default(null), {
+    unit: 'seconds',
+    lockedWhen: 'archived',
+    csv: ['Estimate (s)', 'estimate', 'estimate_s', 'estimate_seconds'],
+  }),
+  partsPerPlate: input(Parts.default(1), {
+    description: "For a job with a `part`, it repeats the quantity of the job's plate.",
+    lockedWhen: 'printing',
+    csv: ['Parts per plate'],
+  }),
+  widthMm: input(Length.nullable().default(null), {
+    lockedWhen: 'printing',
+    csv: ['Width (mm)', 'width', 'width_mm'],
+  }),
+  depthMm: input(Length.nullable().default(null), {
+    lockedWhen: 'printing',
+    csv: ['Depth (mm)', 'depth', 'depth_mm'],
+  }),
+  heightMm: input(Length.nullable().default(null), {
+    lockedWhen: 'printing',
+    csv: ['Height (mm)', 'height', 'height_mm'],
+  }),
+};
+
+export type Figures = RecordOf<typeof figureFields>;
+export const FIGURES = fieldNames(figureFields);
+
+/** They summarise `materials`, and commands accept them for a list of one. */
+const shorthandFields = {
   weightMg: input(PositiveMg, {
     description: 'Filament needed for one copy.',
     unit: 'mg',
     lockedWhen: 'printing',
     csv: ['Weight (g)', 'weight', 'weight_g', 'print_weight_in_grams'],
   }),
+  material: input(MaterialName.nullable().default(null), { lockedWhen: 'printing', csv: ['Material'] }),
+  colour: input(requiredLine(80).nullable().default(null), {
+    lockedWhen: 'printing',
+    csv: ['Colour', 'color'],
+  }),
+  spool: input(Id.nullable().default(null), {
+    lockedWhen: 'printing',
+    csv: ['Spool', 'spool id', 'spool_id', 'filament_id'],
+  }),
+};
+
+export const jobFields = {
+  id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
   copies: input(Copies.default(1), { lockedWhen: 'finished', csv: ['Copies', 'quantity'] }),
   /** Jobs with a higher priority print first. */
   priority: input(Priority.default(0), { lockedWhen: 'archived', csv: ['Priority'] }),
@@ -75,16 +138,6 @@ export const jobFields = {
     lockedWhen: 'printing',
     csv: ['Printer', 'printer id', 'printer_id'],
   }),
-  spool: input(Id.nullable().default(null), {
-    lockedWhen: 'printing',
-    csv: ['Spool', 'spool id', 'spool_id', 'filament_id'],
-  }),
-  material: input(MaterialName.nullable().default(null), { lockedWhen: 'printing', csv: ['Material'] }),
-  colour: input(requiredLine(80).nullable().default(null), {
-    lockedWhen: 'printing',
-    csv: ['Colour', 'color'],
-  }),
-  /** Commands set this through `resolveMaterials`, which keeps the summary fields in step. */
   materials: managed(z.array(JobMaterial).default([]), {
     description:
       'In tool order. `weightMg` is their total; `material`, `colour` and `spool` repeat the first.',
@@ -103,32 +156,9 @@ export const jobFields = {
     description:
       'For each material that now requires the colour of the first copy, what it asked for before.',
   }),
-  nozzleUm: input(Nozzle.nullable().default(null), {
-    unit: 'um',
-    lockedWhen: 'printing',
-    csv: ['Nozzle (mm)', 'nozzle', 'nozzle_mm'],
-  }),
   plate: input(requiredLine(40).nullable().default(null), { lockedWhen: 'printing', csv: ['Plate'] }),
-  widthMm: input(Length.nullable().default(null), {
-    lockedWhen: 'printing',
-    csv: ['Width (mm)', 'width', 'width_mm'],
-  }),
-  depthMm: input(Length.nullable().default(null), {
-    lockedWhen: 'printing',
-    csv: ['Depth (mm)', 'depth', 'depth_mm'],
-  }),
-  heightMm: input(Length.nullable().default(null), {
-    lockedWhen: 'printing',
-    csv: ['Height (mm)', 'height', 'height_mm'],
-  }),
   tags: input(Tags.default([]), { lockedWhen: 'printing', csv: ['Tags'] }),
 
-  /** Estimated print time of one copy. */
-  estimateSeconds: input(Seconds.nullable().default(null), {
-    unit: 'seconds',
-    lockedWhen: 'archived',
-    csv: ['Estimate (s)', 'estimate', 'estimate_s', 'estimate_seconds'],
-  }),
   customer: input(line(80).default(''), { csv: ['Customer'] }),
   note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),
 
@@ -137,30 +167,15 @@ export const jobFields = {
     lockedWhen: 'finished',
     csv: ['Parts', 'parts wanted'],
   }),
-  partsPerPlate: input(Parts.default(1), {
-    description: "For a job with a `part`, it repeats the quantity of the job's plate.",
-    lockedWhen: 'printing',
-    csv: ['Parts per plate'],
-  }),
   part: input(Id.nullable().default(null), {
     description:
       "What it makes. Each printer gets its own plate of the part. A `fileId` means that plate's part.",
     lockedWhen: 'printing',
   }),
-  fileId: input(Id.nullable().default(null), {
-    description: "The library file that the job's figures are from. `file` is only its name.",
-    lockedWhen: 'printing',
-    csv: ['File ID'],
-  }),
-  plateIndex: input(PlateIndex.nullable().default(null), {
-    description: "The file's plate, counted from 1.",
-    lockedWhen: 'printing',
-    csv: ['File plate'],
-  }),
-  printerModel: input(requiredLine(80).nullable().default(null), {
-    description: 'The printer model that the file was sliced for. Null accepts any.',
-    lockedWhen: 'finished',
-    csv: ['Sliced for', 'printer model'],
+  figures: managed(z.strictObject(storedShape(figureFields)).partial().default({}), {
+    description:
+      'The plate that `materials` are for, and the figures that differ from its own. Once the job has ended, all of them.',
+    derived: true,
   }),
   namedPlate: managed(FilePlate.readonly().nullable().default(null), {
     description:
@@ -244,8 +259,20 @@ export const jobFields = {
 /** A request to print one or more copies of a file. */
 export type Job = RecordOf<typeof jobFields>;
 
+/** The fields of a job in commands, reads, exports and the activity log. */
+export const jobViewFields = { ...figureFields, ...shorthandFields, ...jobFields };
+
 /** A job as people and programs see it, from `viewJob`. */
-export type JobView = Job;
+export type JobView = RecordOf<typeof jobViewFields>;
+
+/** Drops what `viewJob` has added. */
+export const storedJob = (job: Job): Job => ('name' in job ? newRecord(jobFields, job) : job);
+
+/** The plate that the job's materials are for. */
+export const plateOf = ({ figures }: Pick<Job, 'figures'>): PlateRef => ({
+  fileId: figures.fileId ?? null,
+  plateIndex: figures.plateIndex ?? null,
+});
 
 /** The parts that a job which counts them has neither started nor been promised. */
 const toPrint = ({ parts, goodParts, runningParts, coveredParts }: Job) =>
@@ -259,7 +286,7 @@ export const waitingCopies = (job: Job) =>
 export const isCovered = (job: Job) => job.coveredBy.length > 0 && waitingCopies(job) === 0;
 
 /** The parts that the job has yet to start. */
-export const waitingParts = (job: Job) =>
+export const waitingParts = (job: JobView) =>
   job.parts === null ? waitingCopies(job) * job.partsPerPlate : toPrint(job);
 
 /** A job's good parts. Once it is done, they include those from other jobs' plates. */

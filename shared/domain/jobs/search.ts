@@ -1,5 +1,5 @@
 /** Job search, shared by the UI and the workstation's archive. */
-import type { Filament, Job, Print, Spool, Table } from '../model.ts';
+import type { Filament, Job, JobView, Print, Spool, Table } from '../model.ts';
 import type { PrinterNames } from '../printers/names.ts';
 
 export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
@@ -8,7 +8,7 @@ export const normaliseQuery = (search: string): string => search.trim().toLowerC
 export const customerKey = (name: string): string => name.toLowerCase().replace(/[\s.,'’-]/g, '');
 
 type SearchableJob = Pick<
-  Job,
+  JobView,
   'id' | 'name' | 'file' | 'printer' | 'note' | 'customer' | 'materials' | 'print'
 >;
 

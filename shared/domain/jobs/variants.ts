@@ -16,15 +16,16 @@ import {
   platesOf,
   withFile,
 } from '../parts/plates.ts';
+import { viewJob } from './figures.ts';
 import { isSamePlate, type PartPlate, type PlateRef } from '../parts/schema.ts';
 import { madeOf, suiting } from '../parts/stock.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
-import { isOwned, type Job, type JobMaterial, waitingParts } from './schema.ts';
+import { isOwned, type Job, type JobMaterial, type JobView, waitingParts } from './schema.ts';
 
 /** The job fields that differ between the plates of its part. A job is the variant of its own plate. */
 export type Variant = Pick<
-  Job,
+  JobView,
   'fileId' | 'plateIndex' | 'printerModel' | 'nozzleUm' | 'estimateSeconds' | 'partsPerPlate' | 'materials'
 > &
   Readonly<{
@@ -39,7 +40,8 @@ export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightM
  * The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour.
  * Copies of one plate are never converted to another's by a guessed quantity.
  */
-export function variantsOf(library: Library, job: Job): Variant[] {
+export function variantsOf(library: Library, stored: Job): Variant[] {
+  const job = viewJob(library, stored);
   const material = mainMaterial(job.materials) ?? materialOf(library, job);
   const part = findPart(library, job.part);
   const isGuess = (plate?: PartPlate) => plate?.quantityFrom === 'guess';
@@ -86,7 +88,7 @@ export function costOfPlates(first: Variant, all: readonly Variant[], parts: num
  * Chooses among plates that suit a printer equally: by `costOfPlates`, and then by the time for each part that is still
  * wanted. A job that counts copies keeps its own plate.
  */
-export function chooseVariant(job: Job, variants: readonly Variant[]): Variant {
+export function chooseVariant(job: JobView, variants: readonly Variant[]): Variant {
   if (job.parts === null && variants.includes(job)) return job;
   const parts = Math.max(1, waitingParts(job));
   const cheapest = lowestBy(variants, (variant) => costOfPlates(variant, variants, parts));
@@ -101,7 +103,8 @@ function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | un
 }
 
 /** Returns the variant that has this plate. If the part no longer has it, the job supplies the rest. */
-export function variantWithFile(library: Library, job: Job, { fileId, plateIndex }: PlateRef): Variant {
+export function variantWithFile(library: Library, stored: Job, { fileId, plateIndex }: PlateRef): Variant {
+  const job = viewJob(library, stored);
   const ref = { fileId, plateIndex };
   const plate = isSamePlate(job, ref) ? undefined : plateIn(library, job, ref);
   return plate === undefined ? { ...job, ...ref } : variantOf(job, plate);
@@ -111,7 +114,7 @@ export function variantWithFile(library: Library, job: Job, { fileId, plateIndex
  * Builds the variant for another plate. Whatever that does not state is the job's, in proportion to its quantity.
  * @param keepsColour as for `materialsOf`
  */
-export function variantOf(job: Job, plate: LibraryPlate, keepsColour?: KeepsColour): Variant {
+export function variantOf(job: JobView, plate: LibraryPlate, keepsColour?: KeepsColour): Variant {
   const { fileId, plateIndex, file, filaments, quantity } = plate;
   const scale = (value: number) => Math.ceil((value * quantity) / job.partsPerPlate);
   const scaled = job.materials.map((entry) => ({ ...entry, weightMg: scale(entry.weightMg) }));

@@ -1,10 +1,11 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { obstacleOf } from '../ejection/rules.ts';
-import type { Job, Order, Print, Spool } from '../model.ts';
+import type { Job, JobView, Order, Print, Spool } from '../model.ts';
 import { partOf } from '../parts/plates.ts';
 import { worstSource } from '../prints/usage.ts';
 import { printName } from '../prints/names.ts';
 import { usageQuestions } from '../prints/questions.ts';
+import { viewIn } from '../jobs/figures.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId } from '../text.ts';
@@ -106,7 +107,7 @@ function finishedOn(draft: Draft, job: string | undefined, prints: readonly NewE
   return own?.data.printer ?? (printer && { id: printer.id, name: printer.name });
 }
 
-export const summariseJob = ({ id, name, file, customer, copies, done }: Job) => ({
+export const summariseJob = ({ id, name, file, customer, copies, done }: JobView) => ({
   id,
   name,
   file,
@@ -120,7 +121,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const before = draft.original('prints', id);
   const printer = draft.get('printers', print.printer);
   if (printer === undefined) return [];
-  const job = draft.get('jobs', print.job);
+  const job = viewIn(draft, draft.get('jobs', print.job));
   const source = endedAt === null ? null : worstSource(print.usage);
   const obstacle = obstacleOf(print);
   return eventsOf('prints', print, before).map((type) => ({
@@ -147,7 +148,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
 
 function jobEvents(draft: Draft, job: Job): readonly NewEvent[] {
   const types = eventsOf('jobs', job, draft.original('jobs', job.id));
-  return types.map((type) => ({ type, data: { job: summariseJob(job) } }));
+  return types.map((type) => ({ type, data: { job: summariseJob(viewIn(draft, job)) } }));
 }
 
 function orderEvents(draft: Draft, order: Order): readonly NewEvent[] {

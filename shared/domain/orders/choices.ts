@@ -20,6 +20,7 @@ import {
   isVersionOf,
   latestVersion,
   type Library,
+  libraryBefore,
   libraryOf,
   type LibraryPlate,
   lookUpPart,
@@ -37,7 +38,6 @@ import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { inColours, requiredColour, wantedBy, withColours, withFixedColours } from './colours.ts';
 import { Colour, type OrderItem, type OrderLine, type Product } from './schema.ts';
-import type { Part, Table } from '../model.ts';
 
 export const ChoiceInput = z.object({
   part: Id.nullish(),
@@ -94,17 +94,6 @@ export function resolveChoice(
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);
   return 'code' in materials ? materials : { choice, name: found.part.name };
-}
-
-/** The library as it was before the current command. */
-export function libraryBefore(draft: Draft): Library {
-  const parts: Table<Part | undefined> = new Map(
-    draft.touched().flatMap((one) => (one.table === 'parts' ? [[one.id, one.before]] : [])),
-  );
-  return {
-    parts: { get: (id) => parts.get(id) ?? draft.get('parts', id) },
-    files: { get: (id) => draft.get('files', id) ?? draft.original('files', id) },
-  };
 }
 
 /**

@@ -92,5 +92,10 @@ it('counts an outside print while it is assigned to a job of the order', () => {
   shop.do({ type: 'print.assign', id: 'P-0002', job: J1 });
   expect(shop.order('O')).toMatchObject({ state: 'ready', cost: { cents: (cost.cents ?? 0) + 200 } });
   shop.do({ type: 'print.assign', id: 'P-0002', job: null });
-  expect(shop.order('O')).toMatchObject({ state: 'open', good: 4, cost, openJobs: [{ fileId: LID }] });
+  expect(shop.order('O')).toMatchObject({
+    state: 'open',
+    good: 4,
+    cost,
+    openJobs: [{ figures: { fileId: LID } }],
+  });
 });

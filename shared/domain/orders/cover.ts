@@ -13,6 +13,7 @@ import type { MadeOf } from '../parts/schema.ts';
 import { type Filter, madeOf, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import { replan } from '../prints/rejects.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -206,5 +207,10 @@ function endJob(draft: Draft, job: Job, filled: number): void {
   if (job.running > 0) return resize(draft, job, size);
   releaseWaiting(draft, job);
   if (filled === 0 && job.goodParts === 0) return closeJob(draft, job, 'Cancelled', draft.at);
-  closeJob(draft, countParts({ ...job, ...size }, [...draft.printsOf(job.id)], draft.at), 'Done', draft.at);
+  closeJob(
+    draft,
+    countParts({ ...viewIn(draft, job), ...size }, [...draft.printsOf(job.id)], draft.at),
+    'Done',
+    draft.at,
+  );
 }

@@ -203,12 +203,11 @@ const Item = Choice.extend({
 
 /** Makes the item the owner of its imported jobs, which arrive as ordinary ones. One without its file has no part yet. */
 function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'jobs' | 'part'>): Id[] {
-  const name = draft.get('parts', part)?.name;
   return jobs.filter((id) => {
     const job = draft.get('jobs', id);
     const isFree = job?.status === 'Queued' && !isOwned(job) && job.print === null;
     const fits = isFree && (job.part ?? part) === part;
-    return fits && edit(draft, 'jobs', id, { order, part, name }).ok;
+    return fits && edit(draft, 'jobs', id, { order, part }).ok;
   });
 }
 

@@ -10,10 +10,11 @@ import { isOwned, type JobMaterial } from '../jobs/schema.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
 import { variantWithFile } from '../jobs/variants.ts';
 import { type Content, contentOf, type SpoolWithFilament } from '../machines/slot-states.ts';
-import type { Job, Print, Printer, PrintMaterial } from '../model.ts';
+import type { Job, JobView, Print, Printer, PrintMaterial } from '../model.ts';
 import { canBeSame, entryOf, libraryOf } from '../parts/plates.ts';
 import { isSamePlate, type MadeOf, type PartChoice } from '../parts/schema.ts';
 import { madeOf, sameAs, suiting } from '../parts/stock.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { recountJobs } from '../prints/assignment.ts';
 import { isDelivered, otherPartOf } from '../prints/substitutes.ts';
@@ -127,10 +128,11 @@ const PLATE_FIELDS = ['file', 'fileId', 'plateIndex', 'printerModel', 'nozzleUm'
 
 /** Call after `job.edit`. Returns a refusal if the job would now print something that was not asked for, otherwise null. */
 export function checkOwnedEdit(draft: Draft, meta: Meta): CommandResult | null {
-  for (const { table, id, before } of draft.touched()) {
-    const job = table === 'jobs' ? draft.get(table, id) : undefined;
-    if (table !== 'jobs' || !job || !before || !isOwned(job)) continue;
-    const isChanged = (name: keyof Job) => !isSameValue(before[name], job[name]);
+  for (const touched of draft.touched()) {
+    if (touched.table !== 'jobs') continue;
+    const [before, job] = [viewIn(draft, touched.before), viewIn(draft, draft.get('jobs', touched.id))];
+    if (!job || !before || !isOwned(job)) continue;
+    const isChanged = (name: keyof JobView) => !isSameValue(before[name], job[name]);
     // Otherwise the part and its plate decide these.
     if (job.fileId === null && (isChanged('part') || isChanged('partsPerPlate')))
       return refuse({ code: 'partFileDeleted', params: { name: before.name } });
@@ -140,7 +142,8 @@ export function checkOwnedEdit(draft: Draft, meta: Meta): CommandResult | null {
       const filament = filamentOf(draft, entry.spool);
       return printedIn(entry, filament && contentOf(filament));
     });
-    if (!isWanted(draft, job, madeOf(made))) return refuse({ code: 'ownedFilament', params: { job: id } });
+    if (!isWanted(draft, job, madeOf(made)))
+      return refuse({ code: 'ownedFilament', params: { job: job.id } });
   }
   return null;
 }

@@ -6,7 +6,7 @@ import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Part, Print } from '../model.ts';
-import { getPart, hasOtherPlates, latestVersion, libraryOf } from '../parts/plates.ts';
+import { getPart, hasOtherPlates, latestVersion, libraryBefore, libraryOf } from '../parts/plates.ts';
 import { countOf, sameAs, take } from '../parts/stock.ts';
 import { collectPrints } from '../prints/collection.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
@@ -17,7 +17,7 @@ import { type Id, inIdOrder } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { bookBoughtParts } from './bought.ts';
 import { fixCharges } from './charges.ts';
-import { libraryBefore, withCurrentPart } from './choices.ts';
+import { withCurrentPart } from './choices.ts';
 import { bookCost, findOwnedJob, withFixedCost, withHeld } from './cost.ts';
 import { coverPart, type ItemEdits, startedPlates } from './cover.ts';
 import {

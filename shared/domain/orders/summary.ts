@@ -4,6 +4,7 @@ import { waitingCopies } from '../jobs/schema.ts';
 import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { findPart } from '../parts/plates.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { feeOf, isForeign, labourOf, priceOf } from './charges.ts';
@@ -18,7 +19,10 @@ import {
   type OrderLine,
 } from './schema.ts';
 
-type Records = Pick<Shop, 'jobs' | 'parts' | 'spools' | 'filaments' | 'printers' | 'products' | 'settings'>;
+type Records = Pick<
+  Shop,
+  'jobs' | 'parts' | 'files' | 'spools' | 'filaments' | 'printers' | 'products' | 'settings'
+>;
 
 /** An amount in whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if none is. */
 export type Amount = Readonly<{ cents: number | null; complete: boolean }>;
@@ -130,7 +134,8 @@ function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] 
   const { printed = 0, printCost = NO_COST } = findPart(shop, item.part) ?? {};
   // A plate that has ended is in the part's totals already, and one that is shared is much like the job's own.
   const copies = Math.max(job.running + waitingCopies(job), Number(printed === 0));
-  const share = (item.wanted - item.fixedCost.parts) / Math.max(1, printed + copies * job.partsPerPlate);
+  const share =
+    (item.wanted - item.fixedCost.parts) / Math.max(1, printed + copies * viewJob(shop, job).partsPerPlate);
   const plates = estimateCost(shop, { ...job, copies, done: 0, running: 0, coveredParts: 0 }).totalCost;
   return [
     toAmount(item.fixedCost),

@@ -6,6 +6,7 @@ import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
 import { covering, withEntries } from '../parts/stock.ts';
 import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
+import { viewIn } from '../jobs/figures.ts';
 import type { Draft } from '../state/draft.ts';
 import { isUndecided } from './colours.ts';
 import { addJob, asShop, colouredAs } from './add-job.ts';
@@ -53,7 +54,7 @@ function withJob(draft: Draft, order: Order, item: OrderItem, meta: Meta, isPend
   if (parts === 0) return item;
   const [job] = liveJobs(draft, item.jobs);
   if (job !== undefined) {
-    const copies = resolveCopies({ parts }, { ...job, coveredParts: 0 });
+    const copies = resolveCopies({ parts }, { ...viewIn(draft, job), coveredParts: 0 });
     return typeof copies === 'number' ? item : refuse(copies);
   }
   const { id, customer, dueAt, priority, submittedBy } = order;

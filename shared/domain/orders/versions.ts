@@ -5,7 +5,9 @@ import { adjustOpenJobs } from '../jobs/handlers.ts';
 import { changePlate } from '../prints/follow-plates.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { inLatestVersion, libraryBefore, withSameColours } from './choices.ts';
+import { viewIn } from '../jobs/figures.ts';
+import { libraryBefore } from '../parts/plates.ts';
+import { inLatestVersion, withSameColours } from './choices.ts';
 import { liveJobs } from './lookup.ts';
 import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
 import { addStock } from './stock.ts';
@@ -38,7 +40,8 @@ export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Orde
       jobs: waiting.map(({ id }) => id),
       ...(!isHandedOver && { held: [], fixedCost: NO_FIXED_COST }),
     };
-    for (const job of waiting) changePlate(draft, job, withCurrentPlate(draft, { ...job, part: moved.part }));
+    for (const job of waiting)
+      changePlate(draft, job, withCurrentPlate(draft, { ...viewIn(draft, job), part: moved.part }));
     const wasCancelled = live.length === 0 && toSlice === undefined && neededParts(order, item) > 0;
     if (wasCancelled || !isActive(order)) return moved;
     const supplied = trySupplyItem(draft, order, moved, meta, order.needsApproval);
@@ -56,6 +59,6 @@ function takePlace(draft: Draft, job: Job, { priority, orderDueAt, rank, held, h
   changePlate(
     draft,
     job,
-    withCurrentPlate(draft, { ...job, priority, orderDueAt, rank, held, heldBy, printer }),
+    withCurrentPlate(draft, { ...viewIn(draft, job), priority, orderDueAt, rank, held, heldBy, printer }),
   );
 }

@@ -15,6 +15,7 @@ import { isClosed } from '../orders/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { plateOf } from '../jobs/schema.ts';
 import { byFile, byPart, byQuotedPart } from '../state/keys.ts';
 import { Id, inIdOrder } from '../text.ts';
 import { putPlate, withoutSlice } from './handlers.ts';
@@ -247,7 +248,7 @@ export function checkDeletable(
   };
   const sent = [...prints.values()].filter((print) => hasLiveAttempt(print) && print.fileId === id);
   for (const job of jobs.values()) {
-    const choice = { ...job, part: job.part ?? '', material: mainMaterial(job.materials) };
+    const choice = { ...plateOf(job), part: job.part ?? '', material: mainMaterial(job.materials) };
     if (
       job.completedAt === null &&
       !kept.some((part) => part.id === job.part) &&

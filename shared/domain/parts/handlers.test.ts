@@ -57,7 +57,7 @@ const remove = (id: string): CommandInput => ({ type: 'file.delete', id });
 const lastActivity = () => String(shop.archive.activity.length);
 const undo = (id = lastActivity()) => shop.do({ type: 'activity.undo', id });
 const part = (id: string) => shop.parts.get(id)!;
-const openJobs = () => [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
+const openJobs = () => shop.liveJobs().filter(({ completedAt }) => completedAt === null);
 
 /** Gives a part a job of each kind, a running print, an order, a product with a minimum, and stock in another colour. */
 function use(id: string, plateId: string, on: string): void {

@@ -31,6 +31,17 @@ export const libraryOf = (draft: Draft): Library => ({
   files: { get: (id) => draft.get('files', id) },
 });
 
+/** The library as it was before the current command. */
+export function libraryBefore(draft: Draft): Library {
+  const parts: Table<Part | undefined> = new Map(
+    draft.touched().flatMap((one) => (one.table === 'parts' ? [[one.id, one.before]] : [])),
+  );
+  return {
+    parts: { get: (id) => parts.get(id) ?? draft.get('parts', id) },
+    files: { get: (id) => draft.get('files', id) ?? draft.original('files', id) },
+  };
+}
+
 /** A part's plate, with what its file says. There is at least one filament, though nothing may be known of it. */
 export type LibraryPlate = PartPlate &
   Readonly<{ file: LibraryFile; plate: Plate; filaments: readonly PlateFilament[] }>;

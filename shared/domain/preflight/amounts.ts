@@ -50,7 +50,10 @@ export class Amounts {
     if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
     const blockers: Blocker[] = [];
     // A heavier file for this printer has no choice but to take the difference from later jobs.
-    const extraMg = Math.max(0, sumBy(this.#requirements.variant.materials, 'weightMg') - this.#job.weightMg);
+    const extraMg = Math.max(
+      0,
+      sumBy(this.#requirements.variant.materials, 'weightMg') - sumBy(this.#job.materials, 'weightMg'),
+    );
     if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
       blockers.push({ code: 'neededLater', spool: spool.id });
     const manual = parts.find((part, position) => position > 0 && !this.#isBackup(need, part.spool, spool));

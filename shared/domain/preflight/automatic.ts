@@ -3,6 +3,7 @@ import type { Job, Printer } from '../model.ts';
 import { recordBlockers } from './availability.ts';
 import type { Unavailability } from './blockers.ts';
 import type { Settings } from '../settings/schema.ts';
+import { plateOf } from '../jobs/schema.ts';
 import type { Id } from '../text.ts';
 import { isUnconfirmed, needsTrialPrint, plateState, type Unconfirmed } from '../machines/confirmation.ts';
 
@@ -62,5 +63,5 @@ export function jobBlock(job: Job): 'unapproved' | 'held' | 'recordOnly' | 'noFi
   if (job.approval === 'pending') return 'unapproved';
   if (job.held) return 'held';
   if (job.recordOnly) return 'recordOnly';
-  return job.fileId === null ? 'noFile' : null;
+  return plateOf(job).fileId === null ? 'noFile' : null;
 }

@@ -166,7 +166,7 @@ function volumeBlockers({ plate, variant }: Requirements, job: Job, printer: Pri
     // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.
     const isPlaced = isSameSize && axis !== 'height' && matchModel(variant.printerModel, printer) === 'same';
     const stated = isPlaced ? 0 : (required ?? (isSameSize ? 0 : (slicedFor ?? 0)));
-    const wantsMm = Math.max(job[name] ?? 0, Math.round(stated));
+    const wantsMm = Math.max(job.figures[name] ?? 0, Math.round(stated));
     return wantsMm > hasMm ? [{ code: 'volume', axis, wantsMm, hasMm } as const] : [];
   });
 }

@@ -9,6 +9,7 @@ import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schem
 import { emptyToolsOf, type MachineStatus, reportedMachine } from '../machines/status.ts';
 import { fitsModel } from '../machines/sliced-for.ts';
 import { type SlotState, slotStates } from '../machines/slot-states.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { SpoolFinder } from './spool-finder.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -93,7 +94,7 @@ export class ShopFacts {
     const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
     const found =
       byProfile.get(profile) ??
-      checker.check(chooseVariant(job, this.choices(job, printer)), printer, machine);
+      checker.check(chooseVariant(viewJob(this.records, job), this.choices(job, printer)), printer, machine);
     this.#compatibility.set(job, byProfile.set(profile, found));
     return found;
   }
@@ -134,7 +135,7 @@ function plateChecker(library: Library, job: Job) {
 /** The plate that the job's next copy would use on the printer, as far as the records tell. */
 export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
   chooseVariant(
-    job,
+    viewJob(library, job),
     plateChecker(library, job).choices(printer, printer.connection?.machine ?? UNKNOWN_MACHINE),
   );
 

@@ -6,6 +6,7 @@ import { expectedParts, finishedOutcome, jobPartsOn, rejectedOn } from '../jobs/
 import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
 import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Print } from '../model.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { libraryOf, partOf } from '../parts/plates.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -36,13 +37,17 @@ export const assignPrint = command(
 );
 
 /** Parts, good or bad, are counted for a job, so they do not follow the print to another. */
-export const withJob = (draft: Draft, print: Print, job: Job | null): Print => ({
-  ...print,
-  job: job?.id ?? null,
-  parts: job ? variantWithFile(libraryOf(draft), job, print).partsPerPlate : print.parts,
-  rejects: [],
-  outcome: print.rejects.length > 0 ? 'done' : print.outcome,
-});
+export function withJob(draft: Draft, print: Print, job: Job | null): Print {
+  const variant = job && variantWithFile(libraryOf(draft), job, print);
+  return {
+    ...print,
+    job: job?.id ?? null,
+    parts: variant?.partsPerPlate ?? print.parts,
+    estimateSeconds: print.estimateSeconds ?? variant?.estimateSeconds ?? null,
+    rejects: [],
+    outcome: print.rejects.length > 0 ? 'done' : print.outcome,
+  };
+}
 
 /** Whether a print takes up one of its job's copies. */
 const isCopy = ({ outcome }: Print): boolean => outcome === 'running' || outcome === 'done';
@@ -55,7 +60,7 @@ export function checkMove(draft: Draft, print: Print, next: Print): CommandResul
   const job = draft.get('jobs', next.job);
   if (job === undefined) return refuse({ code: 'jobEnded', params: { job: next.job } });
   if (isOwned(job) && (partOf(draft, print, job.part)?.id ?? job.part) !== job.part)
-    return refuse({ code: 'otherPart', params: { name: job.name } });
+    return refuse({ code: 'otherPart', params: { name: viewIn(draft, job).name } });
   if (!isCopy(next)) return null;
   if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });
   const isStopping = [...draft.printsOf(job.id)].some(
@@ -84,19 +89,20 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
     const copies = Math.max(job.copies, done + running);
     const counted = { ...job, running, done, copies, failed: job.failed + addedAs('failed') };
     const losesParts = after.job === id && after.outcome === 'done' && after.rejects.length > 0;
-    const hasOtherQuantity = before.job !== id && after.parts !== job.partsPerPlate;
+    const { partsPerPlate } = viewIn(draft, job);
+    const hasOtherQuantity = before.job !== id && after.parts !== partsPerPlate;
     // A count of plates cannot express a partly bad plate, a spare one or another quantity, so the job then counts parts.
     const needsParts = job.parts === null && (losesParts || hasOtherQuantity || copies > job.copies);
     if (draft.get('jobs', id) === undefined)
       draft.updateArchived('jobs', job, {
         ...counted,
-        parts: needsParts ? job.copies * job.partsPerPlate : job.parts,
+        parts: needsParts ? job.copies * partsPerPlate : job.parts,
         goodParts: Math.max(0, job.goodParts + added(jobPartsOn)),
         rejectedParts: Math.max(0, job.rejectedParts + added(rejectedOn)),
       });
     else {
       const others = [...draft.printsOf(id)].filter((print) => print.id !== after.id);
-      const parts = needsParts ? expectedParts(job, others) : job.parts;
+      const parts = needsParts ? expectedParts(viewIn(draft, job), others) : job.parts;
       replan(draft, job, { ...counted, parts, print: lastPrintOf(draft, id)?.id ?? null }, draft.at);
     }
   }

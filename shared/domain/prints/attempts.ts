@@ -25,6 +25,7 @@ import { AttemptReason, type PrinterAction, RunIdentity } from '../printers/conn
 import { reportedText } from '../machines/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isLastRun, toShown } from '../journal/align.ts';
@@ -117,7 +118,9 @@ export const advanceAttempt = command(
     );
     if (to === 'unknown') countCheckpoint(draft, print.id);
     draft.event =
-      to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.name } : 'unlogged';
+      to === 'unknown'
+        ? { action: 'print.unknown', printer: printer.id, note: viewIn(draft, job).name }
+        : 'unlogged';
     return accept(print.id);
   },
 );
@@ -203,7 +206,7 @@ export const releaseAttempt = command(
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
     if (mayTryAgain(draft, printer, print, reason)) returnConfirmation(draft, print);
     const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
-    draft.event = { action: 'print.release', printer: printer.id, note: job.name };
+    draft.event = { action: 'print.release', printer: printer.id, note: viewIn(draft, job).name };
     const result = release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
     if (print.decision === null || isWithdrawn) return result;
     // Further copies of a job that is at fault may have been under way. Their printers are not to blame.
@@ -277,7 +280,7 @@ export const endAttempt = command(
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     renewConsent(draft, printer.id, 'print');
-    draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.name };
+    draft.event = { action: `print.${outcome}`, printer: printer.id, note: viewIn(draft, job).name };
     if (outcome === 'done') confirmByEjection(draft, printer, subject.print, meta.at, ending);
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
     const failed = job.failed + Number(outcome === 'failed');
@@ -313,7 +316,7 @@ function attemptCommand(action: PrinterAction, summary: string, handle: typeof r
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
     if (!hasLiveAttempt(print)) return refuse({ code: 'manualPrint', params: { job: job.id } });
-    draft.event = { action, printer: print.printer, note: job.name };
+    draft.event = { action, printer: print.printer, note: viewIn(draft, job).name };
     return handle(draft, job, print, meta);
   });
 }

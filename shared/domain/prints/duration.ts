@@ -1,12 +1,24 @@
 /** How long a print kept its printer working. */
 import type { Job, Print } from '../model.ts';
 import type { Duration } from './usage-schema.ts';
+import { isSamePlate } from '../parts/schema.ts';
+import { plateOf } from '../jobs/schema.ts';
 
 const MAX_OVERRUN = 1.5;
 const WARM_UP_SECONDS = 1_800;
 
 /** When printing began, in epoch ms. The upload does not count. */
 export const printingSince = ({ attempt, startedAt }: Print): number => attempt?.sentAt ?? startedAt;
+
+/** A print's estimate in seconds. One that a person has typed for its job counts, even after the start. */
+export function estimateOf(
+  print: Pick<Print, 'estimateSeconds' | 'fileId' | 'plateIndex' | 'outside'> | undefined,
+  job: Pick<Job, 'figures'> | undefined,
+): number | null {
+  const typed = job?.figures.estimateSeconds ?? null;
+  const isOwnPlate = job !== undefined && print?.outside === null && isSamePlate(print, plateOf(job));
+  return (isOwnPlate ? typed : null) ?? print?.estimateSeconds ?? typed;
+}
 
 /**
  * The duration of a print that nobody has timed, from its timestamps. A person may record an ending days late, and a
@@ -17,7 +29,7 @@ export const printingSince = ({ attempt, startedAt }: Print): number => attempt?
 export function durationByClock(print: Print, job: Job | undefined, until: number): Duration {
   const seconds = Math.round((until - printingSince(print)) / 1_000);
   const isReported = print.outside !== null || print.attempt?.reason === null;
-  const estimate = print.estimateSeconds ?? job?.estimateSeconds ?? Infinity;
+  const estimate = estimateOf(print, job) ?? Infinity;
   // The clock was set back.
   if (seconds < 0) return { seconds: estimate === Infinity ? 0 : estimate, source: 'unknown' };
   const limit = isReported ? estimate * MAX_OVERRUN + WARM_UP_SECONDS : estimate;

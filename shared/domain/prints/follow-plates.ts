@@ -4,9 +4,20 @@ import { edit } from '../handler.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
-import type { Job } from '../model.ts';
-import { entryOf, hasOtherPlates, libraryOf, partOf, platesOf } from '../parts/plates.ts';
+import type { Job, JobView } from '../model.ts';
+import {
+  entryOf,
+  getPart,
+  hasOtherPlates,
+  type Library,
+  libraryBefore,
+  libraryOf,
+  partOf,
+  platesOf,
+} from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
+import { viewIn, viewJob } from '../jobs/figures.ts';
+import { plateOf } from '../jobs/schema.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
@@ -23,17 +34,28 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
   markUnreviewed(draft, parts, meta);
   const ids = new Set([...parts].flatMap((part) => draft.find('jobs', byPart(part))).map(({ id }) => id));
   if (isUndo) for (const { table, id } of draft.touched()) if (table === 'jobs') ids.add(id);
+  if (ids.size === 0) return;
+  const before = libraryBefore(draft);
+  const formerParts = new Map(
+    draft.touched().flatMap((one) => (one.table === 'jobs' ? [[one.id, one.before?.part]] : [])),
+  );
   for (const id of ids) {
     const job = draft.get('jobs', id);
-    if (!job?.part && !job?.fileId) continue;
-    const next = withCurrentPlate(draft, job);
-    const { part, name, namedPlate } = next;
+    if (job === undefined || (job.part ?? plateOf(job).fileId) === null) continue;
+    const next = withCurrentPlate(draft, lastView(draft, job, before, formerParts.get(id) ?? job.part));
+    const { part, namedPlate } = next;
     if (job.completedAt === null) followOpenJob(draft, job, next);
-    else edit(draft, 'jobs', id, { part, name, namedPlate });
+    else edit(draft, 'jobs', id, { part, namedPlate });
     const asked = draft.original('jobs', id)?.part ?? job.part;
     const isChanged = hasOtherPlates(draft.original('parts', asked), draft.get('parts', part));
     if (isChanged && needsApproval(draft, meta)) askForApproval(draft, id);
   }
+}
+
+/** A part may have lost the job's plate, or the job its part. The job then has the figures that it had before the command. */
+function lastView(draft: Draft, job: Job, before: Library, formerPart: Id | null): JobView {
+  if (entryOf(getPart(draft, job.part), plateOf(job))) return viewIn(draft, job);
+  return { ...viewJob(before, { ...job, part: formerPart }), part: job.part };
 }
 
 /** Whoever queues one plate may get any other of its part, or a slice of its model, so a submitter's choice of those waits for approval too. */
@@ -49,11 +71,7 @@ function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
 
 function followOpenJob(draft: Draft, job: Job, next: Job): void {
   for (const print of runningPrints(draft, job))
-    edit(draft, 'prints', print.id, {
-      parts: entryOf(partOf(draft, print, next.part), print)?.quantity,
-      // A print without an estimate has its job's, which is about to be another plate's.
-      estimateSeconds: print.estimateSeconds ?? (isSamePlate(job, next) ? null : job.estimateSeconds),
-    });
+    edit(draft, 'prints', print.id, { parts: entryOf(partOf(draft, print, next.part), print)?.quantity });
   changePlate(draft, job, next);
   const part = draft.get('parts', next.part);
   for (const print of runningPrints(draft, job))

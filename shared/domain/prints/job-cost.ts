@@ -3,10 +3,11 @@ import { sum, sumBy } from '../../lib/arrays.ts';
 import type { Job, JobMaterial, Shop } from '../model.ts';
 import { waitingCopies } from '../jobs/schema.ts';
 import { filamentSuits } from '../jobs/suitability.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { centsPerKgOf, MG_PER_KG, ratesOf } from './prices.ts';
 import { settingsOf } from '../settings/schema.ts';
 
-type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings'>;
+type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings' | 'parts' | 'files'>;
 
 const WATTS_PER_MEGAWATT = 1e6;
 
@@ -43,7 +44,7 @@ function total(amounts: readonly (number | null)[]) {
 export function estimateCost(shop: Records, job: Job, printer?: string) {
   const copies = job.completedAt === null ? job.running + waitingCopies(job) : 0;
   const rates = ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop));
-  const hours = times(job.estimateSeconds, copies / 3_600);
+  const hours = times(viewJob(shop, job).estimateSeconds, copies / 3_600);
   const materials = job.materials.map((entry) =>
     times((copies * entry.weightMg) / MG_PER_KG, meanCentsPerKg(shop, entry)),
   );

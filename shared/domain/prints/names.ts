@@ -1,7 +1,8 @@
 /** What to call a print. Every list, message and export asks these functions. */
-import type { Job, Print, Shop } from '../model.ts';
+import type { JobView, Print, Shop } from '../model.ts';
 import { partName } from '../parts/name.ts';
 import { entryOf } from '../parts/plates.ts';
+import { viewJob } from '../jobs/figures.ts';
 import type { Part } from '../parts/schema.ts';
 
 const FILE_EXTENSION = /(?:\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz))+$/i;
@@ -37,7 +38,7 @@ function unescaped(name: string): string {
  */
 export function printName(
   { outside }: Pick<Print, 'outside'>,
-  job: Pick<Job, 'name' | 'part'> | undefined,
+  job: Pick<JobView, 'name' | 'part'> | undefined,
   part?: Pick<Part, 'name'>,
 ): string {
   if (job?.part) return job.name;
@@ -49,14 +50,14 @@ export function printName(
  * @param job its job, if that may be archived
  */
 export function nameOfPrint(
-  { jobs, parts }: Pick<Shop, 'jobs' | 'parts'>,
+  shop: Pick<Shop, 'jobs' | 'parts' | 'files'>,
   print: Print,
-  job = jobs.get(print.job),
+  job = shop.jobs.get(print.job),
 ): string {
   const isLinked = print.fileId !== null && !job?.part;
   return printName(
     print,
-    job,
-    isLinked ? [...parts.values()].find((part) => entryOf(part, print)) : undefined,
+    viewJob(shop, job),
+    isLinked ? [...shop.parts.values()].find((part) => entryOf(part, print)) : undefined,
   );
 }

@@ -32,7 +32,7 @@ function print(on: string, outcome: Outcome, more: object = {}): string {
 const correct = (id: string, outcome: Outcome) => shop.do({ type: 'print.correct', id, outcome });
 const undo = () => shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
 const failures = (on: string) => shop.printer(on).connection?.failures;
-const openJobs = () => [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
+const openJobs = () => shop.liveJobs().filter(({ completedAt }) => completedAt === null);
 const isHeld = () => shop.job('J').held;
 
 describe('a corrected outcome', () => {
@@ -128,7 +128,7 @@ describe('a corrected outcome', () => {
     const before = shop.archive.jobs.get('J');
     correct(id, 'failed');
     expect(shop.archive.jobs.get('J')).toMatchObject({ done: 0, failed: 1, goodParts: 0 });
-    expect(openJobs()).toMatchObject([{ fileId: before?.fileId, parts: 1 }]);
+    expect(openJobs()).toMatchObject([{ fileId: before?.figures.fileId, parts: 1 }]);
     expect([undo().archive.jobs.get('J'), openJobs()]).toEqual([before, []]);
     undo();
     expect(openJobs()).toHaveLength(1);

@@ -7,8 +7,10 @@ import { matchColours, releaseColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
+import { libraryOf } from '../parts/plates.ts';
+import { viewIn, withFigures } from '../jobs/figures.ts';
 import { isOwned, waitingCopies } from '../jobs/schema.ts';
-import type { Job, Print } from '../model.ts';
+import type { Job, JobView, Print } from '../model.ts';
 import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -58,7 +60,7 @@ export const rejectParts = command(
  */
 function rejectArchived(draft: Draft, job: Job, requested: number | undefined, meta: Meta): CommandResult {
   const { id, goodParts, rejectedParts } = job;
-  const parts = requested ?? Math.min(job.partsPerPlate, goodParts);
+  const parts = requested ?? Math.min(viewIn(draft, job).partsPerPlate, goodParts);
   if (goodParts === 0 || parts > goodParts)
     return refuse({ code: 'tooManyRejects', params: { job: id, goodParts } });
   setArchivedRejects(draft, job, rejectedParts + parts);
@@ -123,7 +125,7 @@ function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at:
     const outcome = finishedOutcome({ parts: source.parts, rejects });
     draft.put('prints', { ...source, rejects, outcome });
     // A count of plates cannot express a partly bad plate, so from now on the job counts parts.
-    if (outcome === 'done') next = { ...next, parts: job.parts ?? expectedParts(job, prints) };
+    if (outcome === 'done') next = { ...next, parts: job.parts ?? expectedParts(viewIn(draft, job), prints) };
     else next = { ...next, done: next.done - 1, failed: next.failed + 1 };
   }
   return replan(draft, job, next, at);
@@ -137,14 +139,14 @@ export function recountParts(draft: Draft, id: Id, at: number, dropMissing = fal
   const job = draft.get('jobs', id);
   if (job === undefined) return notFound('jobs', id);
   if (!dropMissing || job.parts === null) return replan(draft, job, job, at);
-  const parts = Math.min(job.parts, expectedParts(job, [...draft.printsOf(id)]));
+  const parts = Math.min(job.parts, expectedParts(viewIn(draft, job), [...draft.printsOf(id)]));
   return replan(draft, job, { ...job, parts }, at);
 }
 
 /** Replaces `job` with `changed`, recounted, and updates what is reserved for it. This can reopen the job. */
 export function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
   const prints = [...draft.printsOf(job.id)];
-  let next = countParts(releaseColours(draft, changed), prints, at);
+  let next = countParts(viewIn(draft, releaseColours(draft, changed)), prints, at);
   if (job.completedAt !== null && next.completedAt === null)
     next = countParts(withCurrentPlate(draft, next), prints, at);
   if (waitingCopies(next) !== waitingCopies(job) || next.completedAt !== job.completedAt) {
@@ -154,12 +156,12 @@ export function replan(draft: Draft, job: Job, changed: Job, at: number): Comman
     if (next.completedAt === null) adjustOpenJobs(draft, next.printer, 1);
     reserveWaiting(draft, next);
   }
-  draft.put('jobs', next);
+  draft.put('jobs', next.completedAt === job.completedAt ? next : withFigures(libraryOf(draft), next));
   return accept(job.id);
 }
 
 /** Bad parts must always be recordable, so the job gives up any printer or spool that it cannot have. */
-function withoutUnavailable(draft: Draft, job: Job): Job {
+function withoutUnavailable(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
   return {
     ...job,

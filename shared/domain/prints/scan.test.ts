@@ -61,7 +61,7 @@ describe('a scan', () => {
       { type: 'order.create', id: 'O', customer: 'Ada', lines: [{ fileId: ID, quantity: 10 }] },
       scan(),
     );
-    expect([...shop.jobs.values()].find(({ order }) => order === 'O')).toMatchObject({
+    expect(shop.liveJobs().find(({ order }) => order === 'O')).toMatchObject({
       parts: 10,
       copies: 2,
     });

@@ -11,10 +11,11 @@ import {
 } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { accept, command, edit, notFound } from '../handler.ts';
-import { withMaterials } from '../jobs/materials.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { findPlate, partsWith } from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
+import { summariseMaterials } from '../jobs/figures.ts';
+import { plateOf } from '../jobs/schema.ts';
 import { byFile, byPart } from '../state/keys.ts';
 import type { Job, Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
@@ -82,26 +83,26 @@ function followScan(draft: Draft, fileId: Id, summary: Plate, scanned: Plate): v
   for (const job of partsWith(draft, plate).flatMap(({ id }) => draft.find('jobs', byPart(id)))) {
     for (const print of runningPrints(draft, job))
       if (isSamePlate(print, plate)) updatePrint(draft, print, job, summary, scanned);
-    if (job.completedAt !== null || !isSamePlate(job, plate)) continue;
+    if (job.completedAt !== null || !isSamePlate(plateOf(job), plate)) continue;
     const materials = job.materials.map((entry) => ({
       ...entry,
       weightMg: followWeight(entry.weightMg, entry.tool, entry.material, [summary, scanned]),
     }));
-    const estimateSeconds = follow(job.estimateSeconds, summary.estimateSeconds, scanned.estimateSeconds);
-    changePlate(draft, job, { ...job, ...withMaterials(materials), estimateSeconds });
+    changePlate(draft, job, { ...job, materials });
   }
 }
 
 /** A person may start a print before its file has been scanned. */
 function updatePrint(draft: Draft, print: Print, job: Job, summary: Plate, scanned: Plate): void {
   const materials = print.materials.map((entry) => {
-    const { material } = job.materials.find(({ tool }) => tool === entry.tool) ?? job;
+    const { material } =
+      job.materials.find(({ tool }) => tool === entry.tool) ?? summariseMaterials(job.materials);
     const weightMg = followWeight(entry.weightMg, entry.tool, material, [summary, scanned]);
     const plannedMg = entry.plannedMg && Math.max(0, entry.plannedMg + weightMg - entry.weightMg);
     return { ...entry, weightMg, plannedMg };
   });
   releasePrint(draft, print);
   reservePrint(draft, { materials });
-  const estimateSeconds = print.estimateSeconds && (scanned.estimateSeconds ?? print.estimateSeconds);
+  const estimateSeconds = scanned.estimateSeconds ?? print.estimateSeconds;
   edit(draft, 'prints', print.id, { materials, estimateSeconds });
 }

@@ -20,6 +20,7 @@ import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn, variantFor } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
+import { viewIn } from '../jobs/figures.ts';
 import type { Choice } from '../preflight/mapping.ts';
 import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
@@ -257,7 +258,7 @@ function createPrint(
   const { variant } = checked.requirements;
   const contentOf = mappedContent(factsIn(draft), printer, checked);
   const substitute = isSubstitute(job, checked.blockers) && !(acceptance.acceptParts && job.order !== null);
-  const kept = isFromV1(meta) ? job : keepColours(job, variant, id, contentOf);
+  const kept = viewIn(draft, isFromV1(meta) ? job : keepColours(job, variant, id, contentOf));
   const started: Job = {
     ...countingFor(draft, kept, variant),
     status: 'Running',
@@ -291,7 +292,7 @@ function createPrint(
       fileId: variant.fileId,
       plateIndex: variant.plateIndex,
       parts: variant.partsPerPlate,
-      estimateSeconds: variant === job ? null : variant.estimateSeconds,
+      estimateSeconds: variant.estimateSeconds,
       substitute,
       decision: acceptance.decision ?? null,
       recordOnly: variant.fileId === null,

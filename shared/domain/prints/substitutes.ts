@@ -4,6 +4,7 @@ import { isOwned, type Job } from '../jobs/schema.ts';
 import type { Part, Print } from '../model.ts';
 import { getPart, partOf } from '../parts/plates.ts';
 import type { Blocker } from '../preflight/schema.ts';
+import { viewIn } from '../jobs/figures.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { recountJobs } from './assignment.ts';
@@ -44,7 +45,8 @@ export const acceptPrint = command(
     if (print === undefined) return notFound('prints', id);
     const job = draft.getLiveOrArchived('jobs', print.job);
     if (!job?.order) return refuse({ code: 'notForOrder', params: { print: id } });
-    if (otherPartOf(draft, print, job)) return refuse({ code: 'otherPart', params: { name: job.name } });
+    if (otherPartOf(draft, print, job))
+      return refuse({ code: 'otherPart', params: { name: viewIn(draft, job).name } });
     if (print.substitute) recountJobs(draft, print, { ...print, substitute: false });
     return accept(id);
   },

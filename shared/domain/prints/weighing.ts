@@ -7,6 +7,7 @@ import { ledgerOf, newRow, putRow } from '../journal/rows.ts';
 import type { Share } from '../journal/schema.ts';
 import { statementOf } from '../journal/statement.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
+import { estimateOf } from './duration.ts';
 import { MAX_MG } from '../quantities.ts';
 import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -100,9 +101,9 @@ function fedByPlan(draft: Draft, print: Print, spool: Id, foundMg: number): numb
 export const estimatedProgress = (at: number, startedAt: number, estimateSeconds: number) =>
   clamp((at - startedAt) / (estimateSeconds * 1_000), 0, 1);
 
-function progressOf(draft: Draft, { estimateSeconds, job, startedAt }: Print): number | null {
-  const seconds = estimateSeconds ?? draft.get('jobs', job)?.estimateSeconds ?? null;
-  return seconds === null ? null : estimatedProgress(draft.at, startedAt, seconds);
+function progressOf(draft: Draft, print: Print): number | null {
+  const seconds = estimateOf(print, draft.get('jobs', print.job));
+  return seconds === null ? null : estimatedProgress(draft.at, print.startedAt, seconds);
 }
 
 /** Returns the print with a planned run-out, if it should by now have moved on to `spool` and no printer tells. */

@@ -4,10 +4,11 @@ import { compareNatural } from '../../lib/strings.ts';
 import { isSameValue } from '../canonical.ts';
 import { type BedArea, clearedArea } from '../ejection/reach.ts';
 import { isSlicerTooNew, type LibraryFile } from '../files/schema.ts';
-import { waitingParts } from '../jobs/schema.ts';
+import { plateOf, waitingParts } from '../jobs/schema.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Job, Order, Part, Printer, Shop } from '../model.ts';
 import { type OrderItem, partsToSlice } from '../orders/schema.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { minimumsOf } from '../orders/stock.ts';
 import { setupOf } from '../parts/files.ts';
 import {
@@ -50,7 +51,7 @@ export type Demand = Readonly<{
 }>;
 
 /** A job that counts the copies of a plate keeps that plate. */
-const takesAnyPlate = (job: Job) => job.parts !== null || job.fileId === null;
+const takesAnyPlate = (job: Job) => job.parts !== null || plateOf(job).fileId === null;
 
 /** Someone is waiting at the screen for a request, so those come first. */
 export function demandsOf(shop: Shop): Demand[] {
@@ -70,7 +71,7 @@ export function demandsOf(shop: Shop): Demand[] {
     if (job.completedAt === null && takesAnyPlate(job))
       add(job.part, {
         material: mainMaterial(job.materials),
-        quantity: waitingParts(job),
+        quantity: waitingParts(viewJob(shop, job)),
         order: shop.orders.get(job.order),
       });
   const products = [...shop.products.values()].filter(({ minimumStock }) => minimumStock > 0);

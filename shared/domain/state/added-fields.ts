@@ -2,7 +2,7 @@
  * Gives a stored record the defaults of the fields that were added after it was written. Archives are read through this,
  * so that a new field costs an update nothing, even with years of history.
  */
-import { fieldsOf } from '../entities.ts';
+import { fieldsOf, viewFieldsOf } from '../entities.ts';
 import { defaultOf } from '../fields.ts';
 import { type Activity, type ActivityChange, type TableName, TABLES } from '../model.ts';
 
@@ -11,16 +11,22 @@ type Fields = Readonly<Record<string, unknown>>;
 const DEFAULTS = new Map(
   TABLES.map((table) => [
     table,
-    Object.entries(fieldsOf(table))
-      .map(([name, field]) => ({ name, value: defaultOf(field), isLogged: field.derived !== true }))
+    Object.entries(viewFieldsOf(table))
+      .map(([name, field]) => ({
+        name,
+        value: defaultOf(field),
+        isLogged: field.derived !== true,
+        isStored: name in fieldsOf(table),
+      }))
       .filter(({ value }) => value !== undefined),
   ]),
 );
 
-function fill(table: TableName, record: Fields, which: 'all' | 'logged'): Fields {
+function fill(table: TableName, record: Fields, which: 'stored' | 'logged'): Fields {
   let filled = record;
-  for (const { name, value, isLogged } of DEFAULTS.get(table) ?? [])
-    if (record[name] === undefined && (isLogged || which === 'all')) filled = { ...filled, [name]: value };
+  for (const { name, value, isLogged, isStored } of DEFAULTS.get(table) ?? [])
+    if (record[name] === undefined && (which === 'stored' ? isStored : isLogged))
+      filled = { ...filled, [name]: value };
   return filled;
 }
 
@@ -33,7 +39,7 @@ function fillChange(change: ActivityChange): ActivityChange {
 
 /** Does not validate the record. */
 export function withAddedFields(table: TableName | 'activity', stored: object): object {
-  if (table !== 'activity') return fill(table, stored as Fields, 'all');
+  if (table !== 'activity') return fill(table, stored as Fields, 'stored');
   const activity = stored as Activity;
   return activity.converted ? activity : { ...activity, changes: activity.changes.map(fillChange) };
 }

@@ -1,6 +1,6 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
 import { idPrefixOf, type NumberedTable } from '../entities.ts';
-import { needsAllocation } from '../jobs/schema.ts';
+import { needsAllocation, storedJob } from '../jobs/schema.ts';
 import {
   type ArchiveAppend,
   type Archived,
@@ -257,7 +257,7 @@ export class Draft {
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
     const { id }: Entities[TableName] = entity;
-    this.#change({ table, id, entity } as Change);
+    this.#change({ table, id, entity: asStored(table, entity) } as Change);
   }
 
   remove(table: TableName, id: Id): void {
@@ -276,7 +276,7 @@ export class Draft {
 
   /** Writes a job that only follows another change, such as a move. It is left out of the activity log. */
   shift(job: Job): void {
-    this.#set({ table: 'jobs', id: job.id, entity: job });
+    this.#set({ table: 'jobs', id: job.id, entity: storedJob(job) });
   }
 
   #touch<T extends TableName>(table: T, id: Id, before: Entities[T] | undefined): void {
@@ -302,7 +302,7 @@ export class Draft {
   updateArchived<T extends 'jobs' | 'prints'>(table: T, before: Entities[T], after: Entities[T]): void {
     const { id }: Entities['jobs' | 'prints'] = before;
     this.#touch(table, id, before);
-    this.appendToArchive({ archive: table, entity: after } as ArchiveAppend);
+    this.appendToArchive({ archive: table, entity: asStored(table, after) } as ArchiveAppend);
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */
@@ -328,6 +328,8 @@ export class Draft {
     return this.#appends;
   }
 }
+
+const asStored = (table: TableName, entity: object) => (table === 'jobs' ? storedJob(entity as Job) : entity);
 
 const compareTables = (one: TableChanges, other: TableChanges) =>
   TABLES.indexOf(one.table) - TABLES.indexOf(other.table);

@@ -1,10 +1,10 @@
 /** A shop with files and a printer, for tests of orders and stock. */
 import type { CommandInput } from '../commands.ts';
-import type { Job } from '../model.ts';
 import { summariseOrder } from '../orders/summary.ts';
 import { countOf, stockKey } from '../parts/stock.ts';
 import { RECENT_JOBS, RECENT_ORDERS } from '../state/archive-append.ts';
 import { liveOrArchived } from '../state/archives.ts';
+import type { JobView } from '../model.ts';
 import { clearPlate } from './connected.ts';
 import { file, fileId, plate } from './files.ts';
 import { job, printer, ShopFixture, spool } from './shop-fixture.ts';
@@ -75,8 +75,8 @@ export class OrderShop extends ShopFixture {
     return Object.fromEntries(stock.map((entry) => [stockKey(entry), entry.quantity]));
   }
 
-  openJobs(): Job[] {
-    return [...this.jobs.values()].filter(({ completedAt }) => completedAt === null);
+  openJobs(): JobView[] {
+    return this.liveJobs().filter(({ completedAt }) => completedAt === null);
   }
 
   start(id: string, overrides: object = {}): this {

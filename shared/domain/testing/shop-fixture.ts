@@ -2,6 +2,8 @@ import type { CommandResult } from '../results.ts';
 import { apply } from '../apply.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import { Tables } from '../state/tables.ts';
+import { jobViews } from './records.ts';
+import { viewJob } from '../jobs/figures.ts';
 import { metaOf } from './meta.ts';
 import type { Principal } from '../access/permissions.ts';
 
@@ -64,7 +66,11 @@ export class ShopFixture extends Tables {
     return required(this.printers.get(id));
   }
   job(id: string) {
-    return required(this.jobs.get(id) ?? this.archive.jobs.get(id));
+    return viewJob(this, required(this.jobs.get(id) ?? this.archive.jobs.get(id)));
+  }
+  /** The live jobs, as the API shows them. */
+  liveJobs() {
+    return jobViews(this);
   }
   print(id: string) {
     return required(this.prints.get(id) ?? this.archive.prints.get(id));

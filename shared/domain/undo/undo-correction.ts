@@ -8,6 +8,7 @@ import type { Activity, ActivityChange, Job, Print } from '../model.ts';
 import { checkMove, recountJobs } from '../prints/assignment.ts';
 import { rebook } from '../prints/correction.ts';
 import { cancelJob } from '../prints/handlers.ts';
+import { viewIn } from '../jobs/figures.ts';
 import { replan } from '../prints/rejects.ts';
 import { isDelivered } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -33,7 +34,7 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   if (!isUnchanged(change, print) || wasRejected || isResumed || isTooLate)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: print.id } });
   const jobs = changes.filter(
-    (one) => one.table === 'jobs' && isUnchanged(one, draft.getLiveOrArchived('jobs', one.id)),
+    (one) => one.table === 'jobs' && isUnchanged(one, viewIn(draft, draft.getLiveOrArchived('jobs', one.id))),
   );
   const refusal = isRebooked
     ? rebook(draft, print, restored, restored.usage, meta)

@@ -4,7 +4,7 @@
  * restored, and added back (`accounting.ts`). Later changes to the job's other copies are kept.
  */
 import { getField, type LoggedTable, valuesAfter } from '../activity/activity.ts';
-import type { Activity, ActivityChange, Job, Print } from '../model.ts';
+import type { Activity, ActivityChange, Job, JobView, Print } from '../model.ts';
 import { isSameValue } from '../canonical.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -13,6 +13,8 @@ import { lastPrintOn, runningPrints } from '../prints/lookup.ts';
 import { postPrints } from '../prints/posting.ts';
 import { Copies } from '../quantities.ts';
 import { detachJob, reattachJob } from './accounting.ts';
+import { viewIn, viewRecord, withFigures } from '../jobs/figures.ts';
+import { libraryOf } from '../parts/plates.ts';
 import { updatePrintTime } from '../maintenance/print-time.ts';
 import { edit, refuse } from '../handler.ts';
 import { placeSpool } from '../spools/handlers.ts';
@@ -44,9 +46,10 @@ export const changesCompletion = ({ changes }: Activity) =>
 /** Returns null on success, otherwise a refusal. */
 export function undoPrintActivity(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const { id, changes } = activity;
-  const read: RecordReader = (table, recordId) => draft.get(table, recordId);
+  const read: RecordReader = (table, recordId) =>
+    viewRecord(libraryOf(draft), table, draft.get(table, recordId));
   const jobId = jobOf(draft, changes);
-  const job = jobId === null ? null : draft.get('jobs', jobId);
+  const job = jobId === null ? null : viewIn(draft, draft.get('jobs', jobId));
   // The job has been archived.
   if (job === undefined) return refuse({ code: 'notUndoable', params: { activity: id } });
   const changed = changes.find((change) => !isUnchangedSince(change, read));
@@ -70,8 +73,8 @@ const PROGRESS_FIELDS: ReadonlySet<string> = new Set([...COUNTS, 'rejectedParts'
 const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
 
-/** Fields of a new print that a weighing or a Spoolman client may have changed since. */
-const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials']);
+/** Fields of a new print that a weighing, a scan or a Spoolman client may have changed since. */
+const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials', 'estimateSeconds']);
 
 function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
   if (table === 'jobs') return PROGRESS_FIELDS;
@@ -116,7 +119,7 @@ function restorePlate(draft: Draft, { at, changes }: Activity): CommandResult | 
 
 function restoreJob(
   draft: Draft,
-  job: Job,
+  job: JobView,
   changes: readonly ActivityChange[],
   meta: Meta,
 ): CommandResult | null {
@@ -136,7 +139,9 @@ function restoreJob(
   if (losesRejects(job, change, prints))
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const missing = checkFilesExist(draft, counted);
-  return missing === null ? reattachJob(draft, counted, before) : refuse(missing);
+  return missing === null
+    ? reattachJob(draft, withFigures(libraryOf(draft), counted), before)
+    : refuse(missing);
 }
 
 /**
@@ -152,9 +157,9 @@ function losesRejects(job: Job, change: ActivityChange | undefined, prints: read
 }
 
 /** Returns the job with the change reverted, or null if a later cancellation or completion prevents that. */
-function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
-  const before: Partial<Job> = change.before ?? {};
-  const after: Partial<Job> = change.after ?? {};
+function jobBefore(job: JobView, change: ActivityChange, at: number): JobView | null {
+  const before: Partial<JobView> = change.before ?? {};
+  const after: Partial<JobView> = change.after ?? {};
   const isSameCancellation = after.status === 'Cancelled' && after.completedAt === job.completedAt;
   if (job.status === 'Cancelled' && !isSameCancellation) return null;
   if (before.status === 'Cancelled' && job.completedAt !== null) return null;

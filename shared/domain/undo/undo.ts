@@ -15,6 +15,8 @@ import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import { setMaterials } from '../prints/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
 import { orderTableOf, subjectOf } from '../activity/orders.ts';
+import { viewIn, viewRecord } from '../jobs/figures.ts';
+import { libraryOf } from '../parts/plates.ts';
 import { undoOrderActivity } from '../orders/undo.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
 import { cancelJob } from '../prints/handlers.ts';
@@ -146,7 +148,7 @@ function undoRowActivity(draft: Draft, activity: Activity, action: string, meta:
 function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null {
   for (const change of changes) {
     const job = draft.get('jobs', change.id);
-    if (job?.status !== 'Queued' || !isUnchanged(change, job))
+    if (job?.status !== 'Queued' || !isUnchanged(change, viewIn(draft, job)))
       return refuse({ code: 'changedSince', params: { kind: 'job', id: change.id } });
     const result = setApproval(draft, job, job.approval === 'pending' ? 'approved' : 'pending');
     if (!result.ok) return result;
@@ -179,7 +181,7 @@ function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta)
   for (const change of changes) {
     const { table, id } = change;
     const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
-    if (!isUnchanged(change, record))
+    if (!isUnchanged(change, viewRecord(libraryOf(draft), table, record)))
       return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
   }
   for (const change of changes.toSorted((a, b) => phaseOf(a) - phaseOf(b))) {

@@ -1,6 +1,6 @@
 /** The library files in the jobs sheet. Exports hold only their ids, so the importing shop may not have them. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { Job, State } from '../../domain/model.ts';
+import type { JobView, State } from '../../domain/model.ts';
 import type { Fields, RowIssue } from './sheet.ts';
 
 /**
@@ -9,10 +9,10 @@ import type { Fields, RowIssue } from './sheet.ts';
  */
 export function withKnownFiles(
   row: Fields,
-  job: Job | undefined,
+  job: JobView | undefined,
   { files }: State,
 ): Readonly<{ row: Fields; warning?: RowIssue }> {
-  const { fileId }: Partial<Job> = row;
+  const { fileId }: Partial<JobView> = row;
   if (!fileId || fileId === job?.fileId || files.has(fileId)) return { row };
   const warning: RowIssue = { field: 'fileId', ...fileMessage('notInLibrary') };
   return { row: { ...row, fileId: undefined, plateIndex: undefined }, warning };

@@ -6,21 +6,22 @@
 import { fileMessage } from '../../contract/file-issues.ts';
 import { isSameValue } from '../../domain/canonical.ts';
 import { withMaterials } from '../../domain/jobs/materials.ts';
-import { jobFields } from '../../domain/jobs/schema.ts';
-import type { Job, State } from '../../domain/model.ts';
+import type { JobView, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
+import { viewJob } from '../../domain/jobs/figures.ts';
+import { jobViewFields } from '../../domain/jobs/schema.ts';
 import { archivedRecords } from '../../domain/state/archived-records.ts';
 import { withKnownFiles } from './job-files.ts';
 import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
-function* records(shop: State, includeArchived: boolean): Generator<Job> {
-  const jobs = [...shop.jobs.values()].sort(inQueueOrder);
+function* records(shop: State, includeArchived: boolean): Generator<JobView> {
+  const jobs = [...shop.jobs.values()].sort(inQueueOrder).map((job) => viewJob(shop, job));
   yield* jobs.filter((job) => !isFinished(job));
   yield* jobs.filter(isFinished);
-  if (includeArchived) yield* archivedRecords(shop.archive.jobs);
+  if (includeArchived) for (const job of archivedRecords(shop.archive.jobs)) yield viewJob(shop, job);
 }
 
 /**
@@ -28,10 +29,10 @@ function* records(shop: State, includeArchived: boolean): Generator<Job> {
  * back to the row's material, or else the spool's, as `failJob` does.
  * @returns the replacement and a warning, or null if the row needs none
  */
-function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
+function replaceRetiredSpools(row: Partial<JobView>, { spools, filaments }: State) {
   if (row.status !== 'Running' && row.approval !== 'pending') return null;
   const warnings: RowIssue[] = [];
-  const replace = (entry: Partial<Pick<Job, 'spool' | 'material' | 'colour'>>) => {
+  const replace = (entry: Partial<Pick<JobView, 'spool' | 'material' | 'colour'>>) => {
     const spool = entry.spool ? spools.get(entry.spool) : undefined;
     const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
     if (spool === undefined || filament === undefined) return {};
@@ -40,7 +41,7 @@ function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
     warnings.push({ field: 'spool', ...fileMessage('spoolRetired', { spool: spool.id, wanted }) });
     return { spool: null, material, colour };
   };
-  const source: Partial<Job> = row.materials
+  const source: Partial<JobView> = row.materials
     ? withMaterials(
         row.materials.map((entry) => {
           const replaced = { ...entry, ...replace(entry) };
@@ -53,7 +54,7 @@ function replaceRetiredSpools(row: Partial<Job>, { spools, filaments }: State) {
 }
 
 /** Drops an empty list of materials, or else the empty cells that would contradict the list. */
-function withoutEmptyMaterials({ materials = [], ...row }: Partial<Job>): Partial<Job> {
+function withoutEmptyMaterials({ materials = [], ...row }: Partial<JobView>): Partial<JobView> {
   if (materials.length === 0) return row;
   const { material, colour, spool } = row;
   return {
@@ -65,7 +66,7 @@ function withoutEmptyMaterials({ materials = [], ...row }: Partial<Job>): Partia
   };
 }
 
-function planNew(given: Partial<Job>): RowPlan {
+function planNew(given: Partial<JobView>): RowPlan {
   const { copies = 1, done = 0, parts = null, goodParts = 0, status = 'Queued', held } = given;
   const issues: RowIssue[] = [];
   if (isFinished({ status })) {
@@ -84,7 +85,7 @@ function planNew(given: Partial<Job>): RowPlan {
   return { issues, create: { ...given, anyway, type: 'job.create', ...remaining }, after };
 }
 
-function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan {
+function planRow(row: Partial<JobView>, job: JobView | undefined, shop: State): RowPlan {
   const replacement = replaceRetiredSpools(row, shop);
   if (job === undefined)
     return replacement === null
@@ -93,7 +94,9 @@ function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan 
   // A repeated import: the job already has the replacement.
   const isReplaced =
     replacement !== null &&
-    Object.entries(replacement.source).every(([name, value]) => isSameValue(job[name as keyof Job], value));
+    Object.entries(replacement.source).every(([name, value]) =>
+      isSameValue(job[name as keyof JobView], value),
+    );
   const wanted = isReplaced ? { ...row, ...replacement.source } : row;
   // The plates follow from the parts, and may have changed since the export.
   const edit = planEdit('job.edit', wanted.parts ? { ...wanted, copies: undefined } : wanted, job);
@@ -111,16 +114,50 @@ function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan 
   return { issues, create: null, after: (id) => [...edits, ...hold(id)] };
 }
 
+/** The columns that come first, in their order. */
+const LEADING_FIELDS = Object.fromEntries(
+  (
+    [
+      'id',
+      'name',
+      'file',
+      'weightMg',
+      'copies',
+      'priority',
+      'dueAt',
+      'printer',
+      'spool',
+      'material',
+      'colour',
+      'materials',
+      'nozzleUm',
+      'plate',
+      'widthMm',
+      'depthMm',
+      'heightMm',
+      'tags',
+      'estimateSeconds',
+      'customer',
+      'note',
+      'parts',
+      'partsPerPlate',
+      'fileId',
+      'plateIndex',
+      'printerModel',
+    ] as const
+  ).map((name) => [name, jobViewFields[name]]),
+);
+
 /** The Copies printing, Failed prints, Rejected parts, Created and Completed columns are export-only. */
 export const jobSheet: Sheet = {
   table: 'jobs',
-  columns: columnsFor(jobFields, { materials: materialsCodec }),
+  columns: columnsFor({ ...LEADING_FIELDS, ...jobViewFields }, { materials: materialsCodec }),
   requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
   distinctiveColumns: ['file'],
   records,
   plan(given, shop): RowPlan {
-    const { id } = given as Partial<Job>;
-    const job = id === undefined ? undefined : (shop.jobs.get(id) ?? shop.archive.jobs.get(id));
+    const { id } = given as Partial<JobView>;
+    const job = id === undefined ? undefined : viewJob(shop, shop.jobs.get(id) ?? shop.archive.jobs.get(id));
     const { row, warning } = withKnownFiles(given, job, shop);
     return { warning, ...planRow(withoutEmptyMaterials(row), job, shop) };
   },

@@ -6,6 +6,7 @@ import { folderItems } from '#shared/attention/folder.ts';
 import { formatItem } from '#shared/attention/messages.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
@@ -76,7 +77,7 @@ export async function createWatchedShop() {
         await Promise.all(Array.from(watchers.values(), (watcher) => watcher.tick()));
       }
     },
-    jobs: () => [...shop.jobs.values()].map(({ file }) => file),
+    jobs: () => [...shop.jobs.values()].map((job) => viewJob(shop, job).file),
     today: () =>
       folderItems(shop, null).map((item) => {
         const { file, detail } = formatItem(ENGLISH, item);

@@ -1,9 +1,9 @@
 /** Fixtures that write directly to tables and archives, bypassing the command handlers. */
-import type { Job } from '#shared/domain/model.ts';
+import type { Job, JobView } from '#shared/domain/model.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 
-export const job = (id: string, overrides: Partial<Job> = {}): Job =>
+export const job = (id: string, overrides: Partial<JobView> = {}): JobView =>
   makeRecord('jobs', {
     id,
     printer: null,

@@ -523,7 +523,7 @@ export class PrinterHost {
       start: (request) => {
         const { printers, prints, jobs } = this.#access.shop();
         const print = prints.get(printers.get(id)?.print);
-        if (print && print.fileId !== jobs.get(print.job)?.fileId) count('starts of another plate');
+        if (print && print.fileId !== jobs.get(print.job)?.figures.fileId) count('starts of another plate');
         intent = {
           job: print?.job ?? '',
           plateIndex: request.plateIndex,

@@ -1,9 +1,9 @@
 /** Initial values of the entity forms: those of a record, or of a new one if it is null. */
 import { editableFilamentFields, type Filament } from '#shared/domain/filaments/schema.ts';
-import { type Job, jobFields } from '#shared/domain/jobs/schema.ts';
 import type { Printer } from '#shared/domain/printers/schema.ts';
 import type { Spool } from '#shared/domain/spools/schema.ts';
 import { formValues } from '../entity-form.ts';
+import { type JobView, jobViewFields } from '#shared/domain/jobs/schema.ts';
 import { printerFormFields, spoolFormFields } from './entity-schemas.ts';
 import { materialValues } from './material-list.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
@@ -17,7 +17,7 @@ export const filamentDefaults = (decimal: DecimalSeparator, filament: Filament |
 export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
   formValues(spoolFormFields, decimal, spool);
 
-export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => ({
-  ...formValues(jobFields, decimal, job),
+export const jobDefaults = (decimal: DecimalSeparator, job: JobView | null) => ({
+  ...formValues(jobViewFields, decimal, job),
   ...materialValues(job?.materials ?? [], decimal),
 });

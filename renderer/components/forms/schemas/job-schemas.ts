@@ -1,15 +1,15 @@
 /** Schemas of the job forms. */
 import { z } from 'zod';
 import { Commands } from '#shared/domain/commands.ts';
-import { jobFields } from '#shared/domain/jobs/schema.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
+import { jobViewFields } from '#shared/domain/jobs/schema.ts';
 import { materialList, SHORTHAND, toolField } from './material-list.ts';
 import { Parts } from '#shared/domain/quantities.ts';
 import type { Values } from '../resolver.ts';
 
 /** The fields offered for a finished job. All are text, so the decimal separator does not matter. */
-export const endedJobEdit = formSchema(jobFields, '.').pick({ file: true, note: true, customer: true });
+export const endedJobEdit = formSchema(jobViewFields, '.').pick({ file: true, note: true, customer: true });
 
 type Tools = readonly Readonly<{ tool: number }>[];
 
@@ -17,7 +17,7 @@ type Tools = readonly Readonly<{ tool: number }>[];
 const withoutHiddenCopies = (values: Values) => (values.parts?.trim() ? { ...values, copies: '1' } : values);
 
 export function jobSchemas(decimal: DecimalSeparator) {
-  const order = formSchema(jobFields, decimal).omit(SHORTHAND);
+  const order = formSchema(jobViewFields, decimal).omit(SHORTHAND);
   const used = grams(Commands['job.finish'].shape.usedMg.unwrap(), decimal);
   /** The grams used of each material, in one `field` per tool. */
   const usage = (tools: Tools, field = 'usedMg') => ({

@@ -3,7 +3,7 @@
  * `0,2`, and each row's fields are named after its tool.
  */
 import { z } from 'zod';
-import { jobFields, type JobMaterial } from '#shared/domain/jobs/schema.ts';
+import { type JobMaterial, jobViewFields } from '#shared/domain/jobs/schema.ts';
 import { formSchema } from '../entity-form.ts';
 import { formatNumberInput } from '../format-input.ts';
 import type { DecimalSeparator, Reason } from '../parse-input.ts';
@@ -48,7 +48,7 @@ export const materialFieldNames = (materials: readonly JobMaterial[]): string[] 
 
 /** Parses the rows of a form into `{materials}`, and reports each issue on its own field. */
 export function materialList(decimal: DecimalSeparator) {
-  const row = formSchema(jobFields, decimal).pick(SHORTHAND);
+  const row = formSchema(jobViewFields, decimal).pick(SHORTHAND);
   return z.custom<Values>().transform((values, context) => ({
     materials: parseTools(values.tools).flatMap((tool): JobMaterial[] => {
       const text = (field: string) => values[toolField(tool, field)] ?? '';

@@ -2,6 +2,7 @@ import { CopyPlus, PackageX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Job } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { jobView } from '../../../store/replica/names.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { JobList } from '../job-table.tsx';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -42,7 +43,7 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
 /** The actions that work on a finished job even if it is archived. */
 export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
-  const { id, name, goodParts, status } = job;
+  const { id, name, goodParts, status } = jobView(job);
   return (
     <div className="actions">
       {status === 'Done' && goodParts > 0 && (

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Job } from '#shared/domain/model.ts';
+import type { Job, JobView } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { isOpen } from '../selectors.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
@@ -9,6 +9,7 @@ import { TextField } from '../../../components/forms/fields.tsx';
 import { CustomerField, withKnownCustomer } from '../../orders/customer-field.tsx';
 import { OrderFields } from './job-fields.tsx';
 import { MaterialFields } from './material-fields.tsx';
+import { jobView } from '../../../store/replica/names.ts';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
@@ -29,7 +30,7 @@ type NewJobProps = Readonly<{
 }>;
 
 /** The shop works out the copies of a job that counts parts, and takes a part's file and quantity from its plate. */
-const withoutDerived = <B extends Pick<Job, 'copies' | 'parts' | 'part' | 'file' | 'partsPerPlate'>>(
+const withoutDerived = <B extends Pick<JobView, 'copies' | 'parts' | 'part' | 'file' | 'partsPerPlate'>>(
   body: B,
 ) => ({
   ...body,
@@ -87,7 +88,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       submit={t('forms.save')}
       edits
       schema={jobEdit}
-      defaults={jobDefaults(decimal, job)}
+      defaults={jobDefaults(decimal, jobView(job))}
       command={(body, changed) => {
         const touched = (name: string) => {
           // The shop would fill in anything left out from the new plate, whatever the form shows.
@@ -118,7 +119,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
 /** Only the text fields of an ended job are editable. */
 function EditEndedJob({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
-  const { id, file, note, customer } = job;
+  const { id, file, note, customer } = jobView(job);
   return (
     <CommandForm
       title={t('forms.job.edit', { job: id })}

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { useWatch } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
 import { goodPartsOn, requiredCopies } from '#shared/domain/jobs/parts.ts';
-import type { Job, Print } from '#shared/domain/model.ts';
+import type { JobView, Print } from '#shared/domain/model.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
@@ -104,7 +104,7 @@ export function BadPartsFields({ of }: Readonly<{ of: number }>) {
   );
 }
 
-type RejectProps = Readonly<{ job: Pick<Job, 'id' | 'name' | 'goodParts'> }>;
+type RejectProps = Readonly<{ job: Pick<JobView, 'id' | 'name' | 'goodParts'> }>;
 
 /** Records parts that turned out to be bad after their print finished. */
 export function RejectParts({ job }: RejectProps) {

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { expectedUsageMg } from '#shared/domain/prints/usage.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { readingWhenEnded } from '#shared/domain/prints/checkpoint.ts';
-import type { Job, Print, PrintMaterial } from '#shared/domain/model.ts';
+import type { Job, JobView, Print, PrintMaterial } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
@@ -10,6 +10,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg, reportedFraction } from '../../printers/progress-selectors.ts';
 import { formatSpools, runningPrints } from '../queue-selectors.ts';
+import { jobView } from '../../../store/replica/names.ts';
+import { estimateOf } from '#shared/domain/prints/duration.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { TextField } from '../../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
@@ -48,11 +50,7 @@ function useUsageEstimate(job: Job | undefined) {
     /** Explains where the values come from. */
     hint(print: Print) {
       if (reported(print) !== null) return t('forms.job.fromProgress');
-      return t(
-        (print.estimateSeconds ?? job?.estimateSeconds ?? null) === null
-          ? 'forms.job.notProposed'
-          : 'forms.job.proposed',
-      );
+      return t(estimateOf(print, job) === null ? 'forms.job.notProposed' : 'forms.job.proposed');
     },
   };
 }
@@ -199,7 +197,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
   return (
     <CommandForm
       title={t('forms.job.cancel.title', { job: job.id })}
-      description={formatCancelDescription(translator, job, running)}
+      description={formatCancelDescription(translator, jobView(job), running)}
       submit={t('forms.job.cancel.submit')}
       danger
       schema={jobCancel(prints)}
@@ -231,7 +229,7 @@ export function CancelJob({ job }: Readonly<{ job: Job }>) {
 /** Describes the effect of cancelling, which depends on whether the job is printing. */
 function formatCancelDescription(
   { t, grams, andList: all, printerName }: Translator,
-  { printer, weightMg, copies }: Job,
+  { printer, weightMg, copies }: JobView,
   running: readonly Print[],
 ): string {
   if (running.length > 0) {

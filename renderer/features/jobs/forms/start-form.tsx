@@ -12,6 +12,7 @@ import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { CheckboxField, SelectField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
+import { plateOf } from '#shared/domain/jobs/schema.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -124,7 +125,7 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
           </button>
         </p>
       )}
-      {isConnected && job.fileId === null && <p className="hint">{t('live.manual')}</p>}
+      {isConnected && plateOf(job).fileId === null && <p className="hint">{t('live.manual')}</p>}
       {plan?.requirements.tools.map((need) => (
         <ToolField key={need.entry.tool} printer={printer} plan={plan} need={need} />
       ))}

@@ -20,6 +20,7 @@ import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
+import { jobView } from '../../../store/replica/names.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
@@ -65,7 +66,7 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
           <header className="screen-head">
             <div className="screen-title">
               <h1 tabIndex={-1} className="file">
-                <FileName file={job.name} />
+                <FileName file={jobView(job).name} />
               </h1>
             </div>
             {current ? <JobActions job={job} isOnPage /> : <FinishedJobActions job={job} />}
@@ -213,11 +214,10 @@ function Details({ job }: JobProps) {
   const part = findPart(library, job.part);
   const models = variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []);
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
-  const { estimateSeconds, nozzleUm, printer } = job;
+  const { name, file, weightMg: plateMg, estimateSeconds, nozzleUm, printer } = jobView(job);
   const { plates = 0, weightMg, ms } = useTotals(job) ?? {};
-  const areAlike =
-    weightMg === plates * job.weightMg && (ms ?? 0) === plates * (estimateSeconds ?? 0) * 1_000;
-  const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
+  const areAlike = weightMg === plates * plateMg && (ms ?? 0) === plates * (estimateSeconds ?? 0) * 1_000;
+  const perPlate = [roundedWeight(plateMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
   return (
     <section className="card page-part" aria-labelledby="job-details">
       <h2 id="job-details">{t('jobs.page.details')}</h2>
@@ -229,7 +229,7 @@ function Details({ job }: JobProps) {
         <Fact name={t('parts.plates')}>
           {plates > 1 ? number(plates) + (areAlike ? ` × ${perPlate.filter(Boolean).join(', ')}` : '') : ''}
         </Fact>
-        <Fact name={t('forms.fields.file')}>{job.file !== job.name && <FileName file={job.file} />}</Fact>
+        <Fact name={t('forms.fields.file')}>{file !== name && <FileName file={file} />}</Fact>
         <Fact name={t('forms.fields.printer')}>
           {printer && <a href={routeHref('printers', printer)}>{printerName(printer)}</a>}
         </Fact>

@@ -7,6 +7,7 @@ import { type RowPosition, VirtualList } from '../../../components/virtual-list.
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
+import { jobView } from '../../../store/replica/names.ts';
 import { useRecord, useShopSettings } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
@@ -132,7 +133,7 @@ function labelWidth(name: string, icons: number): number {
 function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
   const { t, upcoming } = useTranslator();
   const job = useRecord('jobs', entry.job);
-  const name = job?.name ?? t('live.external');
+  const name = jobView(job)?.name ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);
   const from = upcoming(entry.startAt, view.startAt);

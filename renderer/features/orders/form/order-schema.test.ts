@@ -76,7 +76,7 @@ describe('a new order', () => {
     form.add(bare);
     form.set({ 'linen3-weightMg': '', 'linen4-material': 'PLA' });
     expect(form.invalid(), 'the weight is asked for once').toEqual([]);
-    expect(shop.jobs.get('J-0005')).toMatchObject({ fileId: bare, weightMg: 12_500 });
+    expect(shop.job('J-0005')).toMatchObject({ fileId: bare, weightMg: 12_500 });
   });
 
   it('takes a part in the chosen material, and a dropped plate in its own', () => {
@@ -86,7 +86,7 @@ describe('a new order', () => {
     form.pick(lineForPart(shop, 'nut'));
     form.add(fileId('nut-K1C'));
     form.set({ customer: 'Grace', 'linen1-quantity': '8', 'linen2-material': 'PETG' });
-    expect([...shop.do(form.command()).jobs.values()]).toMatchObject([
+    expect(shop.do(form.command()).liveJobs()).toMatchObject([
       { part: 'nut', material: 'PLA', copies: 2 },
       { part: 'nut', material: 'PETG', copies: 4 },
       { part: 'nut', material: 'PETG', copies: 1 },
@@ -115,7 +115,12 @@ describe('a new order', () => {
     form.pick(lineForProduct(shop.products.get('P')!, ','));
     form.pick(lineForProduct(shop.products.get('P')!, ','));
     form.set({ customer: 'Grace', 'linen2-colour': 'Blue' });
-    expect([...shop.do(form.command()).jobs.values()].map(({ colour }) => colour)).toEqual(['Red', 'Blue']);
+    expect(
+      shop
+        .do(form.command())
+        .liveJobs()
+        .map(({ colour }) => colour),
+    ).toEqual(['Red', 'Blue']);
   });
 
   it('keeps nothing of a removed line', () => {

@@ -10,6 +10,8 @@ import { routeHref } from '../../../shell/route.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../../store/commands/pending-store.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';
+import { plateOf } from '#shared/domain/jobs/schema.ts';
+import { jobView } from '../../../store/replica/names.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord } from '../../../store/replica/replica-store.ts';
@@ -109,7 +111,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
       {!isNext && elsewhere !== undefined && (
         <p className="muted">{t('printers.next.elsewhere', { printer: elsewhere })}</p>
       )}
-      {isConnected && job.fileId === null && <p className="muted">{t('live.manual')}</p>}
+      {isConnected && plateOf(job).fileId === null && <p className="muted">{t('live.manual')}</p>}
       {isReady && !startsItself && (
         <Allowed needs="job.start">
           <div className="card-actions">
@@ -135,7 +137,7 @@ function Waiting({ id, printer }: Readonly<{ id: string; printer: string }>) {
   return (
     <li>
       <a href={routeHref('jobs', id)}>
-        <FileName file={job.name} />
+        <FileName file={jobView(job).name} />
       </a>
       {job.held && <Pause role="img" aria-label={t('printers.page.onHold')} size={13} />}
       {job.printer === printer && <Pin role="img" aria-label={t('printers.page.named')} size={13} />}

@@ -3,6 +3,7 @@ import type { ComponentProps } from 'react';
 import { lastPrintOn } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobThumbnail } from '../../files/thumbnail.tsx';
+import { plateOf } from '#shared/domain/jobs/schema.ts';
 import { SlicerPicture } from '../../prints/print-photo.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
 import { useNextJob } from '../use-condition.ts';
@@ -25,7 +26,11 @@ export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; 
     <div className="printer-picture" data-empty={!print}>
       {print && <SlicerPicture key={print.id} print={print} />}
       {!print &&
-        (next?.job.fileId ? <JobThumbnail job={next.job} /> : <Printer size={40} strokeWidth={1.25} />)}
+        (next?.job.figures.fileId ? (
+          <JobThumbnail job={plateOf(next.job)} />
+        ) : (
+          <Printer size={40} strokeWidth={1.25} />
+        ))}
       {camera && <PrinterCamera printer={printer} place={camera} />}
       <Filaments printer={printer} />
       <ProgressLine printer={printer} />

@@ -8,6 +8,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
+import { jobView } from '../../../store/replica/names.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useNow } from '../../../components/time.tsx';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
@@ -67,7 +68,7 @@ function IdleLines({ printer }: Props) {
     <>
       {next && (
         <p className="printer-line">
-          {t('printers.next.prefix')} <FileName file={next.job.name} />
+          {t('printers.next.prefix')} <FileName file={jobView(next.job).name} />
         </p>
       )}
       <Remark text={hasNoJob && delay === '' ? t('printers.next.nothing') : delay} />
