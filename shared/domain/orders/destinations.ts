@@ -3,12 +3,12 @@ import { addTo } from '../../lib/maps.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
-import type { Job, Print, Shop } from '../model.ts';
-import { countOf, madeOf, suiting } from '../parts/stock.ts';
+import type { Job, Print, Product, Shop } from '../model.ts';
+import { countOf, type Filter, madeOf, suiting } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
-import { isUndecided } from './colours.ts';
+import { isUndecided, usableBy } from './colours.ts';
 import { neededParts, type Order } from './schema.ts';
 
 export type Destinations = Readonly<{
@@ -16,26 +16,26 @@ export type Destinations = Readonly<{
   toStock: number;
 }>;
 
-type Records = Pick<Shop, 'jobs' | 'orders' | 'prints' | 'parts' | 'files' | 'settings'>;
+type Records = Pick<Shop, 'jobs' | 'orders' | 'prints' | 'parts' | 'files' | 'products' | 'settings'>;
 type JobClaim = Claim & Readonly<{ order: Order; job: Job }>;
 
-function claimOf(shop: Records, job: Job): JobClaim[] {
+function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClaim[] {
   const order = shop.orders.get(job.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job.id));
   if (order === undefined || item === undefined) return [];
   const lacks = Math.max(0, neededParts(order, item));
   const takes = job.completedAt !== null || awaitsApproval(job) ? 'nothing' : 'anything';
-  return [
-    {
-      order,
-      job,
-      lacks,
-      takes,
-      suits: suiting(job.materials),
-      isUndecided: isUndecided(shop, item, settingsOf(shop).anyColour),
-    },
-  ];
+  const { anyColour } = settingsOf(shop);
+  let usable: Filter | undefined;
+  // A first copy has decided the colours of the rest.
+  const kept = job.askedColours.length > 0 ? suiting(job.materials) : undefined;
+  const suits: Filter = (made) =>
+    (usable ??= usableBy(shop, item, anyColour, products))(made) && (kept?.(made) ?? true);
+  return [{ order, job, lacks, takes, suits, isUndecided: !kept && isUndecided(shop, item, anyColour) }];
 }
+
+const openJobs = ({ jobs }: Records, { part }: Job) =>
+  [...jobs.values()].filter((job) => job.part === part && job.completedAt === null).sort(inQueueOrder);
 
 /** The other plates on printers that serve these claims first. */
 function otherPlates({ prints }: Records, print: Print, claims: readonly JobClaim[]): Plate[] {
@@ -57,13 +57,15 @@ export function destinationsOf(shop: Records, print: Print, badParts = 0): Desti
   const own = shop.jobs.get(print.job);
   const good = goodPartsOn(print) - badParts;
   if (own === undefined || !isOwned(own) || print.collectedAt !== null || good <= 0) return null;
-  const jobs = [...shop.jobs.values()].filter(
-    (job) => job.part === own.part && (job.completedAt === null || job === own),
+  const products = [...shop.products.values()].filter(({ parts }) =>
+    parts.some(({ part }) => part === own.part),
   );
-  const all = jobs.sort(inQueueOrder).flatMap((job) => claimOf(shop, job));
-  const first = print.substitute ? undefined : all.find(({ job }) => job === own);
+  const [first] = print.substitute ? [] : claimOf(shop, own, products);
   const kept = Math.min(good, first?.lacks ?? 0);
-  const claims = all.filter((claim) => claim !== first);
+  const claims =
+    kept === good
+      ? []
+      : openJobs(shop, own).flatMap((job) => (job === first?.job ? [] : claimOf(shop, job, products)));
   const spares = { ...(print.madeOf ?? madeOf(own.materials)), quantity: good - kept };
   const { covers, stock } = allocate(claims, [spares], otherPlates(shop, print, claims));
   const given = new Map<Order, number>(first ? [[first.order, kept]] : []);

@@ -60,7 +60,7 @@ it("keeps lines with other values apart, and each buyer's text", () => {
   ]);
 });
 
-it('says beforehand what clearing a plate gives each order and the stock', () => {
+it('says beforehand what clearing a plate gives each order and the stock', async () => {
   const wish = fc.record({
     quantity: fc.integer({ min: 1, max: 14 }),
     colour: fc.constantFrom(null, 'Black', 'Red'),
@@ -89,5 +89,5 @@ it('says beforehand what clearing a plate gives each order and the stock', () =>
       expect(said?.toStock).toBe(shop.stock());
     },
   );
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 });
