@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { withoutHistory } from '../contract/full-export.ts';
+import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { type CommandInput, type InternalCommand, SingleSchema } from '../domain/commands.ts';
 import type { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
@@ -254,4 +255,11 @@ it('restores bought parts, and takes none from stock a second time', () => {
   expect(magnet?.bought).toMatchObject({ priceCents: 99, stock: -1 });
   expect(into.products.get('PD')?.boughtParts).toEqual([{ part: magnet?.id, quantity: 4 }]);
   expect(into.order('A').cost.cents).toBe(40);
+});
+
+it('restores the spools that have yet to arrive', () => {
+  const shop = new OrderShop().do({ type: 'filament.markOrdered', id: 'F-0001', spools: 3 });
+  const into = laterShop();
+  restore(exported(shop.advance(1).do(spool('S2'))), into);
+  expect(spoolsOnOrder(into, into.filaments.get('F-0001')!)).toBe(2);
 });

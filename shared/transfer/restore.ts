@@ -8,6 +8,7 @@ import { liveOrArchived } from '../domain/state/archives.ts';
 import { fileMessage } from '../contract/file-issues.ts';
 import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
+import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
@@ -58,6 +59,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
       planner.restore(sheet, row);
       yield;
     }
+  planner.restoreSpoolsOnOrder(file);
   for (const task of file.tasks.values()) {
     planner.restoreTask(task, file);
     yield;
@@ -115,6 +117,16 @@ class RestorePlanner {
       this.#builder.same.push({ path: table, id });
     else if (table === 'jobs') this.#builder.skip(path, fileMessage('idConflict'));
     else this.#builder.errors.push({ path, ...fileMessage('idConflict') });
+  }
+
+  /** Call it after the spools, or they would count as arrived. A filament that the shop had already is left alone. */
+  restoreSpoolsOnOrder(file: State): void {
+    for (const filament of file.filaments.values()) {
+      const { id } = filament;
+      const spools = spoolsOnOrder(file, filament);
+      if (spools > 0 && !this.#shop.filaments.has(id) && this.#builder.dryRun.shop.filaments.has(id))
+        this.#addIfItFits(() => void this.#try([{ type: 'filament.markOrdered', id, spools }]));
+    }
   }
 
   /** A task keeps its progress. Its log is history, which is not restored. */

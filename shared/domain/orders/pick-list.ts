@@ -11,9 +11,9 @@ import type { Order, OrderItem, OrderLine } from './schema.ts';
 export const MAX_PACKED_ORDERS = 200;
 
 /** Lines for the very same thing, added up. */
-export type PickRow = Readonly<{ line: OrderLine; items: readonly OrderItem[]; orders: readonly Order[] }>;
+type PickRow = Readonly<{ line: OrderLine; items: readonly OrderItem[]; orders: readonly Order[] }>;
 
-export type PickList = Readonly<{
+type PickList = Readonly<{
   rows: readonly PickRow[];
   boughtParts: readonly Readonly<{ part: Id; name: string; quantity: number; short: number }>[];
 }>;

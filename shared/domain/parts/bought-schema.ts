@@ -29,4 +29,3 @@ export const DeliveredPart = z
     unitMillicents: Count.nullable().meta({ description: "Null to follow the part's price." }),
   })
   .readonly();
-export type DeliveredPart = z.output<typeof DeliveredPart>;

@@ -23,6 +23,7 @@ export const buying: Translation<typeof english> = {
   quantityHint: 'Anzahl pro Produkt angeben. Ein leeres Feld entfernt das Teil.',
   short: '{{amount}} zu wenig',
   shortOf: 'Zu wenig Bestand für alle offenen Bestellungen: {{names}}',
+  unpriced: 'In den Kosten fehlt, was keinen Preis hat: {{names}}',
   title: 'Einzukaufen',
   showAll: 'Alle zeigen',
   showFewer: 'Weniger zeigen',

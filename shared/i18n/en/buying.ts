@@ -21,6 +21,7 @@ export const buying = {
   quantityHint: 'Enter how many one product takes. Clear a number to remove its part.',
   short: '{{amount}} short',
   shortOf: 'Too few in stock for all open orders: {{names}}',
+  unpriced: 'The cost leaves out what has no price: {{names}}',
   title: 'To buy',
   showAll: 'Show all',
   showFewer: 'Show fewer',

@@ -5,7 +5,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { AnswerButton } from '../answers/answer-button.tsx';
 import { Money } from '../figures.tsx';
-import { ShortParts } from '../../buying/line-parts.tsx';
+import { PartNotices } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
@@ -29,7 +29,7 @@ export function OrderLines({ order, summary }: Readonly<{ order: Order; summary:
           ))}
         </tbody>
       </table>
-      <ShortParts order={order} />
+      <PartNotices order={order} />
     </section>
   );
 }
