@@ -105,9 +105,10 @@ const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 /** The features in shared/domain/, highest row first. A feature imports logic only from lower rows. */
 const DOMAIN_ROWS = [
   ['bookkeeping', 'buying', 'notifications', 'undo'],
+  ['templates'],
   ['slicing'],
-  ['stores'],
-  ['folder', 'orders', 'power', 'spoolman'],
+  ['folder', 'stores'],
+  ['orders', 'power', 'spoolman'],
   ['dispatch'],
   ['printers'],
   ['spools'],

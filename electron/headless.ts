@@ -44,6 +44,7 @@ async function main(): Promise<void> {
     lanHttp,
     noAuth,
     slicer: () => options.slicer,
+    openscad: options.openscad,
     startupMode,
   });
   const signIn = noAuth ? NO_AUTH_NOTICE : `Sign in: ${running.signInLink(running.http)}`;

@@ -63,6 +63,7 @@ function main(onStarted: () => void): void {
         startOver,
         noAuth: options.auth === false,
         slicer,
+        openscad: options.openscad,
         httpOptional: true,
         keychain: systemKeychain,
         desktopWarnings,

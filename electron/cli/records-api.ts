@@ -113,7 +113,9 @@ export class RecordsApi {
   /** Looks up a part by id, or else by name. */
   async findPart(idOrName: string): Promise<Part> {
     const parts = await this.table('parts', RECORDS.parts);
-    const named = [...parts.values()].filter(({ name }) => name.toLowerCase() === idOrName.toLowerCase());
+    const named = [...parts.values()].filter(
+      ({ name, personal }) => personal === null && name.toLowerCase() === idOrName.toLowerCase(),
+    );
     return parts.get(idOrName) ?? onlyMatch('part', idOrName, named);
   }
 

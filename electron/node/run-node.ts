@@ -94,6 +94,8 @@ export type NodeOptions = RequestedAddresses &
     desktopWarnings?: () => readonly HealthWarning[];
     /** The path of PrusaSlicer, if a person has named one on this computer. */
     slicer?: () => string | undefined;
+    /** The same for OpenSCAD. */
+    openscad?: string | undefined;
     /** Directory of the built web UI, or null to serve REST only. */
     uiDirectory: string | null;
     build: string;

@@ -1,4 +1,4 @@
-/** Finds slicers on the PATH, and where each system's installers put them. */
+/** Finds slicers and OpenSCAD on the PATH, and where each system's installers put them. */
 import { constants } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
@@ -9,40 +9,49 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { listDirectory } from './files.ts';
 import { operatingSystem } from './operating-system.ts';
 
-/** `folder` is below Program Files. On macOS, each of `bundles` has a program that is called like the slicer. */
-const SLICERS = {
+/** `folders` are below Program Files. On macOS, each of `bundles` has a program that is called like the slicer. */
+const PROGRAMS = {
   PrusaSlicer: {
     command: 'prusa-slicer',
-    folder: 'Prusa3D/PrusaSlicer',
+    folders: ['Prusa3D/PrusaSlicer'],
     bundles: ['PrusaSlicer', 'Original Prusa Drivers/PrusaSlicer'],
     flatpak: 'com.prusa3d.PrusaSlicer',
   },
   OrcaSlicer: {
     command: 'orca-slicer',
-    folder: 'OrcaSlicer',
+    folders: ['OrcaSlicer'],
     bundles: ['OrcaSlicer'],
     flatpak: 'com.orcaslicer.OrcaSlicer',
   },
   BambuStudio: {
     command: 'bambu-studio',
-    folder: 'Bambu Studio',
+    folders: ['Bambu Studio'],
     bundles: ['BambuStudio'],
     flatpak: 'com.bambulab.BambuStudio',
   },
+  OpenSCAD: {
+    command: 'openscad',
+    folders: ['OpenSCAD', 'OpenSCAD (Nightly)'],
+    bundles: ['OpenSCAD', 'OpenSCAD-2021.01'],
+    flatpak: 'org.openscad.OpenSCAD',
+  },
 } as const;
+
+export type ProgramName = SlicerName | 'OpenSCAD';
 
 type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home: string }>;
 
 /** The paths at which a slicer may be, those on the PATH first. */
-export function usualPaths(name: SlicerName, { system, env, home }: Computer): string[] {
-  const { command, folder, bundles, flatpak } = SLICERS[name];
+export function usualPaths(name: ProgramName, { system, env, home }: Computer): string[] {
+  const { command, folders, bundles, flatpak } = PROGRAMS[name];
   const rules = system === 'windows' ? win32 : posix;
   const join = (...parts: string[]) => rules.join(...parts);
   const program = system === 'windows' ? `${command}.exe` : command;
   const installed = {
-    windows: [env['ProgramFiles'] ?? 'C:\\Program Files', join(env['LOCALAPPDATA'] ?? '', 'Programs')].map(
-      (root) => join(root, folder, program),
-    ),
+    windows: [
+      env['ProgramFiles'] ?? 'C:\\Program Files',
+      join(env['LOCALAPPDATA'] ?? '', 'Programs'),
+    ].flatMap((root) => folders.map((folder) => join(root, folder, program))),
     macos: ['/', home].flatMap((root) =>
       bundles.map((bundle) => join(root, 'Applications', `${bundle}.app/Contents/MacOS`, name)),
     ),
@@ -58,8 +67,9 @@ export function usualPaths(name: SlicerName, { system, env, home }: Computer): s
  * leaves the slicer running in the background, in a sandbox that sees little more than the home folder.
  */
 export function workingCommand(program: string, directory: string): [string, ...string[]] {
-  const { flatpak, command } = SLICERS.PrusaSlicer;
-  if (!program.endsWith(`/exports/bin/${flatpak}`)) return [program];
+  const found = Object.values(PROGRAMS).find(({ flatpak }) => program.endsWith(`/exports/bin/${flatpak}`));
+  if (found === undefined) return [program];
+  const { flatpak, command } = found;
   return [
     'flatpak',
     'run',
@@ -75,7 +85,7 @@ export function workingCommand(program: string, directory: string): [string, ...
 }
 
 /** An AppImage is not installed, but most people keep it in one of these folders. */
-async function appImages(name: SlicerName, home: string): Promise<string[]> {
+async function appImages(name: ProgramName, home: string): Promise<string[]> {
   const isMatch = (file: string) => file.endsWith('.AppImage') && file.replace('_', '').startsWith(name);
   const lists = ['Applications', '.local/bin'].map(async (folder) => {
     const files = await listDirectory(posix.join(home, folder)).catch(() => []);
@@ -91,7 +101,7 @@ export const isProgram = (path: string): Promise<boolean> =>
   );
 
 /** Returns the absolute paths of a slicer's installed copies. */
-export async function findSlicer(name: SlicerName): Promise<string[]> {
+export async function findSlicer(name: ProgramName): Promise<string[]> {
   const computer = { system: operatingSystem(), env: process.env, home: homedir() };
   const paths = [...usualPaths(name, computer), ...(await appImages(name, computer.home))];
   const exists = await Promise.all(paths.map(isProgram));

@@ -12,6 +12,7 @@ import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
 import { NoticeReason } from '../domain/stores/schema.ts';
+import { FillState } from '../domain/templates/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 import { Submission } from './submission.ts';
 
@@ -254,6 +255,13 @@ export const ITEM_SCHEMAS = [
     names: z.array(z.string()).meta({ description: 'What the orders call those lines.' }),
     orders: z.array(Named),
   }),
+  item('toFill', ['addFile'], 'A personalised line has no file yet. `order.fill` gives it one.', {
+    line: z.int(),
+    product: z.string().nullable(),
+    part: Named,
+    texts: z.array(z.string()).meta({ description: 'What the buyer typed.' }),
+    state: FillState,
+  }),
   item(
     'toSlice',
     ['review', 'openPart'],
@@ -261,6 +269,10 @@ export const ITEM_SCHEMAS = [
     {
       material: z.string().nullable(),
       state: SlicingState,
+      texts: z
+        .array(z.string())
+        .optional()
+        .meta({ description: 'For a personalised part: what the buyer typed.' }),
       submission: Submission.extend({ order: z.string() })
         .nullable()
         .meta({ description: "For a submitter's order that needs approval, which has an item of its own." }),

@@ -12,6 +12,7 @@ import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './i
 import { modelItems } from './models.ts';
 import { orderItems } from './orders.ts';
 import { partItems } from './parts.ts';
+import { personalisedItems } from './personalised.ts';
 import type { AttentionPlan } from './plan.ts';
 import { printerItems } from './printers.ts';
 import { queueItems } from './queue.ts';
@@ -74,6 +75,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...storeItems(shop, now),
     ...orderItems(shop, plan),
     ...partItems(shop, health),
+    ...personalisedItems(shop, health),
     ...(health ? workstationItems(health) : []),
   ]
     .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))

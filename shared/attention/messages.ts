@@ -4,6 +4,7 @@ import { formatBlocker, formatBlockers, formatMaterial } from '../contract/block
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
+import { formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
 import { titleOf } from '../domain/orders/title.ts';
@@ -52,15 +53,19 @@ const namesOf = (list: readonly Named[]) => list.map(({ name }) => name);
 
 function formatToSlice(
   translator: Translator,
-  { state, material, orders, submission }: ItemOf<'toSlice'>,
+  { state, material, orders, submission, texts }: ItemOf<'toSlice'>,
 ): [string, string] {
   const { t } = translator;
   const isSliced = state.code === 'review';
   const progress = formatSlicingState(translator, state, material);
   if (submission === null)
     return [
-      t(isSliced ? 'slicing.toReview' : 'slicing.toSlice'),
-      joinFacts(progress, formatNames(translator, distinct(namesOf(orders)))),
+      t(isSliced ? (texts ? 'personalised.checkPicture' : 'slicing.toReview') : 'slicing.toSlice'),
+      joinFacts(
+        texts && formatPersonalised(translator, '', texts),
+        progress,
+        formatNames(translator, distinct(namesOf(orders))),
+      ),
     ];
   return [
     t(isSliced ? 'attention.titles.approval' : 'slicing.toSlice'),
@@ -265,6 +270,14 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'lateOrder':
     case 'readyOrders':
       return formatOrderItem(translator, item);
+    case 'toFill':
+      return [
+        t('personalised.title'),
+        joinFacts(
+          formatPersonalised(translator, item.part.name, item.texts),
+          formatFillState(translator, item.state),
+        ),
+      ];
     case 'toSlice':
       return formatToSlice(translator, item);
     case 'samePart':

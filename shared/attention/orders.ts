@@ -47,6 +47,7 @@ function lateItems(shop: Shop, order: Order, { lateness }: AttentionPlan): Atten
   const outlook = lateness && order.state === 'open' ? orderOutlook(shop, order, lateness) : null;
   const cause = outlook?.obstacle?.code;
   // These causes have items of their own.
-  if (!outlook?.late || ['unknownSku', 'missing', 'toSlice', 'toReview'].includes(cause ?? '')) return [];
+  if (!outlook?.late || ['unknownSku', 'missing', 'toFill', 'toSlice', 'toReview'].includes(cause ?? ''))
+    return [];
   return [{ ...about('lateOrder', 'task', subjectOf(order)), action: 'openOrder', lateMs: outlook.lateMs }];
 }

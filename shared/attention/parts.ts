@@ -4,6 +4,7 @@ import type { SingleInput } from '../domain/commands.ts';
 import { isOwned, waitingCopies } from '../domain/jobs/schema.ts';
 import { variantsOf } from '../domain/jobs/variants.ts';
 import type { Job, Shop } from '../domain/model.ts';
+import { textsFor } from '../domain/orders/own-parts.ts';
 import { neededParts, type OrderItem, partsToSlice } from '../domain/orders/schema.ts';
 import { findPart, isInMaterial, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
 import { isSamePlate, type Part } from '../domain/parts/schema.ts';
@@ -44,6 +45,7 @@ function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
       action: state.code === 'review' ? 'review' : 'openPart',
       material: first.material,
       state,
+      ...(first.part.personal && first.order && { texts: textsFor(first.order, first.part.id) }),
       submission: submissionOf(shop, first, sumBy(demands, 'quantity')),
       orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
         id,

@@ -2,7 +2,7 @@
 import type { SliceProblem, SlicingState } from '../domain/slicing/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 
-const formatSliceProblem = ({ t, isolate }: Translator, { code, detail }: SliceProblem): string =>
+export const formatSliceProblem = ({ t, isolate }: Translator, { code, detail }: SliceProblem): string =>
   [t(`slicing.problems.${code}`), detail && isolate(detail)].filter(Boolean).join(' ');
 
 /** @param material the one that is wanted, or null if any will do */

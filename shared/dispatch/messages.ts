@@ -70,6 +70,7 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
       return t('estimate.obstacles.unknownSku', { names: andList(obstacle.names) });
     case 'missing':
       return t('estimate.obstacles.missing', { count: obstacle.count });
+    case 'toFill':
     case 'toSlice':
     case 'toReview':
       return t(`estimate.obstacles.${obstacle.code}`, { names: andList(obstacle.names) });

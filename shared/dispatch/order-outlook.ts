@@ -13,7 +13,7 @@ import { AT_RISK_MS, type Obstacle, type Outlook } from './outlook.ts';
 export type OrderObstacle = Readonly<
   | { code: 'unknownSku'; names: readonly string[] }
   | { code: 'missing'; count: number }
-  | { code: 'toSlice' | 'toReview'; names: readonly string[] }
+  | { code: 'toFill' | 'toSlice' | 'toReview'; names: readonly string[] }
   | ((Obstacle | { code: 'noPrintTime' }) & { job: Id })
 >;
 

@@ -32,7 +32,7 @@ const V1_COMMANDS: ReadonlySet<AnyCommandType> = new Set([
 /** An integration's token is confined to what its API sends, although its permissions cover more. */
 function isOutOfScope(shop: AccessTables, principal: Principal, type: AnyCommandType): boolean {
   const scope = scopeOf(shop, principal);
-  if (scope === 'slicer') return type !== 'file.add' && type !== 'job.create';
+  if (scope === 'slicer') return !['file.add', 'job.create', 'order.fill'].includes(type);
   return scope === 'spoolman' && !type.startsWith('spoolman.');
 }
 
@@ -82,6 +82,7 @@ const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T][
     files: lines.map(({ fileId }) => fileId),
     products: lines.map(({ sku }) => sku),
   }),
+  'order.fill': ({ id, fileId }) => ({ orders: [id], files: [fileId] }),
   'order.cancel': ({ id }) => ({ orders: [id] }),
   'part.create': ({ plates = [] }) => ({ files: plates.map(({ fileId }) => fileId) }),
   'part.edit': ({ id }) => ({ parts: [id] }),

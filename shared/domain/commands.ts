@@ -81,6 +81,8 @@ import {
   saveStore,
 } from './stores/handlers.ts';
 import { syncOrder } from './stores/sync.ts';
+import { addTemplate, finishRender, setTemplate } from './templates/handlers.ts';
+import { fillOrder } from './orders/fill.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
@@ -171,6 +173,7 @@ export const COMMANDS = {
   'order.edit': editOrder,
   'order.accept': acceptQuote,
   'order.requeue': requeueOrder,
+  'order.fill': fillOrder,
   'order.reject': rejectOrderParts,
   'order.deliver': deliverOrder,
   'order.cancel': cancelOrder,
@@ -189,6 +192,8 @@ export const COMMANDS = {
   'part.slice': slicing.slicePart,
   'part.approve': slicing.approveSlice,
   'part.cancelSlicing': slicing.cancelSlicing,
+  'part.addTemplate': addTemplate,
+  'part.setTemplate': setTemplate,
   'part.count': countPart,
   'part.receive': receivePart,
   'part.import': importPart,
@@ -286,10 +291,12 @@ const INTERNAL_COMMANDS = {
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
-  'slicer.report': slicing.reportSlicer,
+  'slicer.report': slicing.reportProgram('slicers'),
   'slice.claim': slicing.claimSlice,
   'slice.fail': slicing.failSlice,
   'slice.finish': slicing.finishSlice,
+  'renderer.report': slicing.reportProgram('renderers'),
+  'render.finish': finishRender,
   'folder.watch': folder.watchFolder,
   'folder.skip': folder.skipFiles,
   'folder.report': folder.reportFolder,

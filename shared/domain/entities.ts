@@ -15,7 +15,7 @@ import { printerFields } from './printers/schema.ts';
 import { firstPriceFields, printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
 import { taskFields } from './maintenance/schema.ts';
-import { slicerFields, slicingFields } from './slicing/schema.ts';
+import { rendererFields, slicerFields, slicingFields } from './slicing/schema.ts';
 import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
@@ -70,6 +70,7 @@ const ALL_TABLES = {
   spoolmanSettings: { fields: spoolmanSettingFields },
   watchedFolders: { fields: watchedFolderFields },
   slicers: { fields: slicerFields },
+  renderers: { fields: rendererFields },
   slicings: { fields: slicingFields },
   stores: { fields: storeFields },
   users: { idPrefix: 'U', fields: userFields },

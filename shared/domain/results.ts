@@ -149,6 +149,11 @@ export type Refusal =
   | RefusalOf<'sameVersion', { name: string }>
   | RefusalOf<'oldVersion', { name: string }>
   | RefusalOf<'noModel', { name: string }>
+  | RefusalOf<'notShared', { name: string }>
+  | RefusalOf<'noTemplate', { name: string }>
+  | RefusalOf<'notPersonalised', { name: string }>
+  | RefusalOf<'severalPlates', { name: string }>
+  | RefusalOf<'orderedIn', { name: string; material: string }>
   | RefusalOf<'twoModels', { name: string }>
   | RefusalOf<'notProfile', { name: string }>
   | RefusalOf<'fileIsProfile', { name: string }>

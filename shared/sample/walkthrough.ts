@@ -280,6 +280,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { customer: 'Grace Hopper', externalId: 'shop-1001', lines: [{ sku: 'CLIP-2', quantity: 5 }] },
     'Order five pairs. Six clips come from stock, and a job prints the other four.',
   ),
+  step(
+    'order.fill',
+    ORDER,
+    { line: 1, fileId: null },
+    'Rejected: only a personalised line has its own file.',
+  ),
   step('order.requeue', ORDER, {}, 'Queue its missing parts, if it has any.'),
   step('order.edit', ORDER, { lines: [{ id: 1, quantity: 3 }] }, 'Make it three pairs, so that it is ready.'),
   step('order.deliver', ORDER, {}, 'Deliver it.'),
@@ -317,6 +323,18 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   ),
   step('product.retire', PRODUCT, {}, 'Retire the product.'),
   step('product.restore', PRODUCT, {}, 'Restore the product.'),
+  step(
+    'part.addTemplate',
+    'tag',
+    { name: 'Tag', source: 'name = "Alex";\nlinear_extrude(2) text(name);' },
+    'Add a template.',
+  ),
+  step(
+    'part.setTemplate',
+    'tag',
+    { source: 'name = "Alex";\nlinear_extrude(3) text(name);' },
+    'Make it thicker.',
+  ),
   step(
     'part.import',
     'hook',

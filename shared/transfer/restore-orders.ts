@@ -69,6 +69,10 @@ export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
       supersededBy: part.supersededBy && partId(part.supersededBy, file, shop),
       ...(part.mergedInto !== null && { mergedInto: null, printed: 0, printCost: NO_COST }),
       plates: part.plates.filter(leadsToCurrent),
+      personal: part.personal && {
+        ...part.personal,
+        of: part.personal.of && partId(part.personal.of, file, shop),
+      },
       ...ownerOf(part),
     };
     yield { table: 'parts', record, command: () => ({ ...record, type: 'part.import' }) };

@@ -11,7 +11,7 @@ import { binaryStlOf, box, shelf, type Solid, torus } from '#electron/files/mode
 import { readSlicedFile } from '#electron/files/slicer/sliced-file.ts';
 import { fixturePath } from '#electron/files/slicer/testing/files.ts';
 import { reportsConflict } from '#electron/files/slicing/arguments.ts';
-import { runSlicer } from '#electron/files/slicing/program.ts';
+import { runProgram } from '#electron/files/slicing/program.ts';
 import { carryOut, type Work } from '#electron/files/slicing/slice.ts';
 import { scanPlate } from '#electron/files/usage/read.ts';
 import { ModelShop, ofTask } from '#shared/domain/testing/slicing.ts';
@@ -50,7 +50,7 @@ async function measure(cwd: string, solid: Solid, flags: readonly string[]) {
   const { signal } = new AbortController();
   const model = join(cwd, 'model.stl');
   const proven = join(cwd, 'proven.gcode');
-  const slice = (...args: string[]) => runSlicer('prusa-slicer', [...args, '-g', model], { cwd, signal });
+  const slice = (...args: string[]) => runProgram('prusa-slicer', [...args, '-g', model], { cwd, signal });
   await writeFile(model, binaryStlOf(solid));
   await slice('--load', fixturePath('prusaslicer-klipper.gcode'), '--skirts=1', ...flags, '-o', proven);
 

@@ -6,7 +6,7 @@ import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
 import { addPeople } from './scenes/access.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
-import { addModel } from './scenes/models.ts';
+import { addModel, addPersonalised } from './scenes/models.ts';
 import { sampleOrders } from './scenes/orders.ts';
 import { sampleProducts } from './scenes/products.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
@@ -54,6 +54,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'models') {
     const shop = await startLibraryShop(NAMES);
     await addModel(shop.urls[0] ?? '');
+    await addPersonalised(shop.urls[0] ?? '');
     return shop;
   }
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);

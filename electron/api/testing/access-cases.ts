@@ -47,6 +47,11 @@ const CASES: Cases = {
   'order.cancel': ['submitter', { id }],
   'part.slice': ['submitter', { id }],
   'slicer.report': ['nobody', { id, version: null }],
+  'renderer.report': ['nobody', { id, version: null }],
+  'render.finish': ['nobody', { ...aboutSlice, file: file('a.stl') }],
+  'order.fill': ['submitter', { id, line: 1, fileId: id }],
+  'part.addTemplate': ['admin', { name: id, source: 'cube(1);' }],
+  'part.setTemplate': ['admin', { id, source: 'cube(1);' }],
   'slice.claim': ['nobody', { ...aboutSlice, percent: 0, replaces: null }],
   'slice.fail': ['nobody', { ...aboutSlice, problem: { code: 'failed', detail: '' } }],
   'slice.finish': [

@@ -1,4 +1,4 @@
-/** Finds and runs PrusaSlicer. A model is hostile, so each run has limits on time and memory. */
+/** Finds and runs PrusaSlicer and OpenSCAD. Their input is hostile, so each run has limits on time and memory. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { constants, setPriority, tmpdir, totalmem } from 'node:os';
@@ -7,7 +7,7 @@ import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { canUse } from '#shared/domain/slicing/tasks.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
-import { findSlicer, workingCommand } from '../../platform/installed-slicers.ts';
+import { findSlicer, type ProgramName, workingCommand } from '../../platform/installed-slicers.ts';
 import { percentIn, versionIn } from './arguments.ts';
 import { killFamily, residentBytes } from './processes.ts';
 
@@ -40,11 +40,11 @@ export type RunOptions = Readonly<{
 }>;
 
 /**
- * Runs the slicer at low priority, without a shell or any input, and resolves with the end of what it printed, and whether
+ * Runs a program at low priority, without a shell or any input, and resolves with the end of what it printed, and whether
  * it crashed or gave an error code.
  * Rejects with SliceError if it exceeds a limit, cannot be started or is interrupted, or with the signal's reason.
  */
-export async function runSlicer(program: string, args: readonly string[], options: RunOptions) {
+export async function runProgram(program: string, args: readonly string[], options: RunOptions) {
   const { cwd, signal, onProgress, limits = LIMITS } = options;
   signal.throwIfAborted();
   const [command, ...prefix] = workingCommand(program, cwd);
@@ -101,30 +101,46 @@ function lowerPriority(pid: number): void {
   }
 }
 
-export type Slicer = Readonly<{ program: string; version: string }>;
+export type Installed = Readonly<{ program: string; version: string }>;
 
-/** Windows has a second program for the console, and on macOS a person picks the bundle. */
-const consoleProgram = (path: string) =>
-  resolve(path)
-    .replace(/prusa-slicer\.exe$/i, 'prusa-slicer-console.exe')
-    .replace(/\.app$/, '.app/Contents/MacOS/PrusaSlicer');
+export type Search = Readonly<{
+  name: ProgramName;
+  /** Windows has a second program for the console. */
+  consoleProgram: (path: string) => string;
+  versionFlag: string;
+  versionIn: (output: string) => string | null;
+}>;
 
 /**
- * Returns the newest PrusaSlicer that can be used, or else any that answers, or null.
+ * Returns the copies of a program that answer, the newest first.
  * @param chosen the only path to try, if a person has named one
  */
-export async function locateSlicer(chosen: string | undefined, signal: AbortSignal): Promise<Slicer | null> {
-  const found: Slicer[] = [];
+export async function locate(search: Search, chosen: string | undefined, signal: AbortSignal) {
+  const found: Installed[] = [];
   const options = { cwd: tmpdir(), signal, limits: { ...LIMITS, ms: MINUTE_MS } };
-  for (const program of (chosen === undefined ? await findSlicer('PrusaSlicer') : [chosen]).map(
-    consoleProgram,
-  )) {
-    const output = await runSlicer(program, ['--help'], options).catch(() => null);
-    // From version 3, the help goes to standard error.
-    const version = versionIn(`${output?.stdout}\n${output?.stderr}`);
+  for (const path of chosen === undefined ? await findSlicer(search.name) : [chosen]) {
+    // On macOS, a person picks the bundle.
+    const program = search
+      .consoleProgram(resolve(path))
+      .replace(/\.app$/, `.app/Contents/MacOS/${search.name}`);
+    const output = await runProgram(program, [search.versionFlag], options).catch(() => null);
+    // OpenSCAD answers on standard error, and so does PrusaSlicer 3.
+    const version = search.versionIn(`${output?.stdout}\n${output?.stderr}`);
     if (version !== null) found.push({ program, version });
   }
   signal.throwIfAborted();
-  found.sort((a, b) => compareNatural(b.version, a.version));
+  return found.sort((a, b) => compareNatural(b.version, a.version));
+}
+
+const PRUSA_SLICER: Search = {
+  name: 'PrusaSlicer',
+  consoleProgram: (path) => path.replace(/prusa-slicer\.exe$/i, 'prusa-slicer-console.exe'),
+  versionFlag: '--help',
+  versionIn,
+};
+
+/** Returns the newest PrusaSlicer that can be used, or else any that answers, or null. */
+export async function locateSlicer(chosen: string | undefined, signal: AbortSignal) {
+  const found = await locate(PRUSA_SLICER, chosen, signal);
   return found.find(({ version }) => canUse(version, null)) ?? found[0] ?? null;
 }

@@ -14,7 +14,6 @@ import { isCircumstantial, type SliceProblem } from '#shared/domain/slicing/sche
 import { keepsTo, type Task } from '#shared/domain/slicing/tasks.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { pathExists, removeFile } from '../../platform/files.ts';
-import type { FileLibrary } from '../library/library.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import {
   CONVERT_ARGUMENTS,
@@ -26,24 +25,21 @@ import {
   sliceArguments,
   warningsIn,
 } from './arguments.ts';
+import type { Claimed } from './claims.ts';
 import { writeCopies } from './copies.ts';
 import { fitPlate } from './fit.ts';
 import { around, type Layout, rectangle, type Room, roomIn } from './layout.ts';
-import { type RunOptions, runSlicer, SliceError, sliceError } from './program.ts';
+import { runProgram, SliceError, sliceError } from './program.ts';
 import { readSettings } from './settings.ts';
 
 type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
 type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem'> &
   Readonly<{ path: string; name: string; plates: Plate[] }>;
 
-export type Work = RunOptions &
+type Work = Claimed<Task> &
   Readonly<{
-    task: Task;
-    claim: Pick<Finish, 'part' | 'profile' | 'source' | 'holder'>;
     /** Null for a STEP file that has not been converted. */
     mesh: Mesh | null;
-    program: string;
-    library: Pick<FileLibrary, 'add' | 'examine' | 'openContent' | 'scan' | 'writeGeometry'>;
   }>;
 
 /** Rejects with SliceError or LibraryError, with the signal's reason, or as a command does. `cwd` must be empty. */
@@ -63,14 +59,14 @@ export async function carryOut(work: Work): Promise<void> {
   });
 }
 
-const fileName = (words: readonly unknown[], extension: string) =>
+export const fileName = (words: readonly unknown[], extension: string) =>
   `${words.filter(Boolean).join('_').replace(/[/\\]/g, ' ').slice(-200).toWellFormed()}.${extension}`;
 
 /** Resolves with the path of the file that the slicer was to write, which it may have written before it crashed. */
 async function produce(work: Work, args: readonly string[], name: string) {
   const path = join(work.cwd, name);
   await removeFile(path);
-  const { stdout, stderr, hasFailed } = await runSlicer(work.program, args, work);
+  const { stdout, stderr, hasFailed } = await runProgram(work.program, args, work);
   if (!(await pathExists(path))) throw new SliceError(problemIn(stderr));
   return { path, warnings: warningsIn(stdout), hasFailed, hasConflict: reportsConflict(stdout + stderr) };
 }

@@ -49,6 +49,25 @@ describe('sending from a slicer', () => {
     ]);
   });
 
+  it("fills the personalised line whose order's number is in the name, and asks which if several fit", async () => {
+    const { solo, upload, jobs } = await serve();
+    const named = (value: string) => ({
+      sku: 'TAG',
+      quantity: 1,
+      values: [{ option: 'Personalization', value }],
+    });
+    const lines = [named('Emma'), named('Ida')];
+    await solo.execute({ type: 'order.create', id: 'O', customer: 'Ada', externalId: 'etsy:1042', lines });
+    const unclear = await upload('1042.gcode', BRACKET, PRINT);
+    expect([unclear.status, await unclear.text(), jobs()]).toEqual([
+      422,
+      expect.stringContaining('Several lines'),
+      [],
+    ]);
+    expect((await upload('1042_Ida_0.2mm.gcode', BRACKET, PRINT)).status).toBe(201);
+    expect([jobs(), solo.shop.orders.get('O')?.items]).toMatchObject([[{ order: 'O' }], [{ line: 2 }]]);
+  });
+
   it("queues a maker's file for its own model only, with what the changer flushes", async () => {
     const { solo, upload, jobs } = await serve();
     const gcode = forkGcode({

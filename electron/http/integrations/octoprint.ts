@@ -12,6 +12,7 @@ import { nameOf, principalId } from '#shared/domain/access/permissions.ts';
 import { apply } from '#shared/domain/apply.ts';
 import { CommandSchema, type SingleInput } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
+import { linesNamedIn } from '#shared/domain/orders/named-line.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { slicingBlocker } from '#shared/domain/preflight/job-blockers.ts';
 import { PlateIndex } from '#shared/domain/quantities.ts';
@@ -142,13 +143,16 @@ function registerUploads(app: FastifyInstance): void {
     const { name } = form;
     const fields = Fields.safeParse(form.fields).data;
     if (fields === undefined) throw notQueued('The plate number must be 1 or higher.');
-    const submission = { command: jobFor(form, fields.plateindex), key: randomUUID() };
+    const command = forLine(request.workstation, name, jobFor(form, fields.plateindex));
+    const submission = { command, key: randomUUID() };
     remember(keyOf(request, name), submission);
-    if (fields.print) await submit(request, submission);
+    // A line's file is printed because it was ordered.
+    const isQueued = fields.print || command.type === 'order.fill';
+    if (isQueued) await submit(request, submission);
     const unprintable = describeUnprintable(request.workstation.shop, submission.command);
     // Slicers show nothing of a successful response.
     if (unprintable !== null)
-      throw new HttpError(422, `${fields.print ? 'Queued' : 'Saved'}, but ${unprintable}`);
+      throw new HttpError(422, `${isQueued ? 'Queued' : 'Saved'}, but ${unprintable}`);
     const resource = `http://${request.host}${PREFIX}/files/local/${encodeURIComponent(name)}`;
     return reply
       .code(201)
@@ -172,15 +176,28 @@ function registerUploads(app: FastifyInstance): void {
   });
 }
 
-function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined): SingleInput {
+function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined) {
   // G-code holds one plate, whichever number it had in the slicer.
   const plateIndex = file.format === '3mf' ? requestedPlate : undefined;
   return {
-    type: 'job.create',
+    type: 'job.create' as const,
     fileId: file.id,
     ...(plateIndex && { plateIndex }),
     ...jobFieldsFromName(file, name, plateIndex),
   };
+}
+
+/** A file with an order's number in its name fills that order's personalised line, instead of making a job. */
+function forLine(
+  { shop }: FastifyRequest['workstation'],
+  name: string,
+  job: ReturnType<typeof jobFor>,
+): SingleInput {
+  const [named, another] = linesNamedIn(shop, shop.orders.values(), name);
+  if (named === undefined) return job;
+  if (another) throw notQueued("Several lines fit. Add the buyer's text to the name.");
+  const { fileId, plateIndex, material } = job;
+  return { type: 'order.fill', id: named.order.id, line: named.line.id, fileId, plateIndex, material };
 }
 
 async function submit({ workstation }: FastifyRequest, { command, key }: Submission): Promise<void> {

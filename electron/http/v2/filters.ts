@@ -176,7 +176,7 @@ export function filterShape(kind: KindName): Record<string, z.ZodOptional> {
   );
 }
 
-/** Builds a predicate from a query validated against `filterShape`. A merged part never matches. */
+/** Builds a predicate from a query validated against `filterShape`. A merged or personalised part never matches. */
 export function buildFilter<K extends KindName>(
   kind: K,
   query: Query,
@@ -187,5 +187,6 @@ export function buildFilter<K extends KindName>(
     return value === undefined ? [] : [(record: Records[K]) => matches(record, value, query, shop)];
   });
   return (record) =>
-    !('mergedInto' in record && record.mergedInto) && expected.every((matches) => matches(record));
+    !('mergedInto' in record && (record.mergedInto ?? record.personal)) &&
+    expected.every((matches) => matches(record));
 }

@@ -18,6 +18,8 @@ export type Options = Readonly<{
   name?: string;
   /** The path of PrusaSlicer. */
   slicer?: string;
+  /** The path of OpenSCAD. */
+  openscad?: string;
   /** The name of the shop to create. */
   create?: string;
   /** An invitation. */
@@ -58,6 +60,7 @@ function workstationProgram(name: string): Command {
       '--slicer <path>',
       'PrusaSlicer, for slicing models (default: on the PATH, or where it is installed)',
     )
+    .option('--openscad <path>', 'OpenSCAD, for templates (default: on the PATH, or where it is installed)')
     .addOption(
       new Option('--create <shop>', 'create a shop with this name')
         .argParser((text) => parseName('--create', text))

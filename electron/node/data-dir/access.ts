@@ -47,3 +47,6 @@ export const filesDir = (directory: string): string => join(directory, 'files');
 export const photosDir = (directory: string): string => join(directory, 'photos');
 export const slicingDir = (directory: string): string => join(directory, 'slicing');
 export const shopKeysDir = (directory: string): string => join(directory, 'identity', 'shop-keys');
+
+/** OpenSCAD's working folder. */
+export const renderingDir = (directory: string): string => join(directory, 'rendering');

@@ -5,7 +5,7 @@ import { addressesOf } from '../../printers/connection/host-addresses.ts';
 import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
 import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
-import { filesDir, photosDir, slicingDir } from '../data-dir/access.ts';
+import { filesDir, photosDir, renderingDir, slicingDir } from '../data-dir/access.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import type { Outbox } from '../../printers/outbox/outbox.ts';
 import { PrinterService } from '../../printers/service.ts';
@@ -13,7 +13,9 @@ import { FolderWatcher } from '../../files/folder/watcher.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
 import { FileLibrary } from '../../files/library/library.ts';
 import { Replicator, type ReplicatorPorts } from '../../files/library/replicator.ts';
-import { SlicingService } from '../../files/slicing/service.ts';
+import { ClaimService } from '../../files/slicing/claims.ts';
+import { SLICING } from '../../files/slicing/trade.ts';
+import { RENDERING } from '../../files/templates/trade.ts';
 import { SecretStore } from '../../cluster/secrets/secret-store.ts';
 import { NotificationService } from '../../notifications/service.ts';
 import { StoreService } from '../../stores/service.ts';
@@ -91,8 +93,11 @@ export function addFeatures(
     }),
   );
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
-  const directory = slicingDir(options.directory);
-  services.add(new SlicingService({ ...common, library, directory, chosen: () => options.slicer?.(), now }));
+  const claimPorts = { ...common, library, now };
+  const slicing = { directory: slicingDir(options.directory), chosen: () => options.slicer?.() };
+  services.add(new ClaimService(SLICING, { ...claimPorts, ...slicing }));
+  const rendering = { directory: renderingDir(options.directory), chosen: () => options.openscad };
+  services.add(new ClaimService(RENDERING, { ...claimPorts, ...rendering }));
   const isLeader = () => replica.core.leader === self;
   const stores = services.add(new StoreService({ ...common, secrets, isLeader, now }));
   const handlers = {

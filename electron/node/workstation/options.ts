@@ -44,6 +44,8 @@ export type MemberSettings = Readonly<{
   noAuth?: boolean;
   /** The path of PrusaSlicer, if a person has named one on this computer. */
   slicer?: () => string | undefined;
+  /** The same for OpenSCAD. */
+  openscad?: string | undefined;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   network: NetworkWatch;

@@ -172,8 +172,14 @@ const AFTER_12: Differences = {
   tokens: [set('person', null)],
   // `migrate-owners.test.ts` checks whose they become.
   filaments: [set('ordered', null)],
-  products: [dropped('aliasColours'), set('options', []), set('boughtParts', []), set('labourMinutes', 0)],
-  parts: [set('bought', null), unchecked('submittedBy')],
+  products: [
+    dropped('aliasColours'),
+    set('options', []),
+    set('boughtParts', []),
+    set('labourMinutes', 0),
+    set('checkPictures', true),
+  ],
+  parts: [set('bought', null), set('template', null), set('personal', null), unchecked('submittedBy')],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
   activity: [
@@ -185,6 +191,9 @@ const AFTER_12: Differences = {
     'submittedBy',
     'bought',
     'boughtParts',
+    'checkPictures',
+    'template',
+    'personal',
     'options',
     'aliasColours',
     'lines',

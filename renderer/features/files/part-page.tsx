@@ -31,6 +31,8 @@ import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors
 import { Suggestions } from './suggestions.tsx';
 import { PartThumbnail } from './thumbnail.tsx';
 import { PickFilesButton } from './uploads/file-picker.tsx';
+import { MadeFor } from '../personalised/made-for.tsx';
+import { TemplatePanel } from '../personalised/template.tsx';
 import { ModelPanel } from '../models/model-panel.tsx';
 
 type PartProps = Readonly<{ part: Part }>;
@@ -81,19 +83,21 @@ export function PartPage() {
           )}
         </div>
         <div className="screen-actions">
-          <QueueButton row={row} kind="primary" />
+          {part.personal === null && <QueueButton row={row} kind="primary" />}
           <PartMenu row={row} />
         </div>
       </header>
       <Submitter row={row} />
       <InlineNotice scope={`part:${part.id}`} />
       <Suggestions about={[part.id]} />
+      {part.template !== null && <TemplatePanel part={part} />}
+      {!hasModel(part) && <MadeFor part={part} />}
       {hasModel(part) && (
         <section className="card page-part" aria-label={t('slicing.model')}>
           <ModelPanel key={part.id} part={part} />
         </section>
       )}
-      <div className="file-columns">
+      <div className="file-columns" hidden={part.template !== null}>
         <section className="card page-part" aria-label={t('parts.plates')}>
           <h2>{t('parts.plates')}</h2>
           {row.plates.map((plate) => (
@@ -101,7 +105,7 @@ export function PartPage() {
           ))}
           <div className="plate-add">
             <LackingModels row={row} />
-            <PickFilesButton target={{ part: part.id }} />
+            {part.personal === null && <PickFilesButton target={{ part: part.id }} />}
           </div>
           {revisions.length > 0 && (
             <details>
@@ -112,7 +116,7 @@ export function PartPage() {
             </details>
           )}
         </section>
-        <Stock part={part} />
+        {part.personal === null && <Stock part={part} />}
       </div>
       <PartJobs part={part} />
     </div>

@@ -18,6 +18,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
+import { MadeFor } from '../personalised/made-for.tsx';
 import { Runs } from '../today/buttons.tsx';
 import {
   type ModelProps,
@@ -89,6 +90,7 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
         down={useSliceSettings(part).down}
       />
       <div className="model-details">
+        <MadeFor part={part} />
         <p className="model-size">
           <ModelSize part={part} />
         </p>

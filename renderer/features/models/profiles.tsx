@@ -61,6 +61,8 @@ export function SlicingSettings({
   const { t } = translator;
   const library = useLibrary();
   const slicers = useTable('slicers');
+  const renderers = useTable('renderers');
+  const hasTemplate = library.parts.values().some(({ template }) => template !== null);
   const members = useReplica(({ health }) => health?.members) ?? [];
   const actionsFor = useProfileActions(SCOPE);
   const profiles = profilesOf(library);
@@ -127,6 +129,13 @@ export function SlicingSettings({
             </button>
           </SettingsRow>
         )}
+      </SettingsGroup>
+      <SettingsGroup title="OpenSCAD" description={t('personalised.template.computers')}>
+        {members.map(({ id, name }) => {
+          const version = renderers.get(id)?.version;
+          const missing = t(hasTemplate ? 'slicing.computers.none' : 'personalised.template.unknown');
+          return <SettingsRow key={id} name={name} description={version ? `OpenSCAD ${version}` : missing} />;
+        })}
       </SettingsGroup>
     </>
   );

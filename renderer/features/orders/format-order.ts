@@ -60,6 +60,7 @@ export function formatBriefObstacle({ t }: Translator, obstacle: OrderObstacle):
     case 'unknownSku':
       return t('orderScreens.obstacles.unanswered');
     case 'missing':
+    case 'toFill':
     case 'toSlice':
     case 'toReview':
     case 'noPrintTime':

@@ -33,6 +33,7 @@ import { addLines, choiceIn, lineKeys, lineTexts, storedLineValues } from '../or
 import { linesSchema, newLine } from '../orders/form/order-schema.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';
+import { TemplateFields } from '../personalised/template-fields.tsx';
 import { OptionFields } from './options/option-fields.tsx';
 import { parseOptions, storedOptionValues } from './options/option-values.ts';
 
@@ -147,6 +148,7 @@ function ProductFields() {
       <TextField name="labourMinutes" label={t('sales.fields.labourMinutes')} width={3} numeric />
       <AddLines inProduct />
       <LineRows inProduct />
+      <TemplateFields />
       <BoughtPartFields />
       <ColoursField />
       <OptionFields />

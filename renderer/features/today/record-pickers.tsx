@@ -27,7 +27,11 @@ export const productOption = ({ id, name, sku, aliases, colours, parts }: Produc
 /** The ids of the parts that have a plate to print or a model, the newest first. */
 export const printableParts = (shop: Pick<Shop, 'parts' | 'files'>): string[] =>
   [...shop.parts.values()]
-    .filter((part) => part.model !== null || platesOf(shop, part).length > 0)
+    .filter(
+      (part) =>
+        part.personal === null &&
+        (part.model !== null || part.template !== null || platesOf(shop, part).length > 0),
+    )
     .sort((a, b) => b.createdAt - a.createdAt)
     .map(({ id }) => id);
 
@@ -40,6 +44,7 @@ export function partOption({ t, modelName }: Translator, library: Library, id: s
     title: part?.name ?? t('jobFiles.deleted'),
     detail: joinFacts(
       files.length === 0 && part?.model && t('slicing.notSliced'),
+      part?.template && t('personalised.template.title'),
       ...distinct(files.map(({ printerModel }) => printerModel && modelName(printerModel))),
     ),
     icon: <PartThumbnail part={id} />,

@@ -26,6 +26,7 @@ import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
+import { ToFillAction } from '../personalised/fill-actions.tsx';
 import { ToSliceAction } from '../models/slice-actions.tsx';
 import { AnswerButton } from '../orders/answers/answer-button.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
@@ -201,6 +202,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
       return <ChooseEarlierOrders store={id} />;
     case 'unanswered':
       return <AnswerButton />;
+    case 'toFill':
+      return <ToFillAction item={item} />;
     case 'toSlice':
       return <ToSliceAction item={item} />;
     case 'samePart':

@@ -10,6 +10,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { BuyersText } from '../orders/line-values.tsx';
+import { targetOfItem } from '../personalised/fill-actions.tsx';
+import { zoneOf } from '../personalised/fill-target.ts';
 import { PlatePicture } from './print-summary.tsx';
 import { Bring, LateOrder, needsFilament, StoppedFor } from './row-facts.tsx';
 import { TaskAction } from './task-action.tsx';
@@ -61,6 +63,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
     <li
       className="today-row"
       data-severity={done ? 'done' : severity}
+      data-drop={item.kind === 'toFill' ? zoneOf(targetOfItem(item)) : undefined}
       aria-labelledby={`${id}-name ${id}-state`}
     >
       <div className="today-who">

@@ -52,6 +52,8 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'part.revise':
     case 'part.edit':
     case 'part.count':
+    case 'part.addTemplate':
+    case 'part.setTemplate':
     case 'part.import':
       return t('shell.pending.subject.part');
     case 'folder.dismiss':
@@ -67,6 +69,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'order.create':
     case 'order.edit':
     case 'order.accept':
+    case 'order.fill':
     case 'order.requeue':
     case 'order.deliver':
     case 'order.cancel':

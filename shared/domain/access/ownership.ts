@@ -86,6 +86,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   spoolmanSettings: SHOP_ONLY,
   watchedFolders: SHOP_ONLY,
   slicers: SHOP_ONLY,
+  renderers: SHOP_ONLY,
   slicings: SHOP_ONLY,
   stores: SHOP_ONLY,
 };

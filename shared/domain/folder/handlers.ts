@@ -2,10 +2,15 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { MATERIALS } from '../filaments/schema.ts';
-import { FileName, MAX_PLATES, Sha256 } from '../files/schema.ts';
+import { FileName, type LibraryFile, MAX_PLATES, Sha256 } from '../files/schema.ts';
 import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
+import { fillLine } from '../orders/fill.ts';
+import { linesNamedIn, type NamedLine } from '../orders/named-line.ts';
+import { libraryOf } from '../parts/plates.ts';
 import { Count, PlateIndex } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
 import { Id, inIdOrder } from '../text.ts';
 import { takeExport } from './exports.ts';
 import {
@@ -88,6 +93,23 @@ const PlateJob = z.object({
   anyColour: z.literal(true).optional(),
 });
 
+/** A file with an order's number in its name fills that order's personalised line. If it cannot, it is left for a person. */
+function importForLine(
+  draft: Draft,
+  { id: fileId, plates }: LibraryFile,
+  [named, another]: readonly NamedLine[],
+  material: (typeof MATERIALS)[number] | undefined,
+  meta: Meta,
+): CommandResult {
+  // An old export must not come back in place of a later one.
+  if (draft.get('seenFiles', fileId) && draft.get('files', fileId)?.unqueuedPlates.length === 0)
+    return accept(fileId);
+  const body = named && !another && { id: named.order.id, line: named.line.id, fileId, material };
+  const isFilled = body && fillLine(draft, body, meta, draft.settings.approvalRequired).ok;
+  draft.put('seenFiles', { id: fileId, plates: [] });
+  return edit(draft, 'files', fileId, { unqueuedPlates: isFilled ? [] : plates.map(({ index }) => index) });
+}
+
 /**
  * Queues a job for each plate of a library file that is new work. A plate that makes no job, usually for lack of
  * a material or weight, is left for a person. Anyone who can write to the folder counts as a submitter.
@@ -105,6 +127,8 @@ export const importFile = command(
     if (folder === undefined) return NOT_WATCHED;
     const file = draft.get('files', fileId);
     if (file === undefined) return notFound('files', fileId);
+    const named = linesNamedIn(libraryOf(draft), draft.all('orders'), name);
+    if (named.length > 0) return importForLine(draft, file, named, plates[0]?.material, meta);
     const work = [...takeExport(draft, exportKey(folder, name), file), ...file.unqueuedPlates];
     const approval = draft.settings.approvalRequired ? 'pending' : null;
     const unqueuedPlates: number[] = [];

@@ -76,6 +76,15 @@ export function fillInWeight(draft: Draft, choice: PartChoice, weightMg?: number
     putPlate(draft, choice.part, { ...entry, weightMg });
 }
 
+/** Returns the refusal that a job for a choice would get, or null. */
+export function checkChoice(draft: Draft, choice: PartChoice, weightMg?: number | null): Refusal | null {
+  if (awaitsSlicing(libraryOf(draft), choice)) return null;
+  fillInWeight(draft, choice, weightMg);
+  const job = resolveFiles(draft, jobInputsOf(draft, choice));
+  const materials = 'code' in job ? job : resolveMaterials(job);
+  return 'code' in materials ? materials : null;
+}
+
 /** Returns the choice with the name of its part, or the refusal that a job for it would get. */
 export function resolveChoice(
   draft: Draft,
@@ -83,17 +92,14 @@ export function resolveChoice(
 ): Readonly<{ choice: PartChoice; name: string }> | Refusal {
   const found = lookUpPart(draft, given);
   if ('code' in found) return found;
+  if (found.part.personal) return { code: 'notShared', params: { name: found.part.name } };
   const { fileId = found.part.model?.fileId ?? null, plateIndex = null } = found.entry ?? {};
   const plain = { part: found.part.id, fileId, plateIndex, material: given.material ?? null, colour: null };
   const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(given));
-  if (awaitsSlicing(libraryOf(draft), choice)) return { choice, name: found.part.name };
   const filaments = wantedBy(libraryOf(draft), choice, false).length;
-  if (coloursOf(choice).length > filaments)
+  if (!awaitsSlicing(libraryOf(draft), choice) && coloursOf(choice).length > filaments)
     return { code: 'tooManyColours', params: { name: found.part.name, filaments } };
-  fillInWeight(draft, choice, given.weightMg);
-  const job = resolveFiles(draft, jobInputsOf(draft, choice));
-  const materials = 'code' in job ? job : resolveMaterials(job);
-  return 'code' in materials ? materials : { choice, name: found.part.name };
+  return checkChoice(draft, choice, given.weightMg) ?? { choice, name: found.part.name };
 }
 
 /**

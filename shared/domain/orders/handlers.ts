@@ -152,7 +152,7 @@ function renameCustomer(draft: Draft, { items, customer }: Order): void {
 }
 
 /** Returns the order if it is open or ready, otherwise a refusal. */
-function activeOrder(draft: Draft, id: Id): Order | CommandResult {
+export function activeOrder(draft: Draft, id: Id): Order | CommandResult {
   const order = draft.get('orders', id);
   if (order === undefined) return notFound('orders', id);
   return isActive(order) ? order : wrongState(order);

@@ -4,10 +4,11 @@
  */
 import { z } from 'zod';
 import { distinctBy } from '../../lib/arrays.ts';
+import { actorCan } from '../access/actor.ts';
 import { createSchema, newRecord } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { Sha256 } from '../files/schema.ts';
-import { accept, command, duplicateId, edit, notFound, refuse } from '../handler.ts';
+import { accept, command, duplicateId, edit, forbidden, notFound, refuse } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
 import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
@@ -23,8 +24,10 @@ import {
   partFields,
   PartModel,
   PartPlate,
+  Personal,
   scaleOf,
   Slice,
+  TemplateSource,
 } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from './bought.ts';
@@ -123,6 +126,8 @@ export const importPart = command(
     submittedBy: z.string().max(200).nullable().default(null),
     model: PartModel.nullable().default(null),
     supersededBy: Id.nullable().default(null),
+    template: TemplateSource.nullable().default(null),
+    personal: Personal.extend({ of: Id.nullable() }).nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
       .nullable()
@@ -130,10 +135,13 @@ export const importPart = command(
     printed: Amount,
     printCost: Cost,
   }),
-  (draft, part) => {
+  (draft, part, meta) => {
     const { id } = part;
+    if (part.template !== null && !actorCan(draft, meta, 'settings.manage'))
+      return forbidden('settings.manage');
     if (draft.isTaken('parts', id)) return duplicateId('parts', id);
-    const isOfSameSender = ({ submittedBy }: Part) => submittedBy === part.submittedBy;
+    const isOfSameSender = ({ submittedBy, personal }: Part) =>
+      submittedBy === part.submittedBy && personal === null && part.personal === null;
     const owners = [
       ...part.plates.flatMap((plate) => partsWith(draft, plate)),
       ...partsWithModel(draft, part.model?.fileId).filter((one) => scaleOf(one) === scaleOf(part)),
@@ -185,6 +193,7 @@ const Line = Choice.extend({
     .max(MAX_OPTIONS)
     .default([]),
   contains: z.array(Sku).max(MAX_ORDER_LINES).optional(),
+  byHand: z.literal(true).optional(),
   part: Id.nullable(),
   boughtParts: z
     .array(z.object({ part: Id, quantity: Amount }))

@@ -23,6 +23,7 @@ import { fixedBy, wantedBy } from './colours.ts';
 import { configure, optionContextIn } from './configure.ts';
 import { ValuesInput } from './option-schema.ts';
 import { isIgnored } from './lookup.ts';
+import { personalise } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
@@ -69,7 +70,7 @@ type Contents = Pick<Order, 'lines' | 'items'>;
 type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 
 const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
-const NO_PROGRESS = { wanted: 0, held: [], jobs: [], fixedCost: NO_FIXED_COST };
+export const NO_PROGRESS = { wanted: 0, held: [], jobs: [], fixedCost: NO_FIXED_COST };
 
 /** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */
 export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine[]): Contents => ({
@@ -105,9 +106,7 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const library = libraryOf(draft);
   const { unknown, parts, values, colours, factor } = configure(optionContextIn(draft), product, line);
   const elsewhere = bundledParts(draft, line);
-  // The plain product is not what a buyer with a text has ordered.
-  if (unknown.length > 0 || elsewhere === null || parts.some(({ texts }) => texts.length > 0))
-    return { line: { ...line, values }, items: [] };
+  if (unknown.length > 0 || elsewhere === null) return { line: { ...line, values }, items: [] };
   const name = line.name === line.sku ? product.name : line.name;
   const priceCents = line.priceCents ?? product.priceCents;
   const boughtParts = product.boughtParts
@@ -125,13 +124,11 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
     },
     items: parts
       .filter(({ part }) => !elsewhere.has(part))
-      .map((choice) =>
-        newItem(draft, choice, {
-          line: line.id,
-          name: findPart(library, choice.part)?.name ?? product.name,
-          perUnit: choice.quantity,
-        }),
-      ),
+      .map((choice) => {
+        const name = findPart(library, choice.part)?.name ?? product.name;
+        const item = newItem(draft, choice, { line: line.id, name, perUnit: choice.quantity });
+        return personalise(draft, item, product, choice);
+      }),
   };
 }
 
@@ -150,7 +147,7 @@ function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal
   const named = { ...resolved.choice, name: given.name ?? resolved.name };
   return {
     line: { ...line, ...named },
-    items: [newItem(draft, named, { line: id, name: named.name, perUnit: 1 })],
+    items: [personalise(draft, newItem(draft, named, { line: id, name: named.name, perUnit: 1 }))],
   };
 }
 

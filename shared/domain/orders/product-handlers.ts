@@ -131,7 +131,7 @@ function checkFiles(draft: Draft, product: Product): CommandResult | null {
   const deleted = product.parts
     .filter(({ part }) => old.retired || !old.parts.some((entry) => entry.part === part))
     .flatMap(({ part }) => getPart(draft, part) ?? [])
-    .find((part) => platesOf(libraryOf(draft), part).length === 0);
+    .find((part) => part.template === null && platesOf(libraryOf(draft), part).length === 0);
   return deleted ? refuse({ code: 'partFileDeleted', params: { name: deleted.name } }) : null;
 }
 

@@ -46,6 +46,10 @@ export const OrderLine = PartChoice.extend({
   contains: z.array(z.string()).readonly().optional().meta({
     description: 'For a bundle: the SKUs that the order also lists as lines. Their parts are made for those.',
   }),
+  byHand: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Present if it has been given a file instead of a product.' }),
   storeKey: z
     .string()
     .optional()
@@ -234,6 +238,10 @@ export const productFields = {
       "The colours in which it is sold. A line's colour goes to the parts that have none of their own.",
     csv: ['Colours', 'colors'],
   }),
+  checkPictures: input(z.boolean().default(true), {
+    description: 'A part that is made from its template waits until a person has approved its picture.',
+    csv: ['Check pictures'],
+  }),
   /** Commands set this through `resolveParts`. */
   parts: managed(z.array(PartChoice.extend({ quantity: Count }).readonly()), {
     description: 'How many of each part one product takes.',
@@ -273,7 +281,7 @@ export const skusOf = ({ sku, aliases, options }: Pick<Product, 'sku' | 'aliases
 
 /** Whether the line waits for an answer about its product, or about one of its values. */
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>
-  line.sku !== null && line.product === null;
+  line.sku !== null && line.product === null && line.byHand === undefined;
 
 export const goodPartsOf = ({ held }: OrderItem) => sumBy(held, 'quantity');
 

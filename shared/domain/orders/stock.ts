@@ -5,6 +5,7 @@ import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
 import type { Job } from '../jobs/schema.ts';
+import { notShared } from '../parts/handlers.ts';
 import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
 import { coloursOf, type MadeOf, type Part, type PartChoice, type StockEntry } from '../parts/schema.ts';
 import {
@@ -75,9 +76,10 @@ export function restock(draft: Draft, part: Id, meta: Meta): void {
   }
 }
 
+/** Nobody else can use the spares of a personalised part, so they are not kept. */
 export function addStock(draft: Draft, id: Id | null, added: Stock): void {
   const part = getPart(draft, id);
-  if (part !== undefined) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
+  if (part?.personal === null) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
 }
 
 /** Takes up to `count` of the parts that the filter accepts, and returns them. */
@@ -136,6 +138,8 @@ export const countPart = command(
   (draft, body, meta) => {
     const part = getPart(draft, body.id);
     if (part === undefined) return notFound('parts', body.id);
+    const refusal = notShared(part);
+    if (refusal !== null) return refusal;
     if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
     const [filter, made] = countedIn(draft, part, body);
     const quantity = body.stock - countOf(part.stock, filter);

@@ -108,7 +108,7 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
       stock: _stock,
       mergedInto: _mergedInto,
       ...fields
-    }: Partial<Part> = before ?? { plates: [], model: null };
+    }: Partial<Part> = before ?? { plates: [], model: null, template: null };
     edit(draft, 'parts', id, fields);
     if (before === null) retireIfBought(draft, id);
     addStock(draft, id, withEntries([], negated(stockChange(draft, activity, id))));

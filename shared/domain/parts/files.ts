@@ -1,13 +1,7 @@
 /** Keeps parts in step with the library: every sliced plate and model belongs to one, from its upload until its file is deleted. */
 import { z } from 'zod';
 import { editSchema, newRecord } from '../fields.ts';
-import {
-  canBeProfile,
-  fileFields,
-  isModel,
-  type LibraryFile,
-  type Plate,
-} from '../files/schema.ts';
+import { canBeProfile, fileFields, isModel, type LibraryFile, type Plate } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Entities } from '../model.ts';
@@ -75,7 +69,9 @@ export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' |
   const stored = draft.get('files', id);
   if (stored === undefined) return;
   const file = { ...stored, name };
-  const own = draft.find('parts', byFile(id)).filter(({ submittedBy }) => submittedBy === draft.submitter);
+  const own = draft
+    .find('parts', byFile(id))
+    .filter(({ submittedBy, personal }) => submittedBy === draft.submitter && personal === null);
   if (own.length === 0 && draft.submitter === null) edit(draft, 'files', id, { name });
   const isScaled = (part: Part) => part.model?.fileId === id && scaleOf(part) !== AS_DRAWN.scalePercent;
   if (own.every(isScaled) && isModel(file)) adoptModel(draft, file);
@@ -201,7 +197,7 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
   const isVersion = [...draft.all('parts')].some(
     ({ id, supersededBy }) => supersededBy && [id, supersededBy].includes(part.id),
   );
-  if (last || model || stock.length > 0 || printed > 0 || isSold || isVersion)
+  if (last || model || part.personal || stock.length > 0 || printed > 0 || isSold || isVersion)
     edit(draft, 'parts', part.id, { plates, model });
   else draft.remove('parts', part.id);
   // Otherwise the part would have files, but none that can be printed.

@@ -67,6 +67,12 @@ export function requirePart(draft: Draft, id: Id): Part | CommandResult {
   return part.bought ? refuse({ code: 'boughtPart', params: { name: part.name } }) : part;
 }
 
+/** Refuses to mix a template or a personalised part with another part, or to use the latter for anything but its line. */
+export const notShared = (part: Part | undefined): CommandResult | null =>
+  part && (part.personal || part.template)
+    ? refuse({ code: 'notShared', params: { name: part.name } })
+    : null;
+
 /** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
 function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sign: 1 | -1): void {
   edit(draft, 'parts', target.id, {
@@ -147,6 +153,8 @@ export function takePlate(
   if (found.entry === undefined) return notFound('files', fileId);
   if (isOthersOldVersion(draft, found.part, id))
     return refuse({ code: 'oldVersion', params: { name: found.part.name } });
+  const refusal = found.part.id === id ? null : (notShared(found.part) ?? notShared(draft.get('parts', id)));
+  if (refusal !== null) return refusal;
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const keepsSource = isCorrection || (found.part.id === id && found.entry.slice !== undefined);
   const entry: PartPlate = {
@@ -324,6 +332,8 @@ export const mergeParts = command(
     for (const other of parts) {
       const source = requirePart(draft, other);
       if (isResult(source)) return source;
+      const refusal = notShared(source) ?? notShared(target);
+      if (refusal !== null) return refusal;
       if (source.id !== target.id && source.model && draft.get('parts', target.id)?.model)
         return refuse({ code: 'twoModels', params: { name: source.name } });
       mergeInto(draft, source.id, target.id);

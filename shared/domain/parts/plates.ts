@@ -10,6 +10,7 @@ import { byFile } from '../state/keys.ts';
 import type { Id, OptionalId } from '../text.ts';
 import {
   AS_DRAWN,
+  awaitsFile,
   type FilePlate,
   isPrintable,
   isSamePlate,
@@ -110,8 +111,10 @@ export const partsWithModel = (draft: Draft, fileId: OptionalId): Part[] =>
 
 /** Among parts with the same contents: the one that belongs to whoever has `near`, or else the shop's, or else the oldest. */
 function nearest(draft: Draft, parts: readonly Part[], near: OptionalId): Part | undefined {
-  const of = (submitter: Id | null) => parts.find(({ submittedBy }) => submittedBy === submitter);
+  const of = (submitter: Id | null) =>
+    parts.find(({ submittedBy, personal }) => submittedBy === submitter && personal === null);
   const known = getPart(draft, near);
+  if (known?.personal && parts.includes(known)) return known;
   return (known && of(known.submittedBy)) ?? of(null) ?? parts[0];
 }
 
@@ -197,9 +200,10 @@ export function colourCount(filaments: readonly Amount[] = []): number {
 export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
   platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
 
-/** Whether a part has a model, but no plate in this material that can be printed. */
+/** Whether a part has a model or is to get one, but has no plate in this material that can be printed. */
 export function awaitsSlicing(library: Library, { part: id, material = null }: Partial<PartChoice>): boolean {
   const part = findPart(library, id);
+  if (part?.template || awaitsFile(part)) return true;
   return Boolean(part?.model) && !platesOf(library, part).some((plate) => isInMaterial(plate, material));
 }
 

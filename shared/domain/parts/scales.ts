@@ -18,7 +18,9 @@ export function nameAtScale(part: Pick<Part, 'name' | 'model'>, scalePercent: nu
 
 /** The parts that one sender has of a part's model, one for each scale. */
 export const scalesOf = (draft: Draft, { model, submittedBy }: Part): Part[] =>
-  partsWithModel(draft, model?.fileId).filter((other) => other.submittedBy === submittedBy);
+  partsWithModel(draft, model?.fileId).filter(
+    (other) => other.submittedBy === submittedBy && other.personal === null,
+  );
 
 /** The part of this model at a scale. It is added if there is none yet. */
 export function atScale(draft: Draft, part: Part, model: PartModel, scalePercent: number): Part {

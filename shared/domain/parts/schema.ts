@@ -111,6 +111,20 @@ export type MadeOf = Readonly<z.output<typeof MadeOf>>;
 export const StockEntry = MadeOf.extend({ quantity: Count }).readonly();
 export type StockEntry = z.output<typeof StockEntry>;
 
+export const MAX_TEMPLATE_LENGTH = 100_000;
+
+export const TemplateSource = z
+  .string()
+  .regex(/\S/, 'must not be empty')
+  .max(MAX_TEMPLATE_LENGTH, `must be at most ${MAX_TEMPLATE_LENGTH} characters`)
+  .meta({ description: 'The text of an OpenSCAD file.' });
+
+export const Personal = z.strictObject({
+  of: z.string().nullable().meta({ description: "The product's part that it stands for, if any." }),
+  position: Count.meta({ description: "Of that part in the product's `parts`." }),
+  isRendered: z.boolean().meta({ description: "Its model was made from that part's template." }),
+});
+
 export const partFields = {
   id: managed(z.string()),
   name: input(Name, { csv: ['Name'] }),
@@ -122,6 +136,12 @@ export const partFields = {
       'A sliced plate belongs to one part of each submitter who has sent it, and to at most one of the shop.',
   }),
   model: managed(PartModel.nullable().default(null)),
+  template: managed(z.string().nullable().default(null), {
+    description: 'The OpenSCAD source from which each order line gets a part of its own.',
+  }),
+  personal: managed(Personal.nullable().default(null), {
+    description: 'Null unless it belongs to one order line. It is then never shared or stocked.',
+  }),
   stock: managed(z.array(StockEntry).default([]), {
     description: 'Good parts that no order has taken, by material and colour.',
   }),
@@ -157,13 +177,19 @@ export const partFields = {
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
-/** An earlier version is left out of lists, and so is a part with neither files nor stock, such as a merged one. */
-export const isListed = ({ plates, stock, model, supersededBy }: Part) =>
-  supersededBy === null && (plates.length + stock.length > 0 || model !== null);
+/** Lists leave out an earlier version, a personalised part, and one with neither files nor stock, such as a merged one. */
+export const isListed = ({ plates, stock, model, template, personal, supersededBy }: Part) =>
+  supersededBy === null &&
+  personal === null &&
+  (plates.length + stock.length > 0 || model !== null || template !== null);
 
 /** A part without a model is as it was drawn. */
 export const scaleOf = ({ model }: Pick<Part, 'model'>) =>
   model?.settings.scalePercent ?? AS_DRAWN.scalePercent;
+
+/** Whether a personalised part has yet to get its file, from a person or from a template. */
+export const awaitsFile = (part: Part | undefined): boolean =>
+  Boolean(part?.personal) && part?.model === null && part.plates.length === 0;
 
 /** The library files of a part: its model's, and then its plates'. */
 export const fileIdsIn = ({ model, plates }: Part): string[] =>

@@ -61,7 +61,7 @@ function originOf({ files }: Library, { name, plates: [ref] }: Part) {
 /** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */
 export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
-    .filter(({ plates, model }) => plates.length > 0 || model !== null)
+    .filter(({ plates, model, personal }) => personal === null && (plates.length > 0 || model !== null))
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
   // Only a person's own files are versions of each other, but the shop may have sliced a submitter's model.

@@ -12,6 +12,7 @@ import {
   inheriting,
   isOthersOldVersion,
   mergeInto,
+  notShared,
   putPlate,
   requirePart,
   takePlate,
@@ -55,6 +56,8 @@ export const revisePart = command(
   (draft, { id, model, plates, oldPartsGood }) => {
     const old = requirePart(draft, id);
     if (isResult(old)) return old;
+    const unshared = notShared(old);
+    if (unshared !== null) return unshared;
     const holders: Part[] = [];
     for (const { fileId, plate } of [
       ...(model === undefined ? [] : [{ fileId: model, plate: null }]),
@@ -63,6 +66,7 @@ export const revisePart = command(
       const found = lookUpFile(draft, { fileId, plateIndex: plate }, old.id);
       if ('code' in found) return refuse(found);
       const { part, entry } = found;
+      if (part.personal) return refuse({ code: 'notShared', params: { name: part.name } });
       if (part.submittedBy !== null && part.submittedBy !== old.submittedBy)
         return refuse({ code: 'otherPart', params: { name: old.name } });
       if (isOthersOldVersion(draft, part, old.id))

@@ -9,6 +9,7 @@ import { addFile, addSender, Holder, NewFile } from '../files/handlers.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
+import { isStarted } from '../orders/handlers.ts';
 import { followSlicing } from '../orders/supply.ts';
 import { liveJobs } from '../orders/lookup.ts';
 import type { Order } from '../orders/schema.ts';
@@ -17,6 +18,7 @@ import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { atScale } from '../parts/scales.ts';
 import {
+  awaitsFile,
   isSamePlate,
   type Part,
   type PartPlate,
@@ -70,7 +72,13 @@ export const slicePart = command(
     if (!isSameValue(asked, named.model.settings) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     const isScaled = scalePercent !== scaleOf(named);
-    const part = isScaled ? requireModel(draft, atScale(draft, named, named.model, scalePercent).id) : named;
+    // A personalised part has no other order, so it is scaled in place until some of it has been printed.
+    if (isScaled && named.personal && isStarted(draft.find('jobs', byPart(named.id))))
+      return refuse({ code: 'notShared', params: { name: named.name } });
+    const part =
+      isScaled && !named.personal
+        ? requireModel(draft, atScale(draft, named, named.model, scalePercent).id)
+        : named;
     if (isResult(part)) return part;
     const settings = { ...part.model.settings, ...omitUndefined(given) };
     if (!isSameValue(settings, part.model.settings)) {
@@ -166,32 +174,39 @@ export const cancelSlicing = command(
   },
 );
 
-/** Records which PrusaSlicer a workstation has. Where it is installed never enters the log. */
-export const reportSlicer = command(
-  { permission: null },
-  z.object({ id: Holder, version: requiredLine(40).nullable() }),
-  (draft, { id, version }) => {
-    if (version !== null) draft.put('slicers', { id, version });
-    else if (draft.get('slicers', id)) draft.remove('slicers', id);
-    return accept(id);
-  },
-);
+/** Records which PrusaSlicer or OpenSCAD a workstation has. Where it is installed never enters the log. */
+export const reportProgram = (table: 'slicers' | 'renderers') =>
+  command(
+    { permission: null },
+    z.object({ id: Holder, version: requiredLine(40).nullable() }),
+    (draft, { id, version }) => {
+      if (version !== null) draft.put(table, { id, version });
+      else if (draft.get(table, id)) draft.remove(table, id);
+      return accept(id);
+    },
+  );
 
-const OfTask = z.object({ part: Id, profile: Sha256.nullable(), source: Slice.shape.source, holder: Holder });
+export const OfTask = z.object({
+  part: Id,
+  profile: Sha256.nullable(),
+  source: Slice.shape.source,
+  holder: Holder,
+});
 type OfTask = z.output<typeof OfTask>;
 
-const STALE = refuse({ code: 'staleReport', params: NO_PARAMS });
+export const STALE = refuse({ code: 'staleReport', params: NO_PARAMS });
 
 /** Returns the part with the task's attempt and its other current ones, unless the task is for a model or settings of the past. */
 function findTask(draft: Draft, { part: id, profile, source }: OfTask) {
   const part = draft.get('parts', id);
-  if (!hasModel(part) || sourceOf(part.model) !== source) return undefined;
+  if (part === undefined || !(part.model ? sourceOf(part.model) === source : awaitsFile(part)))
+    return undefined;
   const current = slicingOf(draft, id).attempts.filter((one) => one.source === source);
   const attempt = current.find((one) => one.profile === profile);
   return { part, attempt, others: current.filter((one) => one !== attempt) };
 }
 
-function findClaim(draft: Draft, task: OfTask) {
+export function findClaim(draft: Draft, task: OfTask) {
   const found = findTask(draft, task);
   const attempt = found?.attempt;
   return found && attempt?.holder === task.holder && attempt.problem === null
@@ -250,7 +265,7 @@ export const finishSlice = command(
   }),
   (draft, { file, quantity, isFull, warnings, area = null, problem, ...task }, meta) => {
     const found = findClaim(draft, task);
-    if (found === undefined) return STALE;
+    if (found === undefined || !hasModel(found.part)) return STALE;
     const { part, attempt, others } = found;
     const profile = draft.get('files', task.profile);
     // Another part may have the same geometry, and so get the very same plate.
@@ -266,7 +281,8 @@ export const finishSlice = command(
     // The profile's end code comes with its settings.
     edit(draft, 'files', file.id, { ejects: profile.ejects, inheritsEjection: profile.ejects });
     const doubt = doubtAbout(meshOf(libraryOf(draft), part), part.model.settings);
-    const needsReview = profile.profile === 'review' || doubt !== undefined;
+    const needsReview =
+      profile.profile === 'review' || doubt !== undefined || part.personal?.isRendered === true;
     const plate: PartPlate = {
       fileId: file.id,
       plateIndex: 1,

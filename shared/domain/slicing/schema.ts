@@ -10,7 +10,23 @@ export const slicerFields = {
   version: managed(z.string(), { description: 'Such as 2.9.2.' }),
 };
 
-/** Why a model gave no plate. `detail` is in the slicer's words, or empty. */
+export const rendererFields = {
+  id: managed(z.string(), { description: 'The ID of a workstation that has OpenSCAD.' }),
+  version: managed(z.string(), { description: 'Such as 2021.01.' }),
+};
+
+/** What only a template can run into. */
+const TEMPLATE_PROBLEMS = [
+  'template',
+  'ignored',
+  'unfilled',
+  'readsFile',
+  'font',
+  'glyph',
+  'direction',
+] as const;
+
+/** Why a model gave no plate, or a template no model. `detail` is in the program's words, or empty. */
 export const SliceProblem = z.strictObject({
   code: z.enum([
     'tooLarge',
@@ -23,6 +39,7 @@ export const SliceProblem = z.strictObject({
     'cancelled',
     'unavailable',
     'noFile',
+    ...TEMPLATE_PROBLEMS,
   ]),
   detail: line(500),
 });
@@ -30,7 +47,10 @@ export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;
 
 /** A workstation's work on a model with one profile. It is a claim until it has a problem, and is removed if it succeeds. */
 const Attempt = z.strictObject({
-  profile: z.string().nullable().meta({ description: 'Null for the conversion of a STEP file.' }),
+  profile: z
+    .string()
+    .nullable()
+    .meta({ description: 'Null for the conversion of a STEP file, and for a template.' }),
   source: z.string(),
   holder: z.string(),
   renewedAt: Count.meta({ description: 'A log index. A claim that is not renewed is taken over.' }),
@@ -48,7 +68,9 @@ export const hasFailed = (attempt: Attempt | undefined): boolean =>
   (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
 
 export const slicingFields = {
-  id: managed(z.string(), { description: 'The ID of a part that has a model.' }),
+  id: managed(z.string(), {
+    description: 'The ID of a part that has a model, or is to get one from a template.',
+  }),
   requests: managed(
     z.array(z.strictObject({ material: z.string().nullable(), quantity: Count, at: z.number() })).default([]),
     {
@@ -58,6 +80,16 @@ export const slicingFields = {
   attempts: managed(z.array(Attempt).default([])),
 };
 export type Slicing = RecordOf<typeof slicingFields>;
+
+/** How the log knows a task. */
+export type TaskKey = Pick<Attempt, 'profile' | 'source'> & Readonly<{ part: string }>;
+
+/** The claim or the failure of a task, if it has one. */
+export const attemptFor = (
+  shop: Readonly<{ slicings: ReadonlyMap<string, Slicing> }>,
+  { part, profile, source }: TaskKey,
+): Attempt | undefined =>
+  shop.slicings.get(part)?.attempts.find((one) => one.profile === profile && one.source === source);
 
 /** What stands between a model and a plate that can be printed. */
 export const SlicingState = z.discriminatedUnion('code', [

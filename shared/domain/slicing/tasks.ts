@@ -22,6 +22,7 @@ import {
   withFile,
 } from '../parts/plates.ts';
 import {
+  awaitsFile,
   awaitsReview,
   isOutdated,
   MAX_PART_PLATES,
@@ -33,7 +34,7 @@ import {
 import { isSameSetup } from '../parts/suggestions.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { doubtAbout, meshOf } from './models.ts';
-import { type Attempt, hasFailed, type SlicingState } from './schema.ts';
+import { attemptFor, hasFailed, type SlicingState, type TaskKey } from './schema.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
@@ -129,6 +130,8 @@ const hasSliceToReview = (
 /** What some of an order's items wait for first, and which of them do. Null if none waits for a plate. */
 export function slicingStep(library: Library, order: Order, among: readonly OrderItem[]) {
   const waiting = among.filter((item) => partsToSlice(order, item) > 0);
+  const unfilled = waiting.filter(({ part }) => awaitsFile(library.parts.get(part)));
+  if (unfilled.length > 0) return { code: 'toFill', items: unfilled } as const;
   const items = waiting.filter((item) => !hasSliceToReview(library, item));
   if (items.length > 0) return { code: 'toSlice', items } as const;
   return waiting.length > 0 ? ({ code: 'toReview', items: waiting } as const) : null;
@@ -188,14 +191,14 @@ function copiesFor(
   return plates.some((plate) => !plate.slice || plate.quantity === copies || !hasRoom) ? null : copies;
 }
 
-/** The claim or the failure of a task, if it has one. */
-export const attemptAt = (
-  shop: Pick<Shop, 'slicings'>,
-  { part, profile }: Pick<Task, 'part' | 'profile'>,
-): Attempt | undefined =>
-  shop.slicings
-    .get(part.id)
-    ?.attempts.find((one) => one.profile === (profile?.id ?? null) && one.source === sourceOf(part.model));
+export const keyOf = ({ part, profile }: Pick<Task, 'part' | 'profile'>): TaskKey => ({
+  part: part.id,
+  profile: profile?.id ?? null,
+  source: sourceOf(part.model),
+});
+
+export const attemptAt = (shop: Pick<Shop, 'slicings'>, task: Pick<Task, 'part' | 'profile'>) =>
+  attemptFor(shop, keyOf(task));
 
 /** What can be sliced now, the most urgent first. Tasks that have failed are left out. */
 export function tasksOf(shop: Shop): Task[] {

@@ -59,7 +59,7 @@ const onlyQueuedParts = (activity: Activity) =>
   orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
 
 /**
- * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
+ * False for membership and access events, which change no records; for adding, deleting or handing over a file, whose contents are
  * not in the log; for what a machine has done; for a Spoolman client's edits, which our commands cannot reverse; and
  * for an activity that was converted from an older backup, which would be reversed only in part.
  */
@@ -69,6 +69,7 @@ export const isUndoable = (activity: Activity) =>
   !involvesMachine(activity) &&
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
+  activity.action !== 'order.fill' &&
   activity.action !== 'file.delete' &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),

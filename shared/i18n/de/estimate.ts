@@ -28,6 +28,7 @@ export const estimate: Translation<typeof english> = {
     missing_one: '1 Teil ist nicht eingeplant',
     missing_other: '{{count}} Teile sind nicht eingeplant',
     toReview: 'Slicing prüfen: {{names}}',
+    toFill: 'Datei fehlt: {{names}}',
     toSlice: 'Zu slicen: {{names}}',
     noPrintTime: 'Keine Druckdauer',
   },

@@ -26,6 +26,7 @@ export const orderScreens: Translation<typeof english> = {
   obstacles: {
     unanswered: 'Antwort fehlt',
     missing: 'Nicht eingeplant',
+    toFill: 'Datei fehlt',
     toSlice: 'Zu slicen',
     toReview: 'Slicing prüfen',
     noPrintTime: 'Keine Druckdauer',

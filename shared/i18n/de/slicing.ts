@@ -2,6 +2,7 @@ import type { Translation } from '../language.ts';
 import type { slicing as english } from '../en/slicing.ts';
 
 export const slicing: Translation<typeof english> = {
+  toFill: 'Datei fehlt',
   toSlice: 'Zu slicen',
   toReview: 'Slicing prüfen',
   title: 'Slicen',
@@ -97,6 +98,14 @@ export const slicing: Translation<typeof english> = {
       'Kein eingeschalteter Computer hat PrusaSlicer {{version}} oder neuer. Aktualisieren oder von Hand slicen.',
   },
   problems: {
+    template: 'Die Vorlage konnte es nicht erzeugen.',
+    ignored: 'OpenSCAD hat den Wert für diesen Parameter nicht übernommen:',
+    unfilled:
+      'Es würde den Beispieltext der Vorlage zeigen. Diesen Parameter aus einer Option füllen oder in der Vorlage verbergen:',
+    readsFile: 'Die Vorlage liest eine andere Datei, was nicht erlaubt ist.',
+    font: 'Dem Computer mit OpenSCAD fehlt diese Schrift:',
+    glyph: 'Die Schrift der Vorlage kann dies nicht darstellen:',
+    direction: 'Der Text läuft in zwei Richtungen, und OpenSCAD würde einen Teil umkehren.',
     tooLarge: 'Es passt nicht auf den Drucker. Skalieren oder auf eine andere Seite legen.',
     offBed:
       'Schürze, Rand oder Stützen würden über das Bett hinausragen. Auf eine andere Seite legen oder von Hand slicen.',

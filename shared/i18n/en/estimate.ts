@@ -25,6 +25,7 @@ export const estimate = {
     missing_one: '1 part is not queued',
     missing_other: '{{count}} parts are not queued',
     toReview: 'Check the slice: {{names}}',
+    toFill: 'Waits for its file: {{names}}',
     toSlice: 'To slice: {{names}}',
     noPrintTime: 'No print time',
   },

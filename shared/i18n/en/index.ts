@@ -42,6 +42,7 @@ import { checklist } from './checklist.ts';
 import { components } from './components.ts';
 import { orderActivity } from './order-activity.ts';
 import { parts } from './parts.ts';
+import { personalised } from './personalised.ts';
 import { power } from './power.ts';
 import { printers } from './printers.ts';
 import { products } from './products.ts';
@@ -107,6 +108,7 @@ export const en = {
   connect,
   orderActivity,
   parts,
+  personalised,
   power,
   printers,
   products,

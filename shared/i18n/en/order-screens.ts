@@ -24,6 +24,7 @@ export const orderScreens = {
   obstacles: {
     unanswered: 'Needs an answer',
     missing: 'Not queued',
+    toFill: 'Waits for its file',
     toSlice: 'To slice',
     toReview: 'Check the slice',
     noPrintTime: 'No print time',

@@ -1,5 +1,6 @@
 /** Models, and slicing them. */
 export const slicing = {
+  toFill: 'Waits for its file',
   toSlice: 'To slice',
   toReview: 'Check the slice',
   title: 'Slicing',
@@ -90,6 +91,14 @@ export const slicing = {
       'No computer that is on has PrusaSlicer {{version}} or later. Update it, or slice this by hand.',
   },
   problems: {
+    template: 'The template could not make it.',
+    ignored: 'OpenSCAD did not take the value for this parameter:',
+    unfilled:
+      'It would show the template’s sample text. Fill this parameter from an option, or hide it in the template:',
+    readsFile: 'The template reads another file, which is not allowed.',
+    font: 'The computer with OpenSCAD lacks this font:',
+    glyph: 'The template’s font cannot draw this:',
+    direction: 'The text runs in two directions, so OpenSCAD would reverse some of it.',
     tooLarge: 'It does not fit the printer. Scale it, or lay it on another side.',
     offBed: 'Its skirt, brim or supports would run off the bed. Lay it on another side, or slice it by hand.',
     spreadOut: 'As they are laid out, its objects do not fit the printer. Slice it by hand.',

@@ -198,7 +198,7 @@ describe('Etsy', () => {
     const parts = [{ fileId: BOX, colour: 'Black', quantity: 1 }];
     const shop = newShop().do(product({ id: 'B', sku: 'BOX-XL', parts }));
     run(shop, etsyCsv({ SKU, Variations }));
-    expect(shop.order('O-0001').wanted).toBe(wanted);
+    expect(shop.openJobs()).toHaveLength(wanted);
   });
 
   it('drops an option that asks for an address', () => {

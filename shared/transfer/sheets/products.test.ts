@@ -30,7 +30,7 @@ it('names a part, or else its file, and reads both back in a shop with other ids
   const files = [file('a_x4.gcode'), file('b.gcode'), file('b.3mf', { plates: [plate({ index: 2 })] })];
   const parts = files.map(({ id }) => ({ fileId: id, quantity: 2 }));
   const csv = csvOf('products', new OrderShop().do(...files, product({ parts, colours: ['Red', 'Blue'] })));
-  expect(csv).toContain('"Red; Blue","a | 2; b.gcode | 2 | 1; b.3mf | 2 | 2"');
+  expect(csv).toContain('"Red; Blue",yes,"a | 2; b.gcode | 2 | 1; b.3mf | 2 | 2"');
 
   const shop = new OrderShop().do(...files.toReversed());
   expect(importCsv('products', csv, shop).errors).toEqual([]);

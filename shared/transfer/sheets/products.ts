@@ -53,7 +53,11 @@ const partsCodec = list(partCodec);
 function meaningsOf({ parts, files }: Shop, { name, plateIndex }: PartCell) {
   const isNamed = (record: Part | LibraryFile) => record.id === name || record.name === name;
   const named = [...parts.values()].filter(
-    (part) => plateIndex === null && isNamed(part) && (part.plates.length > 0 || part.bought !== null),
+    (part) =>
+      plateIndex === null &&
+      isNamed(part) &&
+      part.personal === null &&
+      (part.plates.length > 0 || part.bought !== null || part.template !== null),
   );
   return named.length > 0
     ? named.map(({ id }) => ({ part: id, fileId: null }))

@@ -16,11 +16,62 @@ export async function addModel(url: string): Promise<void> {
   ]);
 }
 
+/** The order `tags` has a line that waits for a file, and one whose text does not fit its template. */
+export async function addPersonalised(url: string): Promise<void> {
+  const source =
+    'name = "Alex"; // 12\nlength = 70; // [40:150]\nlinear_extrude(2) resize([length, 0]) text(name);';
+  const sizes = [
+    { value: 'Small', argument: '50' },
+    { value: 'Large', argument: '90' },
+  ];
+  const fileId = await uploadSample(url, 'card-holder.gcode');
+  const named = (value: string) => ({ option: 'Personalisation', value });
+  await seedAsOwner(url, [
+    { type: 'part.addTemplate', id: 'tag', name: 'Name tag', source },
+    {
+      type: 'product.create',
+      id: 'tag',
+      sku: 'TAG',
+      name: 'Name tag',
+      parts: [{ part: 'tag', quantity: 1 }],
+      options: [
+        { name: 'Name', kind: 'text', parameter: 'name' },
+        { name: 'Size', kind: 'parts', parameter: 'length', values: sizes },
+      ],
+    },
+    { type: 'product.create', sku: 'DESK', name: 'Desk sign', parts: [{ fileId, quantity: 1 }] },
+    {
+      type: 'order.create',
+      id: 'tags',
+      customer: 'Riverside School',
+      lines: [
+        { sku: 'DESK', quantity: 1, values: [named('Emma')] },
+        {
+          sku: 'TAG',
+          quantity: 2,
+          values: [named('Emma from next door'), { option: 'Size', value: 'Large' }],
+        },
+      ],
+    },
+  ]);
+}
+
 const stage = 'models';
 
 export const MODELS: readonly Scene[] = [
   { name: 'models-today', stage, screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'models-order', stage, screen: 'orders/bookend', act: press('Edit') },
+  { name: 'personalised-order', stage, screen: 'orders/tags', act: ({ see }) => see('.line-files') },
+  {
+    name: 'personalised-product',
+    stage,
+    screen: 'products',
+    async act({ page, dialog }) {
+      await reloadWith(page, { form: 'product.edit', id: 'tag' });
+      await dialog().getByRole('checkbox').first().waitFor();
+      await dialog().locator('.product-option').last().scrollIntoViewIfNeeded();
+    },
+  },
   { name: 'models-settings', stage, screen: 'settings/slicing' },
   {
     name: 'models-page',

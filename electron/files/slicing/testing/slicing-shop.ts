@@ -13,7 +13,8 @@ import { createTempDir } from '../../../test/support/fixtures.ts';
 import { until } from '../../../test/support/until.ts';
 import { TestShop } from '../../library/testing/test-shop.ts';
 import type { Limits } from '../program.ts';
-import { SlicingService } from '../service.ts';
+import { ClaimService, type Trade } from '../claims.ts';
+import { SLICING } from '../trade.ts';
 
 /** Writes a shell script that answers `--help` as PrusaSlicer 2.9 does, and otherwise runs `body`. */
 export async function slicerScript(body: string): Promise<string> {
@@ -24,7 +25,7 @@ export async function slicerScript(body: string): Promise<string> {
 }
 
 export class SlicingShop extends TestShop {
-  readonly #services: SlicingService[] = [];
+  readonly #services: Pick<ClaimService<unknown>, 'changed'>[] = [];
   /** Added to the services' clock. */
   skippedMs = 0;
 
@@ -34,12 +35,16 @@ export class SlicingShop extends TestShop {
     for (const service of this.#services) service.changed({ changes, appends: [], from: 0, to: 0 });
   }
 
-  async startSlicer(self: string, program: string, limits?: Limits) {
+  startSlicer(self: string, program: string, limits?: Limits) {
+    return this.startProgram(SLICING, self, program, limits);
+  }
+
+  async startProgram<T>(trade: Trade<T>, self: string, program: string, limits?: Limits) {
     const { library, ports } = await this.start(self);
     const directory = join(await createTempDir(), 'slicing');
     const now = () => performance.now() + this.skippedMs;
     const log = testLogger([]);
-    const service = new SlicingService({
+    const service = new ClaimService(trade, {
       ...ports,
       library,
       directory,

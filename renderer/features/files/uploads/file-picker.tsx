@@ -3,33 +3,37 @@ import { PRINTABLE_EXTENSIONS } from '#shared/contract/library.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
-import type { UploadTarget } from './uploader.ts';
+import { lineOf, type UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 
 const EXTENSIONS = [...PRINTABLE_EXTENSIONS, '.zip'].join();
 
-/** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
+/** Opens the system's file picker. It needs a user gesture. */
+export function pickFiles(
+  extensions: string,
+  onPick: (files: readonly File[]) => void,
+  multiple = false,
+): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', multiple, hidden: true });
+  // Phones and tablets disable every file whose extension they do not know.
+  if (!matchMedia('(pointer: coarse)').matches) input.accept = extensions;
+  input.oncancel = () => input.remove();
+  input.onchange = () => {
+    onPick([...(input.files ?? [])]);
+    input.remove();
+  };
+  // Safari sends no events to an input outside the document.
+  document.body.append(input);
+  input.click();
+}
+
+/** Returns a function that opens the file picker and uploads the choice. */
 export function usePickFiles(): (target: UploadTarget) => void {
   const { uploader } = useClients();
   const folder = useUploadFolder();
-  return (target) => {
-    const input = Object.assign(document.createElement('input'), {
-      type: 'file',
-      multiple: true,
-      hidden: true,
-    });
-    // Phones and tablets disable every file whose extension they do not know.
-    if (!matchMedia('(pointer: coarse)').matches) input.accept = EXTENSIONS;
-    input.oncancel = () => input.remove();
-    input.onchange = () => {
-      void addFiles(uploader, [...(input.files ?? [])], target, folder);
-      input.remove();
-    };
-    // Safari sends no events to an input outside the document.
-    document.body.append(input);
-    input.click();
-  };
+  return (target) =>
+    pickFiles(EXTENSIONS, (files) => void addFiles(uploader, files, target, folder), !lineOf(target));
 }
 
 export function PickFilesButton({
@@ -37,13 +41,13 @@ export function PickFilesButton({
   label,
 }: Readonly<{ target: Extract<UploadTarget, string | { part: string }>; label?: string }>) {
   const { t } = useTranslator();
-  const pickFiles = usePickFiles();
+  const pick = usePickFiles();
   return (
     <Allowed needs="files.upload">
       <button
         type="button"
         className={target === 'library' ? 'button primary' : 'button'}
-        onClick={() => pickFiles(target)}
+        onClick={() => pick(target)}
       >
         <FileUp size={16} />
         {label ?? t(`files.pick.${typeof target === 'string' ? target : 'part'}`)}

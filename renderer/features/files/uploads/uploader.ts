@@ -13,6 +13,7 @@ import type { Allows } from '#shared/contract/requirements.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { demandsOf } from '#shared/domain/slicing/tasks.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
+import type { FillTarget } from '../../personalised/fill-target.ts';
 import { partsOfFile } from '../parts.ts';
 
 /**
@@ -20,10 +21,12 @@ import { partsOfFile } from '../parts.ts';
  * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
  * `part` adds it to the library as a plate of that part, or as its model.
  * `customer` is like `queue`, but also orders one of each model in that name.
+ * `line` makes it the file of that order line.
  */
 export type UploadTarget =
   | 'library'
   | 'queue'
+  | FillTarget
   | Readonly<{ printer: string } | { draft: string } | { part: string } | { customer: string }>;
 
 export const printerOf = (target: UploadTarget) =>
@@ -31,6 +34,9 @@ export const printerOf = (target: UploadTarget) =>
 
 export const draftOf = (target: UploadTarget) =>
   typeof target === 'object' && 'draft' in target ? target.draft : undefined;
+
+export const lineOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'line' in target ? target : undefined;
 
 const partIdOf = (target: UploadTarget) =>
   typeof target === 'object' && 'part' in target ? target.part : undefined;
@@ -109,6 +115,7 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
   const statusOf = async (id: string, target: UploadTarget, known: Shop['files']): Promise<UploadStatus> => {
     const record = await waitForRecord(replica, id);
     if (record === undefined) return { state: 'failed', error: 'unknownOutcome' };
+    if (lineOf(target)) return { state: 'uploaded', record };
     if (target !== 'queue' && (printerOf(target) ?? customerOf(target)) === undefined)
       return { state: known.has(record.id) ? 'known' : 'added', record };
     return { state: nextStep(record, target), record };
@@ -158,8 +165,10 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
   };
 
   const queueUploaded = async (target: UploadTarget) => {
-    const commandsFor = (file: LibraryFile): readonly SingleInput[] =>
-      isModel(file)
+    const to = lineOf(target);
+    const commandsFor = (file: LibraryFile): readonly SingleInput[] => {
+      if (to) return [{ type: 'order.fill', id: to.order, line: to.line, part: to.own, fileId: file.id }];
+      return isModel(file)
         ? [
             {
               type: 'order.create',
@@ -168,6 +177,7 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
             },
           ]
         : jobsFor(file.id, file.plates, {}, printerOf(target));
+    };
     const ready = store
       .getState()
       .uploads.flatMap(({ key, status }) =>

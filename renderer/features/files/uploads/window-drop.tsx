@@ -1,4 +1,6 @@
 import { FileUp, PackagePlus } from 'lucide-react';
+import { formatPersonalised } from '#shared/contract/personalised-messages.ts';
+import { buyersTexts } from '#shared/domain/orders/option-schema.ts';
 import { partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -8,7 +10,13 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
-import { useShownPart } from '../parts.ts';
+import {
+  type FillTarget,
+  linesAwaitingFile,
+  targetOfPart,
+  targetOfZone,
+} from '../../personalised/fill-target.ts';
+import { useLibrary, useShownPart } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
@@ -42,6 +50,23 @@ function useAwaitedPart(): Part | undefined {
   });
 }
 
+/** The lines of the order on the screen that wait for a file of their own. */
+function useWaitingLines(): FillTarget[] {
+  const { screen, item } = useRoute();
+  const library = useLibrary();
+  const order = useReplica(({ tables }) => (screen === 'orders' ? tables.orders.get(item) : undefined));
+  return order ? linesAwaitingFile(library, order).map(({ id }) => ({ order: order.id, line: id })) : [];
+}
+
+function LineHint({ target }: Readonly<{ target: FillTarget }>) {
+  const translator = useTranslator();
+  const line = useReplica(({ tables }) =>
+    tables.orders.get(target.order)?.lines.find(({ id }) => id === target.line),
+  );
+  const texts = line ? buyersTexts(line).map(({ value }) => value) : [];
+  return translator.t('personalised.drop', { name: formatPersonalised(translator, line?.name ?? '', texts) });
+}
+
 /** An order or a product stands for its open form, or else a new one. */
 function toUploadTarget(target: UploadTarget | 'order' | 'product'): UploadTarget {
   if (target !== 'order' && target !== 'product') return target;
@@ -51,7 +76,7 @@ function toUploadTarget(target: UploadTarget | 'order' | 'product'): UploadTarge
 
 /**
  * Accepts files dropped anywhere on the window: sliced files are uploaded, and a table or export is imported. An element
- * with a printer's id in `data-drop` queues them for that printer.
+ * with a printer's id in `data-drop` queues them for that printer, and one with an order's line fills that line.
  */
 export function WindowDrop() {
   const { t } = useTranslator();
@@ -64,9 +89,14 @@ export function WindowDrop() {
   const shown = useShownPart();
   const awaited = useAwaitedPart();
   const part = form === undefined ? (shown ?? awaited) : undefined;
+  const waiting = useWaitingLines();
+  const lines = form === undefined ? waiting : [];
   const targetIn = (zone: string | null) => {
+    const line = targetOfZone(zone) ?? (lines.length === 1 ? lines[0] : undefined);
+    if (line !== undefined && zone !== ORDER_ZONE) return line;
+    if (lines.length > 1) return 'whichLine';
     if (zone === ORDER_ZONE) return 'order';
-    if (part !== undefined) return { part: part.id };
+    if (part !== undefined) return targetOfPart(useReplica.getState().tables, part) ?? { part: part.id };
     return usual === 'queue' && zone !== null ? { printer: zone } : usual;
   };
   // The import dialog takes its own drops.
@@ -77,7 +107,10 @@ export function WindowDrop() {
     }
     const sliced = files.filter((file) => !isImportable(file));
     const target = targetIn(zone);
-    if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
+    const isTooMany = typeof target === 'object' && 'line' in target && sliced.length > 1;
+    if (target === 'whichLine' || isTooMany) {
+      if (sliced.length > 0) showMessage('page', t('personalised.oneFile'));
+    } else if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
     const tables = files.filter(isImportable);
     const opened = useUiStore.getState().dialog === null ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
@@ -93,11 +126,15 @@ export function WindowDrop() {
       <div>
         <FileUp size={32} />
         <strong>
-          {typeof target === 'string'
-            ? t(`files.drop.${target}`)
-            : 'part' in target
-              ? t('files.drop.part', { name: part?.name ?? '' })
-              : t('files.drop.printer', target)}
+          {typeof target === 'string' ? (
+            t(target === 'whichLine' ? 'personalised.dropOnLine' : `files.drop.${target}`)
+          ) : 'line' in target ? (
+            <LineHint target={target} />
+          ) : 'part' in target ? (
+            t('files.drop.part', { name: part?.name ?? '' })
+          ) : (
+            t('files.drop.printer', target)
+          )}
         </strong>
         <p className="muted">{t('files.drop.formats')}</p>
       </div>

@@ -86,7 +86,9 @@ export function PartFields({ anyColour, canChoose, isNew = false }: PartFieldsPr
           label={t('jobFiles.part')}
           values={() => [
             '',
-            ...printableParts(library).filter((id) => isNew || !awaitsSlicing(library, { part: id })),
+            ...printableParts(library).filter(
+              (id) => (isNew && !library.parts.get(id)?.template) || !awaitsSlicing(library, { part: id }),
+            ),
           ]}
           describe={(value) =>
             value ? partOption(translator, library, value) : { value, title: t('jobFiles.none') }

@@ -4,6 +4,8 @@ import { slicingStep } from '#shared/domain/slicing/tasks.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { AnswerButton } from '../answers/answer-button.tsx';
+import { LineFiles } from '../../personalised/fill-actions.tsx';
+import { takesFile, zoneOf } from '../../personalised/fill-target.ts';
 import { Money } from '../figures.tsx';
 import { PartNotices } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
@@ -39,10 +41,12 @@ type LineProps = LineSummary & Readonly<{ order: Order }>;
 function Line(summary: LineProps) {
   const { t, number } = useTranslator();
   const { order, line, items, totalCents } = summary;
+  const zone = takesFile(useLibrary(), order, line) ? zoneOf({ order: order.id, line: line.id }) : undefined;
   return (
-    <tr role="row">
+    <tr role="row" data-drop={zone}>
       <th role="rowheader" scope="row">
         <LineName line={line} items={items} />
+        <LineFiles order={order} line={line} />
       </th>
       <td role="cell" data-label={t('orderScreens.quantity')}>
         {number(line.quantity)}
@@ -74,7 +78,12 @@ function Parts({ good, wanted, missing, items, order }: LineProps) {
   return (
     <>
       <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
-      {unsliced && (
+      {unsliced?.code === 'toFill' && (
+        <p className="job-tone" data-tone="task">
+          {t('slicing.toFill')}
+        </p>
+      )}
+      {unsliced && unsliced.code !== 'toFill' && (
         <a className="job-tone" data-tone="task" href={partHref(unsliced.items[0]?.part ?? '')}>
           {t(`slicing.${unsliced.code}`)}
         </a>

@@ -14,6 +14,7 @@ import { useLibrary } from '../../files/parts.ts';
 import { useShopColours } from '../../orders/form/choice-fields.tsx';
 import { choiceIn, lineKeys, lineTexts, splitKeys } from '../../orders/form/lines.ts';
 import { useSetValues } from '../../orders/form/use-set-values.ts';
+import { ParameterFields } from '../../personalised/template-fields.tsx';
 import { Combination } from './combination.tsx';
 import {
   addOption,
@@ -159,6 +160,7 @@ function Option({ onRemove, ...props }: OptionProps & Readonly<{ onRemove: () =>
       ) : (
         <p className="hint">{t(`optionScreens.hints.${kind}`)}</p>
       )}
+      <ParameterFields option={option} kind={kind} />
       <Spellings option={option} keys={hasValues(kind) ? keys : []} />
     </div>
   );

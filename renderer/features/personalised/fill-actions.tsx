@@ -1,0 +1,134 @@
+/** What a personalised line waits for, and the buttons that give it its file. */
+import { FileUp } from 'lucide-react';
+import type { ItemOf } from '#shared/attention/item.ts';
+import { onlineIn } from '#shared/attention/parts.ts';
+import { formatFillState } from '#shared/contract/personalised-messages.ts';
+import type { Order } from '#shared/domain/model.ts';
+import { ownItems } from '#shared/domain/orders/own-parts.ts';
+import { neededParts, type OrderLine } from '#shared/domain/orders/schema.ts';
+import { awaitsFile } from '#shared/domain/parts/schema.ts';
+import type { FillState } from '#shared/domain/templates/schema.ts';
+import { fillState } from '#shared/domain/templates/tasks.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
+import { settingsHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { usePickFiles } from '../files/uploads/file-picker.tsx';
+import { Runs } from '../today/buttons.tsx';
+import { type FillTarget, takesFile, zoneOf } from './fill-target.ts';
+
+type TargetProps = Readonly<{ target: FillTarget }>;
+
+function PickFile({ target, replaces = false }: TargetProps & Readonly<{ replaces?: boolean }>) {
+  const { t } = useTranslator();
+  const pickFiles = usePickFiles();
+  return (
+    <Allowed needs="jobs.manage">
+      <button type="button" className="button" onClick={() => pickFiles(target)}>
+        <FileUp size={15} />
+        {t(replaces ? 'personalised.replaceFile' : 'personalised.addFile')}
+      </button>
+    </Allowed>
+  );
+}
+
+function StartAgain({ target: { order, line, own }, label }: TargetProps & Readonly<{ label: string }>) {
+  return (
+    <Runs needs="jobs.manage" command={{ type: 'order.fill', id: order, line, part: own, fileId: null }}>
+      {label}
+    </Runs>
+  );
+}
+
+/** The problems that come from the product, and those that come from what the buyer typed. */
+const OF_PRODUCT = [
+  'changed',
+  'unbound',
+  'noParameter',
+  'notNumber',
+  'notSwitch',
+  'outOfRange',
+  'notListed',
+  'unfilled',
+  'ignored',
+];
+const OF_TEXT = ['empty', 'control', 'tooLong', 'glyph', 'direction', 'template'];
+
+type CureProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
+
+function Cure({ target, state, product }: CureProps) {
+  const { t } = useTranslator();
+  if (state.code === 'noProgram')
+    return (
+      <a className="button" href={settingsHref('slicing')}>
+        {t('personalised.setUp')}
+      </a>
+    );
+  if (!('problem' in state)) return null;
+  const cause = 'fault' in state.problem ? state.problem.fault : state.problem.code;
+  if (OF_PRODUCT.includes(cause) && product !== null)
+    return (
+      <DialogButton needs="product.edit" dialog={{ form: 'product.edit', id: product }}>
+        {t('personalised.editProduct')}
+      </DialogButton>
+    );
+  return (
+    <>
+      {OF_TEXT.includes(cause) && (
+        <DialogButton needs="order.edit" dialog={{ form: 'order.edit', id: target.order }}>
+          {t('personalised.editOrder')}
+        </DialogButton>
+      )}
+      {state.code === 'failed' && <StartAgain target={target} label={t('jobs.history.tryAgain')} />}
+    </>
+  );
+}
+
+export const targetOfItem = ({ subject, line, part }: ItemOf<'toFill'>): FillTarget => ({
+  order: subject.id,
+  line,
+  own: part.id,
+});
+
+/** The buttons of a row on Today. */
+export function ToFillAction({ item }: Readonly<{ item: ItemOf<'toFill'> }>) {
+  const target = targetOfItem(item);
+  return item.state.code === 'rendering' ? null : (
+    <>
+      <Cure target={target} state={item.state} product={item.product} />
+      <PickFile target={target} />
+    </>
+  );
+}
+
+/** Goes below a line's name on its order's page. */
+export function LineFiles({ order, line }: Readonly<{ order: Order; line: OrderLine }>) {
+  const translator = useTranslator();
+  const shop = useReplica(({ tables }) => tables);
+  const isOnline = onlineIn(useReplica(({ health }) => health));
+  if (!takesFile(shop, order, line)) return null;
+  const own = ownItems(shop, order.items, line);
+  if (own.length === 0)
+    return (
+      <div className="line-files">
+        <PickFile target={{ order: order.id, line: line.id }} />
+      </div>
+    );
+  return own.map(({ item, part }) => {
+    if (neededParts(order, item) <= 0) return null;
+    const target = { order: order.id, line: line.id, own: part.id };
+    const state = awaitsFile(part) ? fillState(shop, { order, line, item, part }, isOnline) : null;
+    const words = [own.length > 1 && item.name, state && formatFillState(translator, state)].filter(Boolean);
+    return (
+      <div key={part.id} className="line-files" data-drop={zoneOf(target)}>
+        {words.length > 0 && <p className="muted">{words.join(': ')}</p>}
+        {state && <Cure target={target} state={state} product={line.product} />}
+        {!state && shop.parts.get(part.personal?.of)?.template && (
+          <StartAgain target={target} label={translator.t('personalised.makeAgain')} />
+        )}
+        <PickFile target={target} replaces={state === null} />
+      </div>
+    );
+  });
+}

@@ -1,0 +1,72 @@
+/** A personalised part belongs to one item of one line, so nothing that is printed for another can count for it. */
+import { newRecord } from '../fields.ts';
+import { defaultPlate, libraryOf, mainMaterial } from '../parts/plates.ts';
+import { type Part, partFields } from '../parts/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import type { ChosenPart } from './configure.ts';
+import { mayBeText } from './option-names.ts';
+import { buyersTexts, type OrderedValue } from './option-schema.ts';
+import { hasUnknownSku, type Order, type OrderItem, type OrderLine, type Product } from './schema.ts';
+
+type Origin = Pick<NonNullable<Part['personal']>, 'of' | 'position'>;
+
+/**
+ * Gives an item a new part without files. Its name never has the buyer's text, which would reach notifications and
+ * printers with it.
+ */
+export function withOwnPart(draft: Draft, item: OrderItem, { of, position }: Origin): OrderItem {
+  const id = draft.newId('parts');
+  const personal = { of, position, isRendered: false };
+  draft.put(
+    'parts',
+    newRecord(partFields, { id, name: item.name, plates: [], personal, createdAt: draft.at }),
+  );
+  return { ...item, part: id, fileId: null, plateIndex: null };
+}
+
+/** A text that names no parts is for the product's templates, or for all its parts if it has none. */
+function carriesText(draft: Draft, { parts, options }: Product, { position, texts }: ChosenPart): boolean {
+  const isNamed = (text: OrderedValue) =>
+    options.some((option) => option.name === text.option && option.parts.includes(position));
+  const hasTemplate = parts.some(({ part }) => draft.get('parts', part)?.template);
+  return texts.some((text) => !hasTemplate || isNamed(text));
+}
+
+/** Call for each new item. One that has a template or carries the buyer's text gets its own part, in the same material. */
+export function personalise(
+  draft: Draft,
+  item: OrderItem,
+  product?: Product,
+  chosen?: ChosenPart,
+): OrderItem {
+  const hasText = product && chosen && carriesText(draft, product, chosen);
+  if (!hasText && !draft.get('parts', item.part)?.template) return item;
+  const material = item.material ?? mainMaterial(defaultPlate(libraryOf(draft), item)?.filaments ?? []);
+  return withOwnPart(draft, { ...item, material }, { of: item.part, position: chosen?.position ?? 0 });
+}
+
+export type OwnItem = Readonly<{ item: OrderItem; part: Part }>;
+
+/** The items of a line that have a personalised part. */
+export const ownItems = (
+  { parts }: Readonly<{ parts: Readonly<{ get: (id: Id) => Part | undefined }> }>,
+  items: readonly OrderItem[],
+  line: Pick<OrderLine, 'id'>,
+): OwnItem[] =>
+  items.flatMap((item) => {
+    const part = item.line === line.id ? parts.get(item.part) : undefined;
+    return part?.personal ? { item, part } : [];
+  });
+
+/** What the buyer typed for the line that has this part. */
+export function textsFor({ lines, items }: Order, part: Id): string[] {
+  const line = lines.find(({ id }) => items.some((item) => item.part === part && item.line === id));
+  return line ? buyersTexts(line).map(({ value }) => value) : [];
+}
+
+/** Without a product to say which values the buyer typed, their names have to. */
+export const withLikelyTexts = (line: OrderLine): OrderLine =>
+  hasUnknownSku(line)
+    ? { ...line, values: line.values.map((one) => (mayBeText(one.option) ? { ...one, isText: true } : one)) }
+    : line;

@@ -1,0 +1,112 @@
+/** Reads the parameters of an OpenSCAD template as its Customizer does, and checks values against them. */
+import { lowerCase } from '../letter-case.ts';
+import { sameText } from '../text.ts';
+import type { ValueProblem } from './schema.ts';
+
+export type ParameterValue = string | number | boolean;
+
+export type Parameter = Readonly<{
+  name: string;
+  /** The template's own. Its type is the parameter's. */
+  value: ParameterValue;
+  /** Null if any value will do. */
+  choices: readonly Readonly<{ value: ParameterValue; label: string }>[] | null;
+  /** Of a number, or of the length of a text. */
+  min: number;
+  max: number;
+}>;
+
+/** A longer text fits on no part, and takes minutes to draw. */
+const MAX_TEMPLATE_TEXT = 200;
+
+const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+/** A string, a comment, or any other character. An unclosed string or comment runs to the end. */
+const TOKEN = /"(?:[^"\\]|\\.)*"?|\/\/[^\n]*|\/\*.*?(?:\*\/|$)|./gs;
+
+/** The value of a string, a number or a boolean in OpenSCAD's notation. Undefined for any other expression. */
+export function literalIn(text: string): ParameterValue | undefined {
+  if (text === 'true' || text === 'false') return text === 'true';
+  if (NUMBER.test(text)) return Number(text);
+  return /^"((?:[^"\\]|\\.)*)"$/s
+    .exec(text)?.[1]
+    ?.replace(/\\(.)/gs, (_, one: string) => ESCAPES[one] ?? one);
+}
+
+/** A comment after a parameter is a range such as `[4:0.5:20]`, a list such as `[10:Small, 20:Large]`, or a text's length. */
+function limitsIn(comment: string, value: ParameterValue): Pick<Parameter, 'choices' | 'min' | 'max'> {
+  const isText = typeof value === 'string';
+  const open = { choices: null, min: -Infinity, max: isText ? MAX_TEMPLATE_TEXT : Infinity };
+  if (isText && /^\d+$/.test(comment)) return { ...open, max: Math.min(open.max, Number(comment)) };
+  const list = /^\[(.+)\]$/.exec(comment)?.[1];
+  if (list === undefined || typeof value === 'boolean') return open;
+  const range = list.split(':').map((one) => one.trim());
+  if (!isText && range.every((one) => NUMBER.test(one)))
+    return { ...open, min: range.length > 1 ? Number(range[0]) : 0, max: Number(range.at(-1)) };
+  const choices = (list.match(/(?:"[^"]*"|[^,"])+/g) ?? []).map((entry) => {
+    const [first = '', second = first] = (entry.match(/(?:"[^"]*"|[^:"])+/g) ?? []).map((one) =>
+      one.trim().replace(/^"(.*)"$/, '$1'),
+    );
+    return { value: isText ? first : Number(first), label: second };
+  });
+  return { ...open, choices };
+}
+
+/** The variables with a plain value that come before the first brace, except for those in the group `Hidden`. */
+export function parametersOf(source: string): Parameter[] {
+  const parameters = new Map<string, Parameter>();
+  let statement = '';
+  let isHidden = false;
+  /** The parameter that has ended on this line. */
+  let last: Parameter | undefined;
+  for (const [token] of source.matchAll(TOKEN)) {
+    if (token === '{') break;
+    if (token.startsWith('//')) {
+      if (last) parameters.set(last.name, { ...last, ...limitsIn(token.slice(2).trim(), last.value) });
+    } else if (token.startsWith('/*')) {
+      const group = /^\/\*\s*\[([^\]]*)\]/.exec(token)?.[1];
+      if (group !== undefined) isHidden = group.trim() === 'Hidden';
+    } else if (token === ';') {
+      const [, name, text = ''] = /^([\w$]+)\s*=(.*)$/s.exec(statement.trim()) ?? [];
+      const value = literalIn(text.trim());
+      last = name && value !== undefined && !isHidden ? { name, value, ...limitsIn('', value) } : undefined;
+      if (last) parameters.set(last.name, last);
+      statement = '';
+    } else {
+      if (token === '\n') last = undefined;
+      statement += token;
+      // These two statements have no semicolon.
+      if (token === '>' && /^\s*(?:include|use)\s*</.test(statement)) statement = '';
+    }
+  }
+  return [...parameters.values()];
+}
+
+type Checked = Readonly<{ value: ParameterValue } | Pick<ValueProblem, 'fault'>>;
+
+const SWITCH = new Map(
+  Object.entries({ true: true, yes: true, ja: true, false: false, no: false, nein: false }),
+);
+
+/** Turns a text into a parameter's value. OpenSCAD itself would ignore a wrong one, or use it beyond its limits. */
+export function valueFor({ value: own, choices, min, max }: Parameter, given: string): Checked {
+  const text = given.trim();
+  if (/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return { fault: 'control' };
+  // A store may say "12,5" or "90 mm". A comma before three digits may separate thousands.
+  const digits = text.replace(/\s?mm$/i, '').replace(/,(?=\d{1,2}$)/, '.');
+  const number = NUMBER.test(digits) ? Number(digits) : NaN;
+  if (choices !== null) {
+    const isNamed = (name: ParameterValue) => sameText(String(name), text);
+    const choice =
+      choices.find(({ value }) => value === text || value === number) ??
+      choices.find(({ value, label }) => isNamed(label) || isNamed(value));
+    return choice ? { value: choice.value } : { fault: 'notListed' };
+  }
+  if (typeof own === 'string') return [...text].length > max ? { fault: 'tooLong' } : { value: text };
+  if (typeof own === 'boolean') {
+    const value = SWITCH.get(lowerCase(text));
+    return value === undefined ? { fault: 'notSwitch' } : { value };
+  }
+  if (!Number.isFinite(number)) return { fault: 'notNumber' };
+  return number < min || number > max ? { fault: 'outOfRange' } : { value: number };
+}

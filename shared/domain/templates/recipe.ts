@@ -1,0 +1,50 @@
+/** The values with which a line's part is made from its template. */
+import { configure, type OptionContext } from '../orders/configure.ts';
+import type { OrderLine, Product } from '../orders/schema.ts';
+import type { Part } from '../parts/schema.ts';
+import { parametersOf, type ParameterValue, valueFor } from './parameters.ts';
+import type { ValueProblem } from './schema.ts';
+
+export type Recipe = Readonly<{
+  source: string;
+  values: readonly Readonly<{ parameter: string; value: ParameterValue }>[];
+}>;
+
+/**
+ * It follows the product and the template as they are now, so that correcting either helps the lines that wait. A text that
+ * the buyer left out is empty, and never the template's sample.
+ */
+export function recipeFor(
+  context: OptionContext,
+  source: string,
+  product: Product | undefined,
+  line: OrderLine,
+  { personal }: Part,
+): Recipe | ValueProblem {
+  if (product === undefined) return { source, values: [] };
+  const chosen = configure(context, product, line).parts.filter(({ part }) => part === personal?.of);
+  const part =
+    chosen.length === 1 ? chosen[0] : chosen.find(({ position }) => position === personal?.position);
+  if (part === undefined) return { fault: 'changed', option: '' };
+  const options = product.options.filter(({ parts }) => parts.length === 0 || parts.includes(part.position));
+  const texts = options.filter(({ kind, parameter }) => kind === 'text' && parameter !== null);
+  const typed = part.texts.filter(({ value }) => value.trim() !== '');
+  const unbound = typed.find(({ option }) => !texts.some(({ name }) => name === option));
+  if (unbound) return { fault: 'unbound', option: unbound.option };
+  if (texts[0] && typed.length === 0) return { fault: 'empty', option: texts[0].name };
+
+  const parameters = parametersOf(source);
+  const values: Recipe['values'][number][] = [];
+  for (const { name: option, kind, parameter: name } of options) {
+    const [given, second] = part.parameters.filter((one) => one.name === name);
+    if (name === null || (given === undefined && kind !== 'text')) continue;
+    const parameter = parameters.find((one) => one.name === name);
+    if (parameter === undefined) return { fault: 'noParameter', option };
+    // One of two values would be lost.
+    if (second && second.value !== given?.value) return { fault: 'unbound', option };
+    const checked = valueFor(parameter, given?.value ?? '');
+    if ('fault' in checked) return { ...checked, option };
+    values.push({ parameter: name, ...checked });
+  }
+  return { source, values };
+}

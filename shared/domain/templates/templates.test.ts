@@ -1,0 +1,151 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { partItems } from '../../attention/parts.ts';
+import { personalisedItems } from '../../attention/personalised.ts';
+import { NO_COST } from '../prints/usage-schema.ts';
+import { model } from '../testing/files.ts';
+import { LID, order, product } from '../testing/orders.ts';
+import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
+import { ModelShop } from '../testing/slicing.ts';
+import { renderingsOf } from './tasks.ts';
+
+const source = 'name = "Alex";\nback = "Sample";\nlength = 70; // [40:150]\n/* [Hidden] */\nmargin = 3;\n';
+const NAME = { name: 'Name', kind: 'text', parameter: 'name' } as const;
+const sizes = [
+  { value: 'Large', argument: '90' },
+  { value: 'Huge', argument: '900' },
+];
+const SIZE = { name: 'Size', kind: 'parts', parameter: 'length', values: sizes } as const;
+
+let shop: ModelShop;
+beforeEach(() => {
+  shop = new ModelShop().addProfile('automatic');
+  shop.do(
+    { type: 'renderer.report', id: 'node-1', version: '2021.01' },
+    { type: 'part.addTemplate', id: 'T', name: 'Tag', source },
+    product({ sku: 'TAG', parts: [{ part: 'T', quantity: 1 }], options: [NAME, SIZE] }),
+  );
+});
+
+function buy(given: Readonly<Record<string, string>>, id = 'O') {
+  const values = Object.entries({ Size: 'Large', ...given }).map(([option, value]) => ({ option, value }));
+  return shop.do(order(id, [{ sku: 'TAG', quantity: 1, values }]));
+}
+const values = () =>
+  renderingsOf(shop).map(({ recipe }) =>
+    Object.fromEntries(recipe.values.map((one) => [one.parameter, one.value])),
+  );
+const states = () => personalisedItems(shop, null).map(({ state }) => state);
+
+function claim(holder = 'node-1') {
+  const [task] = renderingsOf(shop);
+  if (task === undefined) throw new Error('nothing to render');
+  shop.do({ type: 'slice.claim', ...task.key, holder, percent: 0, replaces: null });
+  return { ...task.key, holder };
+}
+const finish = (held = claim()) =>
+  ({ type: 'render.finish', ...held, file: model(`${held.part}.stl`) }) as const;
+
+describe('a product with a template', () => {
+  it("fills the parameters from a line's values", () => {
+    buy({ Name: 'Zoë "Z"' });
+    expect([values(), states()]).toEqual([[{ name: 'Zoë "Z"', length: 90 }], [{ code: 'rendering' }]]);
+  });
+
+  it('prints once a person has seen the picture, even with a profile that needs no check', () => {
+    buy({ Name: 'Emma' }).do(finish()).sliceAll();
+    const [item] = partItems(shop);
+    expect([item, shop.openJobs()]).toMatchObject([{ action: 'review', texts: ['Emma'] }, []]);
+    shop.do({ type: 'part.approve', id: item?.subject.id ?? '' });
+    expect(shop.openJobs()).toMatchObject([{ order: 'O' }]);
+    expect(JSON.stringify([...shop.jobs.values(), ...shop.parts.values()])).not.toContain('Emma');
+  });
+
+  it('needs no person once the product says so, even with a profile that does', () => {
+    shop.addProfile('review').do({ type: 'product.edit', id: 'PD', checkPictures: false });
+    buy({ Name: 'Emma' }).do(finish()).sliceAll();
+    expect([partItems(shop), shop.openJobs()]).toMatchObject([[], [{ order: 'O' }]]);
+  });
+
+  it.each([
+    [{}, 'empty', 'Name'],
+    [{ Name: '  ' }, 'empty', 'Name'],
+    [{ Name: 'Emma\nMay' }, 'control', 'Name'],
+    [{ Name: 'a'.repeat(500) }, 'tooLong', 'Name'],
+    [{ Name: 'Emma', Size: 'Huge' }, 'outOfRange', 'Size'],
+  ])('makes nothing of %j', (given, fault, option) => {
+    buy(given);
+    expect([values(), states()]).toEqual([[], [{ code: 'badValue', problem: { fault, option } }]]);
+  });
+
+  it.each([
+    [null, 'unbound'],
+    ['margin', 'noParameter'],
+    ['nmae', 'noParameter'],
+  ])('waits while the text goes to %s, and goes on once the product is corrected', (parameter, fault) => {
+    shop.do({ type: 'product.edit', id: 'PD', options: [{ ...NAME, parameter }, SIZE] });
+    buy({ Name: 'Emma' });
+    expect(states()).toMatchObject([{ problem: { fault } }]);
+    shop.do({ type: 'product.edit', id: 'PD', options: [NAME, SIZE] });
+    expect(values()).toEqual([{ name: 'Emma', length: 90 }]);
+  });
+
+  it('leaves a second text empty instead of using its sample', () => {
+    shop.do({
+      type: 'product.edit',
+      id: 'PD',
+      options: [NAME, { ...NAME, name: 'Back', parameter: 'back' }, SIZE],
+    });
+    buy({ Name: 'Emma' });
+    expect(values()).toEqual([{ name: 'Emma', back: '', length: 90 }]);
+  });
+
+  it('prints its plain parts as usual', () => {
+    const parts = [
+      { part: 'T', quantity: 1 },
+      { fileId: LID, quantity: 1 },
+    ];
+    shop.do({ type: 'product.edit', id: 'PD', parts });
+    buy({ Name: 'Emma' });
+    expect([shop.openJobs(), states()]).toMatchObject([[{ part: 'PT-0001' }], [{ code: 'rendering' }]]);
+  });
+
+  it('fails for one line alone, and is tried again on request or with a new template', () => {
+    buy({ Name: 'Emma' });
+    buy({ Name: 'Ida' }, 'P');
+    const fail = () => shop.do({ type: 'slice.fail', ...claim(), problem: { code: 'timeout', detail: '' } });
+    fail();
+    expect([values().length, states()]).toMatchObject([1, [{ code: 'failed' }, { code: 'rendering' }]]);
+    shop.do({ type: 'order.fill', id: 'O', line: 1, fileId: null });
+    expect(values()).toHaveLength(2);
+    fail().do({ type: 'part.setTemplate', id: 'T', source: `${source}cube(1);` });
+    expect(values()).toHaveLength(2);
+  });
+
+  it('takes no model from a workstation without the claim, nor for a cancelled order', () => {
+    buy({ Name: 'Emma' });
+    const held = claim();
+    expect(shop.refusal(finish({ ...held, holder: 'node-2' }))).toMatchObject({ code: 'staleReport' });
+    expect(shop.do({ type: 'order.cancel', id: 'O' }).refusal(finish(held))).toMatchObject({
+      code: 'staleReport',
+    });
+    expect(values()).toEqual([]);
+  });
+
+  it('says so if no computer has OpenSCAD', () => {
+    buy({ Name: 'Emma' }).do({ type: 'renderer.report', id: 'node-1', version: null });
+    expect(states()).toEqual([{ code: 'noProgram' }]);
+  });
+
+  it('gets its template only from an admin, also in an import', () => {
+    shop.do(...PEOPLE);
+    const counts = { plates: [], stock: [], printed: 0, printCost: NO_COST, createdAt: 0 };
+    for (const command of [
+      { type: 'part.addTemplate', name: 'A', source },
+      { type: 'part.setTemplate', id: 'T', source: 'cube(1);' },
+      { type: 'part.import', id: 'I', name: 'I', template: source, ...counts },
+    ] as const) {
+      expect(shop.as(OPERATOR).refusal(command)).toMatchObject({ code: 'forbidden' });
+      shop.as(ADMIN).do(command);
+    }
+  });
+});
