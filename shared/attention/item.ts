@@ -291,10 +291,27 @@ export const ITEM_SCHEMAS = [
       copies: z.int().meta({ description: 'Waiting copies that would use a revision.' }),
       kept: z.int().meta({ description: "The part's plates that no revision would replace." }),
       affectsWork: z.boolean(),
-      yes: Commands.meta({ description: 'The batch that accepts the suggestion.' }),
-      no: Commands.meta({ description: 'The batch that declines it.' }),
+      yes: Commands.meta({
+        description: 'The batch that says that they make the same shape. Empty if they cannot.',
+      }),
+      no: Commands.meta({
+        description: 'The batch that keeps them apart. Empty if they have replaced a plate already.',
+      }),
+      version: z
+        .object({
+          oldParts: z.int().meta({ description: 'In stock, in undelivered orders and on printers.' }),
+          good: Commands.meta({
+            description: 'The batch that makes a new version, and keeps using the old parts.',
+          }),
+          bad: Commands.meta({ description: 'The same, if the old parts are no good.' }),
+        })
+        .nullable()
+        .meta({ description: 'Null if nothing suggests a new version.' }),
     },
   ),
+  item('newPlates', ['openPart'], 'A new version of a queued part lacks plates that an earlier one had.', {
+    models: z.array(z.string()).meta({ description: 'The printer models that they were sliced for.' }),
+  }),
   item('quantity', ['setQuantity'], "An order or a product relies on a guess of a plate's quantity.", {
     source: Named,
     plateIndex: z.int(),

@@ -282,6 +282,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return formatToSlice(translator, item);
     case 'samePart':
       return formatSuggestion(translator, item);
+    case 'newPlates':
+      return [
+        t('attention.titles.newPlates'),
+        t('attention.samePart.newPlates', {
+          models: translator.andList(item.models.map(translator.modelName)),
+        }),
+      ];
     case 'quantity':
       return [
         t('attention.titles.quantity'),
@@ -389,22 +396,18 @@ function formatModelQuestion(
 
 function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [string, string] {
   const { t } = translator;
-  const { files, models, replaces, copies, kept, yes } = item;
+  const { files, models, replaces, copies, no, parts, version } = item;
   const count = files.length;
-  if (replaces === null) {
+  if (version === null && replaces === null) {
     const text = t('attention.samePart.plates', { count });
     const names = distinct(models.map(translator.modelName));
     return [t('attention.titles.samePart'), joinFacts(text, formatNames(translator, names))];
   }
-  const text =
-    copies > 0
-      ? t('attention.samePart.copies', { count: copies })
-      : t('attention.samePart.replaces', { count, name: replaces });
-  const withdraws = yes.some(({ type }) => type.startsWith('job.'));
   const sentences = [
-    text,
-    withdraws && t('attention.samePart.noExtra'),
-    kept > 0 && t('attention.samePart.kept', { count: kept }),
+    no.length === 0 && parts.length === 1 && t('attention.samePart.replaced', { count }),
+    copies > 0 && t('attention.samePart.copies', { count: copies }),
+    copies === 0 && replaces !== null && t('attention.samePart.replaces', { count, name: replaces }),
+    version && version.oldParts > 0 && t('attention.samePart.oldParts', { count: version.oldParts }),
   ];
   return [t('attention.titles.revision'), sentences.filter(Boolean).join(' ')];
 }

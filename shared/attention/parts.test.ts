@@ -10,7 +10,8 @@ import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { orderOutlook } from '../dispatch/order-outlook.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { formatItem } from './messages.ts';
-import { partItems, suggestionItems } from './parts.ts';
+import { partItems } from './parts.ts';
+import { suggestionItems } from './same-part.ts';
 
 const MODELS = ['MK4S', 'MINIIS', 'COREONE', 'XL5', 'K1C', 'P1S'];
 const sliced = (name: string, model = 'MK4S') => `${name}_0.2mm_PLA_${model}_2h5m`;
@@ -109,21 +110,12 @@ describe('revisions', () => {
     expect(partItems(shop).map((item) => formatItem(ENGLISH, item))).toEqual([
       {
         title: 'A new version?',
-        detail: '5 copies of the old version are waiting. If you replace it, no extra copy is printed.',
+        detail: '5 copies of the old version are waiting.',
         file: sliced('clip v2'),
       },
     ]);
     expect(waiting(answer(shop, 'yes'))).toEqual(['5 × clip v2']);
     expect(library(shop)).toEqual(['clip: 1']);
-  });
-
-  it("says that the part's other plates stay, unless they are replaced too", () => {
-    const shop = answer(new ShopFixture().do(...MODELS.map((model) => add('clip', model))), 'yes');
-    const detail = () => suggestionItems(shop).map((item) => formatItem(ENGLISH, item).detail)[0];
-    shop.advance(1_000).do(add('clip v2'));
-    expect(detail()).toContain('The part’s 5 other plates stay as they are.');
-    shop.do(...MODELS.slice(1).map((model) => add('clip v2', model)));
-    expect(detail()).not.toContain('other plate');
   });
 
   it('keeps both on request', () => {
@@ -259,7 +251,8 @@ describe('a model that an order waits for', () => {
   });
 
   it('is not taken for another customer’s model of the same name', () => {
-    expect(suggestionItems(ordered().do(model('clip (1).stl')))).toEqual([]);
+    const other = order('B', [{ fileId: fileId('clip (1).stl'), quantity: 1 }], { customer: 'Bo' });
+    expect(suggestionItems(ordered().do(model('clip (1).stl'), other))).toEqual([]);
   });
 });
 

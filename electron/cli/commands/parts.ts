@@ -105,20 +105,47 @@ export function addPartCommands(program: Command, context: CliContext): void {
     }),
     message: ({ name }, _, { file }) => `Saved ${file} as a plate of ${name}.`,
   });
+  action('part.revise', {
+    params: {
+      files: argument('<files...>', 'a model, or plates as FILE[:PLATE]: paths or library files'),
+      oldPartsGood: withChoices(
+        new Option(
+          '--old-parts <good|bad>',
+          'whether the stock and the running prints still count',
+        ).makeOptionMandatory(),
+        { good: true, bad: false },
+      ),
+    },
+    input: async ({ files, oldPartsGood }) => {
+      const named = await Promise.all(files.map(plateOf));
+      const library = await writer().table('files', LibraryFile);
+      const model = named.find(({ fileId }) => library.get(fileId)?.plates.length === 0);
+      return {
+        model: model?.fileId,
+        plates: named.filter((one) => one !== model),
+        oldPartsGood: oldPartsGood === true,
+      };
+    },
+    message: ({ name }, { id }) => `${name} has a new version, ${id}.`,
+  });
   action('part.slice', {
     params: {
       quantity: 'slice for this many, without an order',
       material: ['--material <name>', 'material for --quantity'],
       supports: withChoices(new Option('--supports <on|off>', "supports (default: the profile's)"), ON_OFF),
       infillPercent: countOption('--infill <percent>', "infill (default: the profile's)", 0),
-      scalePercent: parsedOption('--scale <percent>', 'size; 2540 for a model drawn in inches', Number),
+      scalePercent: parsedOption(
+        '--scale <percent>',
+        'makes another part of this size; 2540 for inches',
+        Number,
+      ),
       down: withChoices(
         new Option('--down <side>', 'the side that lies on the bed'),
         Object.fromEntries(SIDES.map((side) => [side, side])),
       ),
     },
     input: ({ quantity, material, ...settings }) => ({ quantity, material, settings }),
-    message: ({ name }) => `${name} is sliced when it is needed. See "printraft today".`,
+    message: (_, { name, id }) => `${name} (${id}) is sliced when it is needed. See "printraft today".`,
   });
   action('part.approve', { message: ({ name }) => `Approved the slice of ${name}.` });
   action('part.cancelSlicing', { message: ({ name }) => `${name} is no longer being sliced.` });

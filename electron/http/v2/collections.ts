@@ -12,6 +12,8 @@ import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { getSpoolState } from '#shared/domain/spools/warning.ts';
+import { isScaled, type Part } from '#shared/domain/parts/schema.ts';
+import { isModel } from '#shared/domain/files/schema.ts';
 
 /** The record type of each collection. */
 export type Records = Pick<Entities, Exclude<KindName, 'activity'>> & Readonly<{ activity: Activity }>;
@@ -44,7 +46,9 @@ export function printerDisplayState(printer: Records['printers']) {
 
 /** Adds the `part` of each plate. If submitters have sent the same contents as the shop, that is the shop's. */
 export function presentFile({ index, parts }: State, file: Records['files']) {
-  const all = [...index.find('parts', byFile(file.id))];
+  // A model's file means the part as drawn.
+  const isOtherScale = (part?: Part) => part !== undefined && isModel(file) && isScaled(part);
+  const all = [...index.find('parts', byFile(file.id))].filter((id) => !isOtherScale(parts.get(id)));
   const shops = all.filter((id) => parts.get(id)?.submittedBy === null);
   const ids = shops.length > 0 ? shops : all;
   const partOf = (plateIndex: number) =>

@@ -1,5 +1,6 @@
 /** Every intended difference between what a release had and what today's build makes of it. */
 import { FIGURES } from '#shared/domain/jobs/schema.ts';
+import { isScaled, type Part } from '#shared/domain/parts/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import {
   andMore,
@@ -179,7 +180,22 @@ const AFTER_12: Differences = {
     set('labourMinutes', 0),
     set('checkPictures', true),
   ],
-  parts: [set('bought', null), set('template', null), set('personal', null), unchecked('submittedBy')],
+  parts: [
+    set('bought', null),
+    set('template', null),
+    set('personal', null),
+    unchecked('submittedBy'),
+    // A scaled part is named after its scale, and its file gets one as drawn. `migrate-scales.test.ts` checks that.
+    set('supersededBy', null),
+    dropped('plates.scalePercent'),
+    derived('name', ({ name, model }) => (model && isScaled({ model } as Part) ? ANY : name)),
+    andMore,
+  ],
+  '/files': [
+    derived('part', ({ mesh, part }) =>
+      mesh ? (id: unknown) => [part, `${String(part)}-100`].includes(id) : part,
+    ),
+  ],
   files: [unchecked('senders'), set('inheritsEjection', false)],
   // A created printer is logged with all its fields.
   activity: [
@@ -190,6 +206,7 @@ const AFTER_12: Differences = {
     'rejects',
     'submittedBy',
     'bought',
+    'supersededBy',
     'boughtParts',
     'checkPictures',
     'template',

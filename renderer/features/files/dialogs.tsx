@@ -4,15 +4,23 @@ import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../compo
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { DeleteFiles, MoveFiles, TagFiles } from './bulk-file-forms.tsx';
 import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
+import { NewVersion } from './new-version.tsx';
 import { MergePart, RenamePart } from './part-forms.tsx';
 import { CheckSlice } from '../models/model-panel.tsx';
+import { ScalePart } from '../models/scale.tsx';
 
 const FROM_PARTS = { parts: z.array(z.string()).optional() };
 
 export const FILE_DIALOGS = {
   'part.edit': recordDialog('part', RenamePart),
   'part.merge': recordDialog('part', MergePart),
-  'part.approve': recordDialog('part', CheckSlice),
+  'part.approve': recordDialog('part', CheckSlice, { inForm: z.boolean().optional() }),
+  'part.revise': dialog(NewVersion, {
+    parts: BY_IDS.ids,
+    order: z.string().optional(),
+    files: BY_IDS.ids.optional(),
+  }),
+  'part.scale': recordDialog('part', ScalePart, { scalePercent: z.number() }),
   'file.edit': recordDialog('file', EditFile),
   'file.queue': recordDialog('file', QueueFile, {
     plateIndex: z.int().optional(),

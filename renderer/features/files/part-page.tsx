@@ -24,6 +24,7 @@ import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
+import { EarlierVersions, SupersededNote } from './new-version.tsx';
 import { Submitter } from './part-card.tsx';
 import { useLibrary, useShownPart } from './parts.ts';
 import { PlateDetails } from './plate-details.tsx';
@@ -60,7 +61,8 @@ export function PartPage() {
         {t('forms.gone.part')}
       </EmptyState>
     );
-  const row = rowOf(library, part);
+  const isCurrent = part.supersededBy === null;
+  const row = rowOf(library, { ...part, supersededBy: null });
   const revisions = part.plates
     .filter((entry) => entry.replacedBy !== null || isOutdated(part, entry))
     .flatMap((entry) => withFile(library, entry) ?? []);
@@ -83,16 +85,17 @@ export function PartPage() {
           )}
         </div>
         <div className="screen-actions">
-          {part.personal === null && <QueueButton row={row} kind="primary" />}
+          {isCurrent && part.personal === null && <QueueButton row={row} kind="primary" />}
           <PartMenu row={row} />
         </div>
       </header>
       <Submitter row={row} />
       <InlineNotice scope={`part:${part.id}`} />
+      <SupersededNote part={part} />
       <Suggestions about={[part.id]} />
       {part.template !== null && <TemplatePanel part={part} />}
       {!hasModel(part) && <MadeFor part={part} />}
-      {hasModel(part) && (
+      {hasModel(part) && isCurrent && (
         <section className="card page-part" aria-label={t('slicing.model')}>
           <ModelPanel key={part.id} part={part} />
         </section>
@@ -103,10 +106,12 @@ export function PartPage() {
           {row.plates.map((plate) => (
             <PlateDetails key={formatPlateRef(plate)} row={row} plate={plate} />
           ))}
-          <div className="plate-add">
-            <LackingModels row={row} />
-            {part.personal === null && <PickFilesButton target={{ part: part.id }} />}
-          </div>
+          {isCurrent && (
+            <div className="plate-add">
+              <LackingModels row={row} />
+              {part.personal === null && <PickFilesButton target={{ part: part.id }} />}
+            </div>
+          )}
           {revisions.length > 0 && (
             <details>
               <summary>{t('files.page.revisions', { count: revisions.length })}</summary>
@@ -115,6 +120,7 @@ export function PartPage() {
               ))}
             </details>
           )}
+          <EarlierVersions part={part} />
         </section>
         {part.personal === null && <Stock part={part} />}
       </div>

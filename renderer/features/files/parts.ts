@@ -1,8 +1,8 @@
 /** Looks up parts in the replica. */
 import { useShallow } from 'zustand/react/shallow';
 import type { Shop } from '#shared/domain/model.ts';
-import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
-import { fileIdsIn, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
+import { entryOf, findPart, latestVersion } from '#shared/domain/parts/plates.ts';
+import { fileIdsIn, isScaled, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { routeHref, useRoute } from '../../shell/route.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -10,10 +10,18 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 /** The two tables that `findPart`, `platesOf` and the like read. */
 export const useLibrary = () => useReplica(useShallow(({ tables: { parts, files } }) => ({ parts, files })));
 
-/** The address of a part's page. The id of a merged part, or of a file, leads to the part that has its plates. */
+/** The address of a part's page. The id of a merged part, or of a file, leads to the part that has its plates, in its latest version. */
 export const partHref = (id: string) => routeHref('files', id);
 
-const shopFirst = (a: Part, b: Part) => Number(a.submittedBy !== null) - Number(b.submittedBy !== null);
+/** No id starts like this, because ids are trimmed. */
+const EARLIER = ' earlier:';
+/** The address of an earlier version's own page, with its files and its stock. */
+export const earlierVersionHref = (id: string) => routeHref('files', EARLIER + id);
+
+/** The shop's comes first, and a model's file means the part as drawn. */
+const shopFirst = (a: Part, b: Part) =>
+  Number(a.submittedBy !== null) - Number(b.submittedBy !== null) ||
+  Number(isScaled(a)) - Number(isScaled(b));
 
 const partsByFile = weakMemo((parts: Shop['parts']) =>
   Map.groupBy(
@@ -45,9 +53,9 @@ export function partOfPlate(
 /** The part whose page is open, if any. */
 export function useShownPart(): Part | undefined {
   const { screen, item } = useRoute();
-  return useReplica(({ tables }) =>
-    screen === 'files' && item !== null
-      ? (findPart(tables, item) ?? partsOfFile(tables.parts, item)[0])
-      : undefined,
-  );
+  return useReplica(({ tables }) => {
+    if (screen !== 'files' || item === null) return undefined;
+    if (item.startsWith(EARLIER)) return tables.parts.get(item.slice(EARLIER.length));
+    return latestVersion(tables, findPart(tables, item)?.id ?? partsOfFile(tables.parts, item)[0]?.id);
+  });
 }

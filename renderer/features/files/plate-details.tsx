@@ -14,7 +14,7 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useRecord, useTable } from '../../store/replica/replica-store.ts';
 import { Runs } from '../today/buttons.tsx';
 import { AcceptFile, PlateMenu } from './file-actions.tsx';
 import { Holders, Tags } from './part-card.tsx';
@@ -33,6 +33,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
   const { estimateSeconds, objectCount, plateType, changer, scan } = plate.plate;
   const name = plateName(file, plateIndex);
   const objects = objectCount !== null && t('files.objects', { count: objectCount });
+  const isCurrent = useRecord('parts', row.id)?.supersededBy === null;
   const times = scan?.repeats ?? 1;
   return (
     <section className="file-plate" aria-label={name}>
@@ -66,8 +67,8 @@ export function PlateDetails({ row, plate }: PlateProps) {
         <InlineNotice scope={`file:${file.id}`} />
       </div>
       <div className="plate-actions">
-        <PlateQuantity plate={plate} of={row.id} />
-        <Replace row={row} plate={plate} />
+        {isCurrent && <PlateQuantity plate={plate} of={row.id} />}
+        {isCurrent && <Replace row={row} plate={plate} />}
         <PlateMenu row={row} plate={plate} />
       </div>
     </section>

@@ -3,7 +3,8 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { formatItem } from '#shared/attention/messages.ts';
-import { suggestionItems } from '#shared/attention/parts.ts';
+import { suggestionItems } from '#shared/attention/same-part.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
@@ -16,6 +17,8 @@ import { PartThumbnail } from './thumbnail.tsx';
 import { isActive } from './uploads/upload-panel.tsx';
 
 const MAX_SHOWN = 2;
+/** Keeps the answer within the limit on a batch. */
+const MAX_MERGED = 200;
 
 /** The latest suggestions, or those that concern these parts. */
 export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) {
@@ -23,14 +26,18 @@ export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) 
   const library = useLibrary();
   const jobs = useTable('jobs');
   const orders = useTable('orders');
-  const items = useMemo(() => suggestionItems({ ...library, jobs, orders }), [library, jobs, orders]);
+  const products = useTable('products');
+  const prints = useTable('prints');
+  const items = useMemo(
+    () => suggestionItems({ ...library, jobs, orders, products, prints }),
+    [library, jobs, orders, products, prints],
+  );
   // Waits for the rest of a drop, so that one answer covers all its files.
   const isUploading = useStore(useClients().uploader.store, ({ uploads }) => uploads.some(isActive));
   if (!useAllows()('jobs.manage') || isUploading) return null;
-  const shown = items
-    .filter(({ parts }) => about?.some((id) => parts.includes(id)) ?? true)
-    .slice(-MAX_SHOWN);
-  return shown.map((item) => {
+  const relevant = items.filter(({ parts }) => about?.some((id) => parts.includes(id)) ?? true);
+  const merges = relevant.filter(({ version }) => version === null).slice(-MAX_MERGED);
+  const cards = relevant.slice(-MAX_SHOWN).map((item) => {
     const { title, detail, file } = formatItem(translator, item);
     const headline = translator.t('attention.about', { name: item.subject.name, text: title });
     return (
@@ -42,22 +49,61 @@ export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) 
           <p className="muted">{detail}</p>
         </div>
         <div className="task-action">
-          <SuggestionButtons item={item} />
+          <SuggestionButtons item={item} returns />
         </div>
       </section>
     );
   });
+  return (
+    <>
+      {merges.length > 1 && <MergeAll items={merges} />}
+      {cards}
+    </>
+  );
 }
 
-export function SuggestionButtons({ item: { replaces, yes, no } }: Readonly<{ item: ItemOf<'samePart'> }>) {
+function MergeAll({ items }: Readonly<{ items: readonly ItemOf<'samePart'>[] }>) {
+  const { t, andList } = useTranslator();
+  const count = items.length;
+  const title = t('files.mergeAll.title', { count });
+  return (
+    <section className="card part-suggestion" aria-label={title}>
+      <div className="merge-all">
+        <strong>{title}</strong>
+        <details>
+          <summary>{t('files.mergeAll.list')}</summary>
+          <ul>
+            {items.map((item) => (
+              <li key={item.id}>{andList([item.subject, ...item.files].map(({ name }) => name))}</li>
+            ))}
+          </ul>
+        </details>
+      </div>
+      <Runs needs="jobs.manage" kind="primary" command={asOneCommand(items.flatMap(({ yes }) => yes))}>
+        {t('files.mergeAll.action', { count })}
+      </Runs>
+    </section>
+  );
+}
+
+type ButtonsProps = Readonly<{ item: ItemOf<'samePart'>; returns?: boolean }>;
+
+/** @param returns as for `DialogButton` */
+export function SuggestionButtons({ item: { parts, version, yes, no }, returns = false }: ButtonsProps) {
   const { t } = useTranslator();
+  if (version !== null)
+    return (
+      <DialogButton needs="jobs.manage" dialog={{ form: 'part.revise', parts }} returns={returns}>
+        {t('attention.samePart.answer')}
+      </DialogButton>
+    );
   return (
     <>
       <Runs needs="jobs.manage" command={asOneCommand(yes)}>
-        {t(replaces === null ? 'attention.samePart.merge' : 'attention.samePart.replace')}
+        {t('attention.samePart.merge')}
       </Runs>
       <Runs needs="jobs.manage" command={asOneCommand(no)}>
-        {t(replaces === null ? 'attention.samePart.separate' : 'attention.samePart.keepBoth')}
+        {t('attention.samePart.separate')}
       </Runs>
     </>
   );

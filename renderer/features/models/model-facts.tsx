@@ -3,14 +3,15 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { onlineIn } from '#shared/attention/parts.ts';
 import { formatSlicingState } from '#shared/contract/slicing-messages.ts';
+import { UNIT_SCALES } from '#shared/domain/parts/schema.ts';
 import { meshOf, modelWarnings, printedSize } from '#shared/domain/slicing/models.ts';
 import type { SlicingState } from '#shared/domain/slicing/schema.ts';
 import { type ModelPart, slicingState } from '#shared/domain/slicing/tasks.ts';
+import { Allowed } from '../../components/allowed.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
-import { Runs } from '../today/buttons.tsx';
-import { UNIT_SCALES } from '#shared/domain/parts/schema.ts';
+import type { OnScale } from './scale.tsx';
 
 export type ModelProps = Readonly<{ part: ModelPart }>;
 
@@ -69,19 +70,18 @@ export function Warning({ text, children }: Readonly<{ text: string; children?: 
   );
 }
 
-export function ModelWarnings({ part }: ModelProps) {
+export function ModelWarnings({ part, onScale }: ModelProps & Readonly<{ onScale: OnScale | undefined }>) {
   const { t } = useTranslator();
   const mesh = meshOf(useLibrary(), part);
   const printers = useTable('printers');
   return (mesh ? modelWarnings(mesh, part.model.settings, printers.values()) : []).map((warning) => (
     <Warning key={warning} text={t(`slicing.warnings.${warning}`)}>
-      {(warning === 'inches' || warning === 'metres') && (
-        <Runs
-          needs="jobs.manage"
-          command={{ type: 'part.slice', id: part.id, settings: { scalePercent: UNIT_SCALES[warning] } }}
-        >
-          {t(`slicing.convert.${warning}`)}
-        </Runs>
+      {onScale && (warning === 'inches' || warning === 'metres') && (
+        <Allowed needs="jobs.manage">
+          <button type="button" className="button" onClick={() => onScale(UNIT_SCALES[warning])}>
+            {t(`slicing.convert.${warning}`)}
+          </button>
+        </Allowed>
       )}
     </Warning>
   ));

@@ -29,6 +29,7 @@ import {
   Warning,
 } from './model-facts.tsx';
 import { ModelView } from './model-view.tsx';
+import { useScale } from './scale.tsx';
 import { SliceByHand } from './slice-actions.tsx';
 import { SliceSettingsFields, useSliceSettings } from './slice-settings.tsx';
 
@@ -69,8 +70,15 @@ function Submitted({
   );
 }
 
+/** A form's line has a scale of its own, so a dialog that it opens leaves that out. */
+type InForm = Readonly<{ inForm?: boolean | undefined }>;
+
 /** @param inDialog whether the dialog's own button approves */
-export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ inDialog?: boolean }>) {
+export function ModelPanel({
+  part,
+  inDialog = false,
+  inForm,
+}: ModelProps & InForm & Readonly<{ inDialog?: boolean }>) {
   const { t } = useTranslator();
   const { id, model } = part;
   const shop = useReplica(({ tables }) => tables);
@@ -82,6 +90,8 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
   const state = isIdle ? null : found;
   const slice = { type: 'part.slice', id, ...(demands.length === 0 && { quantity: 1 }) } as const;
   const scope = `model:${id}`;
+  const scale = useScale(part, scope);
+  const onScale = inForm ? undefined : scale;
   return (
     <div className="model-panel">
       <ModelView
@@ -94,8 +104,13 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
         <p className="model-size">
           <ModelSize part={part} />
         </p>
-        <ModelWarnings part={part} />
-        <SliceSettingsFields part={part} scope={scope} byHand={state?.code === 'noProfile'} />
+        <ModelWarnings part={part} onScale={onScale} />
+        <SliceSettingsFields
+          part={part}
+          scope={scope}
+          byHand={state?.code === 'noProfile'}
+          onScale={onScale}
+        />
         {slicesToReview(shop, part).map((plate) => (
           <Slice key={plate.fileId} plate={plate} />
         ))}
@@ -164,11 +179,15 @@ function Slice({ plate: { file, plate, quantity, filaments, slice } }: Readonly<
 
 const noFields = z.object({});
 
-export function CheckSlice({ part }: Readonly<{ part: Part }>) {
-  return hasModel(part) ? <SliceForm part={part} /> : <NotFoundDialog kind="part" id={part.id} />;
+export function CheckSlice({ part, inForm }: InForm & Readonly<{ part: Part }>) {
+  return hasModel(part) ? (
+    <SliceForm part={part} inForm={inForm} />
+  ) : (
+    <NotFoundDialog kind="part" id={part.id} />
+  );
 }
 
-function SliceForm({ part }: ModelProps) {
+function SliceForm({ part, inForm }: ModelProps & InForm) {
   const { t } = useTranslator();
   const { name, model } = part;
   const shop = useReplica(({ tables }) => tables);
@@ -184,7 +203,7 @@ function SliceForm({ part }: ModelProps) {
       isBlocked={() => !hasSlices || !isSaved}
       command={() => approvalOf(shop, part)}
     >
-      <ModelPanel part={part} inDialog />
+      <ModelPanel part={part} inDialog inForm={inForm} />
     </CommandForm>
   );
 }

@@ -43,7 +43,7 @@ export function Quote({ part, material, quantity }: QuoteProps) {
     <div className="button-row">
       <SlicingStatus state={state} material={material} />
       {canSlice && (
-        <DialogButton needs="part.approve" dialog={{ form: 'part.approve', id }} returns>
+        <DialogButton needs="part.approve" dialog={{ form: 'part.approve', id, inForm: true }} returns>
           {t(state.code === 'review' ? 'slicing.check' : 'slicing.adjust')}
         </DialogButton>
       )}

@@ -1,6 +1,6 @@
 /** How a model is sliced. Each choice is saved at once, and the slices follow. */
-import { type ReactNode, useId, useState } from 'react';
-import { SIDES, SliceSettings } from '#shared/domain/parts/schema.ts';
+import { type ReactNode, useId } from 'react';
+import { SIDES, type SliceSettings } from '#shared/domain/parts/schema.ts';
 import { omitUndefined } from '#shared/domain/fields.ts';
 import type { ModelPart } from '#shared/domain/slicing/tasks.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -9,6 +9,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { ModelProps } from './model-facts.tsx';
+import { type OnScale, ScaleField } from './scale.tsx';
 
 const INFILLS = [5, 10, 15, 20, 30, 40, 60, 80, 100];
 
@@ -36,12 +37,12 @@ export function SliceSettingsFields({
   part,
   scope,
   byHand,
-}: ModelProps & Readonly<{ scope: string; byHand: boolean }>) {
+  onScale,
+}: ModelProps & Readonly<{ scope: string; byHand: boolean; onScale: OnScale | undefined }>) {
   const { t, number } = useTranslator();
   const run = useRunCommand();
   const settings = useSliceSettings(part);
   const mayChange = useAllows()('jobs.manage');
-  const [typed, setTyped] = useState<string | null>(null);
   const change = (changed: Partial<SliceSettings>) =>
     run({ type: 'part.slice', id: part.id, settings: changed }, scope);
   type Choice = 'supports' | 'infillPercent' | 'down';
@@ -67,11 +68,6 @@ export function SliceSettingsFields({
       )}
     </Setting>
   );
-  const scale = SliceSettings.shape.scalePercent.safeParse(Number(typed?.replace(',', '.').replace('%', '')));
-  const saveScale = () => {
-    if (scale.success) change({ scalePercent: scale.data });
-    setTyped(null);
-  };
   return (
     <fieldset className="slice-settings" disabled={!mayChange}>
       {select('down', SIDES, (side) => t(`slicing.sides.${side}`))}
@@ -83,25 +79,7 @@ export function SliceSettingsFields({
         select('infillPercent', distinct([null, ...INFILLS, settings.infillPercent]), (percent) =>
           t('slicing.settings.percent', { percent: number(percent) }),
         )}
-      <Setting label={t('slicing.settings.scalePercent')}>
-        {(id) => (
-          <input
-            id={id}
-            type="text"
-            inputMode="decimal"
-            aria-invalid={typed !== null && !scale.success}
-            value={typed ?? settings.scalePercent}
-            onFocus={({ target }) => target.select()}
-            onChange={({ target }) => setTyped(target.value)}
-            onBlur={saveScale}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter') return;
-              event.preventDefault();
-              saveScale();
-            }}
-          />
-        )}
-      </Setting>
+      {onScale && <ScaleField part={part} onScale={onScale} />}
     </fieldset>
   );
 }

@@ -14,18 +14,18 @@ import { RejectOrderParts } from './reject-order-parts.tsx';
 
 /** Like `recordDialog`, for what can still be done with an archived order. */
 function orderDialog(Form: FunctionComponent<{ order: Order }>) {
-  function OrderDialog({ id }: Readonly<{ id: string }>) {
+  function OrderDialog({ id, ...params }: Readonly<{ id: string }>) {
     const order = useLiveOrArchived('orders', id);
     if (order === null) return <NotFoundDialog kind="order" id={id} />;
     // The window says when it has lost its connection, and the order is read again once that is back.
-    return typeof order === 'object' && <Form order={order} />;
+    return typeof order === 'object' && <Form {...params} order={order} />;
   }
   return dialog(OrderDialog, BY_ID);
 }
 
 export const ORDER_DIALOGS = {
   'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional(), customer: z.string().optional() }),
-  'order.edit': orderDialog(OrderForm),
+  'order.edit': { ...orderDialog(OrderForm), params: { ...BY_ID, files: BY_IDS.ids.optional() } },
   'orders.answer': dialog(AnswersDialog, {}),
   'orders.settings': dialog(OrderSettingsForm, {}),
   'order.cancel': recordDialog('order', CancelOrder),

@@ -39,6 +39,7 @@ import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
 import { ShadeButton } from './shade-button.tsx';
+import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -208,6 +209,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
       return <ToSliceAction item={item} />;
     case 'samePart':
       return <SuggestionButtons item={item} />;
+    case 'newPlates':
+      return <PickFilesButton target={{ part: id }} />;
     case 'quantity':
       return (
         <PlateQuantity

@@ -10,18 +10,18 @@ import { trackSlowTask } from '../slow-tasks-store.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
 import { useClients } from '../clients.ts';
 
-/** Returns a function that runs a command and shows any failure at `scope`. Pass `key` to retry. */
-export function useRunCommand(): (command: CommandInput, scope: string, key?: string) => void {
+/** Returns a function that runs a command, shows any failure at `scope`, and resolves with the outcome. */
+export function useAskCommand() {
   const { commandClient } = useClients();
   const translator = useTranslator();
-  return (command, scope, key = newKey()) => {
-    void runCommand(
-      { commandClient, translator, unconfirmedStorage: unconfirmedCommands },
-      command,
-      scope,
-      key,
-    );
-  };
+  return (command: CommandInput, scope: string, key = newKey()) =>
+    runCommand({ commandClient, translator, unconfirmedStorage: unconfirmedCommands }, command, scope, key);
+}
+
+/** Like `useAskCommand`, if the outcome does not matter. Pass `key` to retry. */
+export function useRunCommand(): (command: CommandInput, scope: string, key?: string) => void {
+  const ask = useAskCommand();
+  return (command, scope, key) => void ask(command, scope, key);
 }
 
 /** Returns a function that undoes a membership change. Errors are shown at page scope. */

@@ -268,7 +268,7 @@ type FormsWithoutInput =
   | 'printer.importHistory'
   | 'printer.record'
   | `${string}.retire`
-  | `part.${'merge' | 'approve'}`
+  | `part.${'merge' | 'approve' | 'revise' | 'scale'}`
   | 'spool.scan'
   | 'spools.label'
   | 'orders.pack'

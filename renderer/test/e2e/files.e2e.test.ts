@@ -230,25 +230,39 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
   await poll(() => plates.count()).toBe(6);
 });
 
-it('offers a corrected file on Today, and can go back to the earlier one', async () => {
+it('asks about a corrected file, goes back to the earlier one, and adds a dropped file to an order', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Today');
   const first = await sliced('knob', 'MK4S');
   await dropFiles(page, first);
   await expectText(uploadsOf(page), 'Job queued');
   await dropFiles(page, await sliced('knob_v2', 'MK4S'));
-  const question = page.getByRole('listitem', { name: 'knob A new version?' });
+  const question = dialogOf(page, 'A new version of knob?');
   await expectText(question, '1 copy of the old version');
-  await button(question, 'Replace').click();
-  await waitForDetached(question);
+  await question.getByRole('radio', { name: 'A new version' }).check();
+  await submit(question, 'Save');
 
   // A link to a file leads to its part.
   await page.evaluate((id) => (location.hash = `#/files/${id}`), sha256(await readFile(first)));
   await expectText(page.getByRole('table', { name: 'Jobs' }), 'Cancelled', '0 of 1');
-  await page.getByText('1 earlier revision').click();
-  await button(page, 'Use this again').click();
+  await page.getByText('1 earlier version').click();
+  await button(page, 'Use this version again…').click();
+  await submit(question, 'Save');
   await expectText(page.getByRole('region', { name: 'Plates' }).getByRole('region').first(), 'knob_0.4n');
-  await button(page.getByRole('region', { name: /^knob_v2/ }), 'Use this again').waitFor();
+
+  await seedAsOwner(fixture().shop.url(1), [
+    {
+      type: 'order.create',
+      id: 'O',
+      customer: 'Ada',
+      lines: [{ fileId: sha256(await readFile(first)), quantity: 1 }],
+    },
+  ]);
+  await page.evaluate(() => (location.hash = '#/orders/O'));
+  await page.getByRole('heading', { name: /Ada/ }).waitFor();
+  await dropFiles(page, await sliced('washer', 'MK4S'));
+  await submit(page.getByRole('dialog', { name: /^Edit/ }), 'Save');
+  await expectText(page.getByRole('main'), 'knob', 'washer');
 });
 
 it('asks on Today how many a plate makes once an order relies on a guess', async () => {

@@ -30,11 +30,11 @@ import {
 import {
   AS_DRAWN,
   isPrintable,
+  isScaled,
   type Part,
   type PartChoice,
   partFields,
   type PartPlate,
-  scaleOf,
 } from './schema.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
@@ -73,8 +73,8 @@ export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' |
     .find('parts', byFile(id))
     .filter(({ submittedBy, personal }) => submittedBy === draft.submitter && personal === null);
   if (own.length === 0 && draft.submitter === null) edit(draft, 'files', id, { name });
-  const isScaled = (part: Part) => part.model?.fileId === id && scaleOf(part) !== AS_DRAWN.scalePercent;
-  if (own.every(isScaled) && isModel(file)) adoptModel(draft, file);
+  if (isModel(file) && own.every((part) => part.model?.fileId === id && isScaled(part)))
+    adoptModel(draft, file);
   for (const plate of file.plates)
     if (!own.some((part) => entryOf(part, { fileId: id, plateIndex: plate.index })))
       adoptPlate(draft, file, plate);

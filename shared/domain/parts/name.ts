@@ -87,11 +87,19 @@ export function platePartName(file: Slicing & Pick<LibraryFile, 'name'>, plate: 
 const VERSION_MARK =
   / (?:(?:v|ver ?|version ?|rev ?|revision ?)\d+(?:\.\d+)*|rev ?[a-z]|final|fix(?:ed)?|copy|\(\d+\))(?= )/g;
 
+function wordsOf(name: string): string {
+  const spaced = name.replace(/(?<=[a-z])(?=[A-Z])|(?=\()|[\s_\\/:*?"<>|-]|\+(?=\w)|\.(?!\d)/g, ' ');
+  return `${lowerCase(spaced).split(' ').filter(Boolean).join(' ')} `;
+}
+
 /** Equal for two part names that probably mean the same thing, such as `Clip v2` and `clip (1)`. A person decides. */
 export function nameKey(name: string): string {
-  const spaced = name.replace(/(?<=[a-z])(?=[A-Z])|(?=\()|[\s_\\/:*?"<>|-]|\+(?=\w)|\.(?!\d)/g, ' ');
-  const words = lowerCase(spaced).split(' ').filter(Boolean);
-  const unmarked = `${words.join(' ')} `.replace(VERSION_MARK, '');
   // A gap between numbers stays, so that `tile 1 12` is not `tile 11 2`.
-  return unmarked.replace(/(?<!\d) | (?!\d)/g, '');
+  return wordsOf(name)
+    .replace(VERSION_MARK, '')
+    .replace(/(?<!\d) | (?!\d)/g, '');
 }
+
+/** What a name says about its version, such as `v2 final`. Empty if nothing. */
+export const versionMarkOf = (name: string): string =>
+  (wordsOf(name).match(VERSION_MARK) ?? []).join('').trim();

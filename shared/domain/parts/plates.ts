@@ -9,16 +9,15 @@ import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
 import type { Id, OptionalId } from '../text.ts';
 import {
-  AS_DRAWN,
   awaitsFile,
   type FilePlate,
   isPrintable,
   isSamePlate,
+  isScaled,
   type Part,
   type PartChoice,
   type PartPlate,
   type PlateRef,
-  scaleOf,
 } from './schema.ts';
 import type { OrderItem } from '../orders/schema.ts';
 import type { Table } from '../model.ts';
@@ -132,7 +131,7 @@ export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part |
 /** Each scale of a model is a part. The file means the one as drawn, unless `named` is one of them or a version of it. */
 function inScaleOf(library: Library, parts: readonly Part[], named: OptionalId): readonly Part[] {
   const own = parts.filter(({ id }) => isVersionOf(library, id, named));
-  const asDrawn = parts.filter((part) => scaleOf(part) === AS_DRAWN.scalePercent);
+  const asDrawn = parts.filter((part) => !isScaled(part));
   return own.length > 0 ? own : asDrawn;
 }
 

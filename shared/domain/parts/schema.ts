@@ -187,6 +187,8 @@ export const isListed = ({ plates, stock, model, template, personal, supersededB
 export const scaleOf = ({ model }: Pick<Part, 'model'>) =>
   model?.settings.scalePercent ?? AS_DRAWN.scalePercent;
 
+export const isScaled = (part: Part) => scaleOf(part) !== AS_DRAWN.scalePercent;
+
 /** Whether a personalised part has yet to get its file, from a person or from a template. */
 export const awaitsFile = (part: Part | undefined): boolean =>
   Boolean(part?.personal) && part?.model === null && part.plates.length === 0;

@@ -1,9 +1,11 @@
 /** Guesses from their names which parts are the same thing. It changes nothing: a person decides. */
 import { compareNatural } from '../../lib/strings.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
+import { lowerCase } from '../letter-case.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { isSameModel } from '../machines/models.ts';
 import type { Shop } from '../model.ts';
+import { memoize } from '../memoize.ts';
 import { nameKey, partName, platePartName } from './name.ts';
 import {
   findPlate,
@@ -13,7 +15,7 @@ import {
   mainMaterial,
   platesOf,
 } from './plates.ts';
-import type { Part } from './schema.ts';
+import { isScaled, type Part } from './schema.ts';
 
 /** Newer parts that are probably `part`, for another printer or in a later version. */
 export type Match = Readonly<{
@@ -26,7 +28,7 @@ export type Match = Readonly<{
 /** One question for a person. It has a match for each plate of a project, and usually just one. */
 export type Suggestion = readonly Match[];
 
-const partKey = weakMemo(({ name }: Part) => nameKey(name.replace(/ #\d+$/, '')));
+const partKey = weakMemo(({ name }: Pick<Part, 'name'>) => nameKey(name.replace(/ #\d+$/, '')));
 const fileKey = weakMemo((file: LibraryFile) => nameKey(partName(file.name, file)));
 
 const nameWithId = ({ name, id }: Part) => `${name} ${id}`;
@@ -47,8 +49,34 @@ function keysOf({ files }: Library, part: Part): string[] {
   });
   const own = `${partKey(part)}#${refs[0]?.plateIndex}`;
   const ofModel = part.model ? [`${nameKey(nameWithId(part))}#1`] : [];
-  return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles, ...ofModel];
+  const first = ofFiles.includes(own) ? own : `${partKey(part)}#1`;
+  const name = withoutPrinter({ files }, part);
+  const bare = name === part.name ? first : `${partKey({ name })}#${refs[0]?.plateIndex}`;
+  return [first, bare, ...ofFiles, ...ofModel];
 }
+
+const squeezed = (text: string) => lowerCase(text).replace(/[^a-z\d]/g, '');
+
+/**
+ * A part's name without the printer that it is sliced for: `Vase` for `Vase A1`. That may also be one tile of a grid, so
+ * the name changes only when a person merges it with the same thing for another printer.
+ */
+export function withoutPrinter({ files }: Pick<Library, 'files'>, { name, plates }: Part): string {
+  const model = files.get(plates[0]?.fileId)?.printerModel;
+  return model ? withoutModel(`${model}\n${name}`) : name;
+}
+
+const withoutModel = memoize((key) => {
+  const [model = '', name = ''] = key.split('\n');
+  const [, stem = '', number = ''] = /^(.*?)( #\d+)?$/.exec(name) ?? [];
+  const names = model.split(' ').map((_, position, words) => squeezed(words.slice(position).join('')));
+  for (const gap of stem.matchAll(/[ -]+/g)) {
+    const end = stem.slice(gap.index + gap[0].length);
+    const isPrinter = names.includes(squeezed(end)) || isSameModel(end, model);
+    if (isPrinter && gap.index > 0) return stem.slice(0, gap.index) + number;
+  }
+  return name;
+});
 
 /** Where a part comes from, if it still has the name that it got from a named plate. */
 function originOf({ files }: Library, { name, plates: [ref] }: Part) {
@@ -58,10 +86,17 @@ function originOf({ files }: Library, { name, plates: [ref] }: Part) {
   return { project: fileKey(file), key: `${fileKey(file)}#${plate.index}` };
 }
 
-/** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */
-export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
+/**
+ * Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names.
+ * @param mayCorrect whether a model may be a new version of an older part with its name
+ */
+export function suggestions(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  mayCorrect: (model: Part, older: Part) => boolean = () => false,
+): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
-    .filter(({ plates, model, personal }) => personal === null && (plates.length > 0 || model !== null))
+    .filter(({ personal, supersededBy }) => personal === null && supersededBy === null)
+    .filter(({ plates, model }) => plates.length > 0 || model !== null)
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
   // Only a person's own files are versions of each other, but the shop may have sliced a submitter's model.
@@ -69,14 +104,26 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const olderThan = ({ submittedBy }: Part, key: string) =>
     submittedBy === null ? forShop.get(key) : known.get(`${submittedBy}/${key}`);
   const newer = new Map<Part, Part[]>();
+  const corrections = new Map<Part, Part[]>();
+  const corrected = new Map<Part, Part>();
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
-    // Customers send different models under one name, such as `part.stl`.
-    const namesake = olderThan(part, keys[0] ?? '') ?? olderThan(part, originOf(shop, part)?.key ?? '');
+    const [own = '', bare = ''] = keys;
+    if (part.model && !part.distinct) {
+      const last = known.get(`${part.submittedBy}/${own}`);
+      const first = last && (corrected.get(last) ?? last);
+      if (first && first.model?.fileId !== part.model.fileId && mayCorrect(part, first)) {
+        corrected.set(part, first);
+        corrections.set(first, [...(corrections.get(first) ?? []), part]);
+      }
+    }
+    const namesake =
+      olderThan(part, own) ?? olderThan(part, originOf(shop, part)?.key ?? '') ?? olderThan(part, bare);
     const older = part.distinct || part.model ? undefined : namesake;
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else
-      for (const key of keys) {
+      // A model's file stands for the part as drawn.
+      for (const key of isScaled(part) ? [own, ...keys.slice(-1)] : keys) {
         known.set(`${part.submittedBy}/${key}`, part);
         const mayBeSliced = part.model && (part.plates.length === 0 || !known.has(`null/${key}`));
         if (mayBeSliced || part.submittedBy === null) forShop.set(key, part);
@@ -85,17 +132,24 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const addedAt = (parts: readonly Part[]) => parts.at(-1)?.createdAt ?? 0;
   const matches = [...newer]
     .sort(([, a], [, b]) => addedAt(a) - addedAt(b))
-    .map(([older, others]) => {
-      const added = others.flatMap((other) => platesOf(shop, other));
-      return { part: older, others, revisions: revisionsOf(platesOf(shop, older), added) };
-    });
+    .map(([older, others]) => matchOf(shop, older, others));
   return [
     ...Map.groupBy(
       matches,
       ({ others: [first] }) =>
         first && `${first.submittedBy}/${originOf(shop, first)?.project ?? partKey(first)}`,
     ).values(),
+    ...[...corrections].map(([older, others]) => [matchOf(shop, older, others)]),
   ];
+}
+
+/** The plates that a part would print, even if it is an earlier version. */
+export const platesIfCurrent = (library: Library, part: Part) =>
+  platesOf(library, { ...part, supersededBy: null });
+
+export function matchOf(library: Library, part: Part, others: readonly Part[]): Match {
+  const added = others.flatMap((other) => platesIfCurrent(library, other));
+  return { part, others, revisions: revisionsOf(platesOf(library, part), added) };
 }
 
 export type Setup = Pick<LibraryPlate, 'file' | 'filaments'>;

@@ -52,6 +52,12 @@ export const slicing: Translation<typeof english> = {
     open: 'Die Oberfläche hat Löcher, die der Slicer nach Gutdünken schließt.',
   },
   convert: { inches: 'Aus Zoll umrechnen', metres: 'Aus Metern umrechnen' },
+  scale: {
+    title: '{{name}} auf {{percent}} % skalieren',
+    description:
+      'Ein anderer Maßstab ist ein anderes Teil mit eigenen Platten und eigenem Bestand. Nur die angehakten Bestellungen erhalten ihn.',
+    submit: 'Skalieren',
+  },
   settings: {
     down: 'Seite auf dem Bett',
     supports: 'Stützen',

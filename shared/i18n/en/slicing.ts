@@ -45,6 +45,12 @@ export const slicing = {
     open: 'Its surface has holes, which the slicer closes by guessing.',
   },
   convert: { inches: 'Convert from inches', metres: 'Convert from metres' },
+  scale: {
+    title: 'Scale {{name}} to {{percent}}%',
+    description:
+      'Another scale is another part, with its own plates and stock. Only the orders that you tick get it.',
+    submit: 'Scale',
+  },
   settings: {
     down: 'Side on the bed',
     supports: 'Supports',

@@ -1,9 +1,13 @@
 /** An ordered model in a shop that has a profile. */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { uploadFile } from '#electron/cli/demo/demo-api.ts';
 import { BOOKEND_OBJ } from '#electron/cli/demo/sample-model.ts';
 import { ownerHeaders, seedAsOwner } from '#electron/test/support/owner.ts';
 import { uploadSample } from '#renderer/test/support/connected-printers.ts';
+import { dropFiles } from '#renderer/test/support/drop-files.ts';
 import { press, type Scene } from './scene.ts';
 
 /** Its order has the id `bookend`. */
@@ -102,6 +106,31 @@ export const MODEL_FORMS = {
       const href = await page.getByRole('link', { name: 'bookend' }).getAttribute('href');
       await reloadWith(page, { form: 'part.approve', id: href?.split('/').at(-1) });
       await dialog().waitFor();
+    },
+  },
+  'part.scale': {
+    name: 'models-scale',
+    stage,
+    screen: 'orders/bookend',
+    async act({ page, dialog }) {
+      await page.locator('.order-items a').first().click();
+      await page.locator('.scale-field input').fill('200');
+      await page.keyboard.press('Enter');
+      await dialog().waitFor();
+    },
+  },
+  'part.revise': {
+    name: 'models-version',
+    stage,
+    screen: 'orders/bookend',
+    async act({ page, dialog, see }) {
+      await page.locator('.order-items a').first().click();
+      await see('.model-panel');
+      const folder = await mkdtemp(join(tmpdir(), 'printraft-'));
+      await writeFile(join(folder, 'corrected.obj'), `${BOOKEND_OBJ}\n# corrected\n`);
+      await dropFiles(page, join(folder, 'corrected.obj'));
+      await dialog().waitFor();
+      await rm(folder, { recursive: true });
     },
   },
   'order.decline': {

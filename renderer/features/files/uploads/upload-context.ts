@@ -2,7 +2,15 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { printerOf, type Upload, type Uploader, type UploadTarget } from './uploader.ts';
+import {
+  addToOf,
+  draftOf,
+  printerOf,
+  recordsOf,
+  type Upload,
+  type Uploader,
+  type UploadTarget,
+} from './uploader.ts';
 import { getOperator } from '../../../store/access/auth-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { partsOfFile } from '../parts.ts';
@@ -28,9 +36,15 @@ export async function addFiles(
   folder: string,
 ): Promise<void> {
   const uploads = await uploader.add(files, target, folder);
+  if (document.querySelector(OVERLAY_SELECTOR) !== null || draftOf(target) !== undefined) return;
+  const order = addToOf(target);
+  const question = uploader.questionFor(uploads, target);
+  const ids = recordsOf(uploads).map(({ id }) => id);
+  if (question)
+    return openDialog({ form: 'part.revise', parts: question.parts, ...(order && { order, files: ids }) });
+  if (order && ids.length > 0) return openDialog({ form: 'order.edit', id: order, files: ids });
   const incomplete = uploads.find(({ status }) => status.state === 'incomplete' || status.state === 'model');
-  if (incomplete !== undefined && document.querySelector(OVERLAY_SELECTOR) === null)
-    askForDetails(uploader, incomplete);
+  if (incomplete !== undefined) askForDetails(uploader, incomplete);
 }
 
 /** Hands an incomplete upload over to its form. All models go on one order. */

@@ -100,14 +100,14 @@ describe('with a model', () => {
       lines: [{ fileId: CLIP, quantity: 2 }],
     });
     const run = vi.fn((_command: CommandInput) => Promise.resolve(true));
-    const { add } = createUploader({
+    const { add, questionFor } = createUploader({
       upload: ({ name }) => Promise.resolve({ ok: true, id: fileId(name) }),
       replica: createStore<{ tables: Shop }>(() => ({ tables: shop })),
       run,
       allows: () => allows,
     });
     const partOf = (name: string) => partsOfFile(shop.parts, fileId(name))[0]!.id;
-    return { add, run, partOf };
+    return { add, questionFor, run, partOf };
   }
 
   it('queues neither a model nor the sliced file that an order waits for', async () => {
@@ -124,12 +124,16 @@ describe('with a model', () => {
     expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [order, job('clip.gcode')] }]]);
   });
 
-  it('gives it only to a part that has none', async () => {
-    const { add, run, partOf } = setupModel();
-    await add(files('hook.stl'), { part: partOf('clip.stl') });
-    await add(files('hook.stl'), { part: partOf('hook.gcode') });
-    expect(run.mock.calls).toEqual([
-      [{ type: 'part.merge', id: partOf('hook.gcode'), parts: [partOf('hook.stl')] }],
-    ]);
+  it('asks what it is to the part that it is dropped on, and changes nothing meanwhile', async () => {
+    const { add, questionFor, run, partOf } = setupModel();
+    const ask = async (part: string) => questionFor(await add(files('hook.stl'), { part }), { part });
+    expect(await ask(partOf('clip.stl'))).toMatchObject({
+      yes: [],
+      version: { bad: [{ type: 'part.revise' }] },
+    });
+    expect(await ask(partOf('hook.gcode'))).toMatchObject({
+      yes: [{ type: 'part.merge', id: partOf('hook.gcode'), parts: [partOf('hook.stl')] }],
+    });
+    expect(run).not.toHaveBeenCalled();
   });
 });

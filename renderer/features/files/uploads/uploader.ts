@@ -4,22 +4,23 @@ import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
-import { awaitsSlicing, findPlate } from '#shared/domain/parts/plates.ts';
+import { awaitsSlicing } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import type { ItemOf } from '#shared/attention/item.ts';
-import { suggestionItems } from '#shared/attention/parts.ts';
+import { suggestionItems } from '#shared/attention/same-part.ts';
 import type { Allows } from '#shared/contract/requirements.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { demandsOf } from '#shared/domain/slicing/tasks.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 import type { FillTarget } from '../../personalised/fill-target.ts';
-import { partsOfFile } from '../parts.ts';
+import { plateFor, questionByName, questionOnPart } from './version-question.ts';
 
 /**
  * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
  * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
  * `part` adds it to the library as a plate of that part, or as its model.
+ * `addTo` adds it to the library, and then to the form of that order.
  * `customer` is like `queue`, but also orders one of each model in that name.
  * `line` makes it the file of that order line.
  */
@@ -27,7 +28,9 @@ export type UploadTarget =
   | 'library'
   | 'queue'
   | FillTarget
-  | Readonly<{ printer: string } | { draft: string } | { part: string } | { customer: string }>;
+  | Readonly<
+      { printer: string } | { draft: string } | { part: string } | { addTo: string } | { customer: string }
+    >;
 
 export const printerOf = (target: UploadTarget) =>
   typeof target === 'object' && 'printer' in target ? target.printer : undefined;
@@ -37,6 +40,12 @@ export const draftOf = (target: UploadTarget) =>
 
 export const lineOf = (target: UploadTarget) =>
   typeof target === 'object' && 'line' in target ? target : undefined;
+
+export const addToOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'addTo' in target ? target.addTo : undefined;
+
+export const recordsOf = (uploads: readonly Upload[]): LibraryFile[] =>
+  uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
 
 const partIdOf = (target: UploadTarget) =>
   typeof target === 'object' && 'part' in target ? target.part : undefined;
@@ -50,8 +59,10 @@ export function offerFor(shop: Shop, { id }: LibraryFile): ItemOf<'samePart'> | 
     ({ part, material, isRequest }) => !isRequest && awaitsSlicing(shop, { part: part.id, material }),
   );
   return (awaited.length > 0 ? suggestionItems(shop) : []).find(
-    ({ subject, files }) =>
-      files.some((file) => file.id === id) && awaited.some(({ part }) => part.id === subject.id),
+    ({ subject, files, version }) =>
+      version === null &&
+      files.some((file) => file.id === id) &&
+      awaited.some(({ part }) => part.id === subject.id),
   );
 }
 
@@ -87,6 +98,8 @@ export type Uploader = Readonly<{
    * @param folder where files that are new to the library go
    */
   add: (files: readonly File[], target: UploadTarget, folder?: string) => Promise<readonly Upload[]>;
+  /** The question whether these finished uploads are a new version of a part, if there is one. */
+  questionFor: (uploads: readonly Upload[], target: UploadTarget) => ItemOf<'samePart'> | undefined;
   /** Removes an upload from the list, and cancels it if it has not finished. */
   remove: (key: number) => void;
 }>;
@@ -188,23 +201,23 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
   };
 
-  /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
+  const questionFor: Uploader['questionFor'] = (uploads, target) => {
+    const { tables } = replica.getState();
+    const part = partIdOf(target);
+    if (part !== undefined) return questionOnPart(tables, part, recordsOf(uploads));
+    return allows('jobs.manage') ? questionByName(tables, recordsOf(uploads), addToOf(target)) : undefined;
+  };
+
   const addPlates = async (id: string, uploads: readonly Upload[]) => {
-    const { parts } = replica.getState().tables;
-    const plateIndex = parts.get(id)?.plates[0]?.plateIndex;
-    const files = uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
-    const commands = files
+    const { tables } = replica.getState();
+    const commands = recordsOf(uploads)
       .filter((file) => !isModel(file))
       .map((file): SingleInput => ({
         type: 'part.setPlate',
         id,
         fileId: file.id,
-        plate: findPlate(file, plateIndex)?.index,
+        plate: plateFor(tables, id, file)?.index,
       }));
-    // A part has one model, so any other stays a part of its own.
-    const [model] = files.filter(isModel).flatMap((file) => partsOfFile(parts, file.id));
-    if (model?.plates.length === 0 && parts.get(id)?.model === null)
-      commands.push({ type: 'part.merge', id, parts: [model.id] });
     if (commands.length > 0) await run(asOneCommand(commands));
   };
 
@@ -227,12 +240,13 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
         if (folder !== '' && ids.length > 0)
           await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));
         const part = partIdOf(target);
-        if (part !== undefined) await addPlates(part, uploads);
+        if (part !== undefined && !questionFor(uploads, target)) await addPlates(part, uploads);
         return uploads;
       });
       previous = done;
       return done;
     },
+    questionFor,
     remove(key) {
       store.setState(({ uploads }) => ({ uploads: uploads.filter((entry) => entry.key !== key) }));
       if (sending?.key === key) sending.controller.abort();

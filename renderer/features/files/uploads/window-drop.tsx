@@ -1,7 +1,7 @@
 import { FileUp, PackagePlus } from 'lucide-react';
 import { formatPersonalised } from '#shared/contract/personalised-messages.ts';
 import { buyersTexts } from '#shared/domain/orders/option-schema.ts';
-import { partsToSlice } from '#shared/domain/orders/schema.ts';
+import { isClosed, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { useWindowDrop } from '../../../components/use-window-drop.ts';
@@ -67,6 +67,15 @@ function LineHint({ target }: Readonly<{ target: FillTarget }>) {
   return translator.t('personalised.drop', { name: formatPersonalised(translator, line?.name ?? '', texts) });
 }
 
+/** The order on the screen, if lines can be added to it. */
+function useOpenOrder(): string | undefined {
+  const { screen, item } = useRoute();
+  const order = useReplica(({ tables }) => (screen === 'orders' ? tables.orders.get(item) : undefined));
+  return useAllows()('order.edit') && order && !isClosed(order) ? order.id : undefined;
+}
+
+const isModelOrZip = ({ name }: File) => /\.(?:stl|obj|ste?p|zip)$|(?<!\.gcode)\.3mf$/i.test(name);
+
 /** An order or a product stands for its open form, or else a new one. */
 function toUploadTarget(target: UploadTarget | 'order' | 'product'): UploadTarget {
   if (target !== 'order' && target !== 'product') return target;
@@ -91,11 +100,15 @@ export function WindowDrop() {
   const part = form === undefined ? (shown ?? awaited) : undefined;
   const waiting = useWaitingLines();
   const lines = form === undefined ? waiting : [];
-  const targetIn = (zone: string | null) => {
+  const addTo = useOpenOrder();
+  const targetIn = (zone: string | null, files: readonly File[] = []) => {
     const line = targetOfZone(zone) ?? (lines.length === 1 ? lines[0] : undefined);
     if (line !== undefined && zone !== ORDER_ZONE) return line;
     if (lines.length > 1) return 'whichLine';
     if (zone === ORDER_ZONE) return 'order';
+    // Only a sliced file can be what the order is waiting for.
+    const isNewLine = part === undefined || files.some(isModelOrZip);
+    if (addTo !== undefined && form === undefined && isNewLine) return { addTo };
     if (part !== undefined) return targetOfPart(useReplica.getState().tables, part) ?? { part: part.id };
     return usual === 'queue' && zone !== null ? { printer: zone } : usual;
   };
@@ -106,7 +119,7 @@ export function WindowDrop() {
       return;
     }
     const sliced = files.filter((file) => !isImportable(file));
-    const target = targetIn(zone);
+    const target = targetIn(zone, sliced);
     const isTooMany = typeof target === 'object' && 'line' in target && sliced.length > 1;
     if (target === 'whichLine' || isTooMany) {
       if (sliced.length > 0) showMessage('page', t('personalised.oneFile'));
@@ -132,6 +145,8 @@ export function WindowDrop() {
             <LineHint target={target} />
           ) : 'part' in target ? (
             t('files.drop.part', { name: part?.name ?? '' })
+          ) : 'addTo' in target ? (
+            t('files.drop.order')
           ) : (
             t('files.drop.printer', target)
           )}

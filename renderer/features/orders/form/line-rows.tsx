@@ -30,6 +30,7 @@ import {
   removeLine,
   removeRepeats,
   storedIdOf,
+  withPart,
 } from './lines.ts';
 import { configureLine, hasColourField, offeredBy, productWith } from './line-options.ts';
 import { useSetValues } from './use-set-values.ts';
@@ -42,6 +43,8 @@ import { MaterialField } from '../../filament/forms/product-fields.tsx';
 import { ModelSize, ModelWarnings } from '../../models/model-facts.tsx';
 import { Quote } from '../../models/quote.tsx';
 import { useMoney } from '../figures.tsx';
+import { ScaleField, useScaledPart } from '../../models/scale.tsx';
+import { Allowed } from '../../../components/allowed.tsx';
 
 type LineRowsProps = Readonly<{
   order?: Order | undefined;
@@ -125,6 +128,9 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   const toPrint = isOpen ? Number(texts.quantity) - (stored ? 0 : stock) : 0;
   const isSaved =
     order?.state !== 'quote' && stored?.quantity === toPrint && stored.material === choice?.material;
+  const scale = useScaledPart('page');
+  const scaleLine = (percent: number) =>
+    part && void scale(part, percent, (id) => setValues((values) => withPart(values, line, id)));
   const remove = () => {
     setValues((values) => removeLine(values, line));
     setFocus(ADD_FIELD);
@@ -187,13 +193,16 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
               <div className="model-quote">
                 {isOpen && <Quote part={part} material={choice.material} quantity={isSaved ? 0 : toPrint} />}
               </div>
+              <Allowed needs="jobs.manage">
+                <ScaleField part={part} onScale={scaleLine} />
+              </Allowed>
               <MaterialField
                 name={lineField(line, 'material')}
                 label={t('files.missing.material')}
                 placeholder={t('forms.any')}
               />
               {suggested !== null && <SuggestedPrice line={line} cents={suggested} />}
-              <ModelWarnings part={part} />
+              <ModelWarnings part={part} onScale={scaleLine} />
             </div>
           ) : (
             choice && <PartDetails line={line} choice={choice} />

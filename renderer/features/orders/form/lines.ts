@@ -7,7 +7,7 @@ import { isSameValue } from '#shared/domain/canonical.ts';
 import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
-import { defaultPlate, findPart } from '#shared/domain/parts/plates.ts';
+import { defaultPlate, findPart, latestVersion } from '#shared/domain/parts/plates.ts';
 import { colourText, type PartChoice } from '#shared/domain/parts/schema.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { hasModel, usualMaterial } from '#shared/domain/slicing/tasks.ts';
@@ -79,10 +79,11 @@ const NO_PLATE = { fileId: null, plateIndex: null };
 export function choiceIn(library: Library, texts: LineTexts): PartChoice {
   const plate = parsePlateRef(texts.plate) ?? NO_PLATE;
   const owner = partOfPlate(library.parts, plate, texts.part);
+  const part = latestVersion(library, owner?.id ?? texts.part);
   return {
-    part: (owner ?? findPart(library, texts.part))?.id ?? texts.part,
+    part: part?.id ?? texts.part,
     // A part outlives the plate by which it was named.
-    ...(owner || texts.part === '' ? plate : NO_PLATE),
+    ...((owner ? owner === part : texts.part === '') ? plate : NO_PLATE),
     material: texts.material.trim() || null,
     colour: texts.colour.trim() || null,
   };
@@ -143,6 +144,13 @@ export function removeLine(values: Partial<Values>, key: string): Values {
           .join(),
       }
     : { removed: [...removedKeys(values), key].join() };
+}
+
+/** Returns the form values that give a line another part. A stored line is replaced. */
+export function withPart(values: Partial<Values>, key: string, part: string): Values {
+  const texts = { ...lineTexts(values, key), part, plate: '' };
+  if (storedIdOf(key) === undefined) return Object.fromEntries(valuesOf(key, texts));
+  return { ...removeLine(values, key), ...addLines(values, [texts]) };
 }
 
 /**

@@ -24,7 +24,7 @@ import { useSummary } from '../use-summary.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
-import { addLines, lineForPart, storedLineValues } from './lines.ts';
+import { addLines, lineForPart, linesForFile, storedLineValues } from './lines.ts';
 import { createCommand, orderCommand, orderSchema } from './order-schema.ts';
 
 type OrderFormProps = Readonly<{
@@ -32,11 +32,13 @@ type OrderFormProps = Readonly<{
   order?: Order;
   /** The ids of the parts that a new order starts with. */
   parts?: readonly string[];
+  /** The ids of the library files that it adds lines for. */
+  files?: readonly string[];
   customer?: string;
 }>;
 
 /** Creates or edits a whole order. */
-export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
+export function OrderForm({ order, parts = [], files = [], customer }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const shop = useOrderShop();
@@ -46,7 +48,10 @@ export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
     () => orderSchema(decimal, { ...shop, orders: withOlder(shop.orders, older) }, id),
     [decimal, shop, older, id],
   );
-  const [firstLines] = useState(() => parts.map((part) => lineForPart(shop, part)));
+  const [firstLines] = useState(() => [
+    ...parts.map((part) => lineForPart(shop, part)),
+    ...files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(shop, file)),
+  ]);
   const isWaiting = useFormUploads().some(isUploading);
   const isLocked = order !== undefined && isClosed(order);
   const canQuote = useAllows()('jobs.manage') && order === undefined;

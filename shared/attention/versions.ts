@@ -1,0 +1,145 @@
+/** What a new version of a part would change, and the plates that one still lacks. */
+import type { SingleInput } from '../domain/commands.ts';
+import { goodPartsOn } from '../domain/jobs/parts.ts';
+import { fitsFile } from '../domain/machines/sliced-for.ts';
+import type { Order, Print, Shop } from '../domain/model.ts';
+import { goodPartsOf, isActive, isClosed } from '../domain/orders/schema.ts';
+import { setupOf } from '../domain/parts/files.ts';
+import { partName, versionMarkOf } from '../domain/parts/name.ts';
+import {
+  isInMaterial,
+  latestVersion,
+  type LibraryPlate,
+  mainMaterial,
+  platesOf,
+} from '../domain/parts/plates.ts';
+import { isSamePlate, type Part } from '../domain/parts/schema.ts';
+import { countOf } from '../domain/parts/stock.ts';
+import { isSameSetup, type Match, platesIfCurrent } from '../domain/parts/suggestions.ts';
+import { profilesOf } from '../domain/slicing/tasks.ts';
+import { distinct, sumBy } from '../lib/arrays.ts';
+import { about, type ItemOf } from './item.ts';
+
+export type Records = Pick<Shop, 'parts' | 'files' | 'jobs' | 'orders' | 'products' | 'prints'>;
+
+export const namedPlate = ({ fileId, plateIndex }: LibraryPlate) => ({ fileId, plate: plateIndex });
+
+/** Answers the questions about many parts from one pass over the orders. */
+function ordersByPart({ orders }: Records): (part: Part) => readonly Order[] {
+  let byPart: Map<string, Readonly<{ order: Order }>[]> | undefined;
+  const uses = () =>
+    orders
+      .values()
+      .flatMap((order) => distinct(order.items.map(({ part }) => part)).map((part) => ({ part, order })));
+  return ({ id }) =>
+    (byPart ??= Map.groupBy(uses(), ({ part }) => part)).get(id)?.map(({ order }) => order) ?? [];
+}
+
+const isSold = ({ products }: Records, { id }: Part) =>
+  products.values().some(({ retired, parts }) => !retired && parts.some(({ part }) => part === id));
+
+export const isOrderedOrSold = (shop: Records, part: Part): boolean =>
+  isSold(shop, part) ||
+  shop.orders
+    .values()
+    .some(
+      (order) => !isClosed(order) && order.items.some((item) => item.part === part.id && item.wanted > 0),
+    );
+
+/** Customers send different models under one name, such as `part.stl`, and many shops keep a model beside its plates. */
+export function mayCorrectIn(shop: Records): (model: Part, older: Part) => boolean {
+  const ordersOf = ordersByPart(shop);
+  return (model, older) => {
+    const customers = ordersOf(model).map(({ customer }) => customer);
+    if (customers.length > 0) return ordersOf(older).some(({ customer }) => customers.includes(customer));
+    return !isSold(shop, model) && (older.model !== null || isOrderedOrSold(shop, older));
+  };
+}
+
+/** Plates for other printers are the same design, unless their name says otherwise. */
+export function mayBeVersion(shop: Pick<Shop, 'parts' | 'files'>, { part, others }: Match): boolean {
+  const current = platesOf(shop, part);
+  const marks = [part.name, ...current.map(({ file }) => partName(file.name, file))].map(versionMarkOf);
+  return others.some(
+    (other) =>
+      other.model !== null ||
+      other.supersededBy !== null ||
+      (current.length > 0 && !['', ...marks].includes(versionMarkOf(other.name))) ||
+      platesOf(shop, other).some((plate) => current.some((old) => isSameSetup(old, plate))),
+  );
+}
+
+/** How many of a part are in stock, held by undelivered orders, or on a printer for either. */
+export function oldPartsOf({ orders, jobs, prints }: Records, { id, stock }: Part): number {
+  const items = orders
+    .values()
+    .flatMap((order) => (isActive(order) && order.deliveredAt === null ? order.items : []));
+  const isOnPrinter = ({ job, collectedAt, madeOf }: Print) =>
+    collectedAt === null && madeOf !== null && jobs.get(job)?.part === id;
+  const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
+  return (
+    countOf(stock) +
+    sumBy([...items.filter(({ part }) => part === id)], goodPartsOf) +
+    sumBy([...prints.values().filter(isOnPrinter)], partsOn)
+  );
+}
+
+/** Of several corrections, the last one counts, and the others become earlier versions too. */
+export function revisionCommands(
+  shop: Records,
+  { part, others, revisions }: Match,
+  oldPartsGood: boolean,
+): SingleInput[] {
+  const withModel = others.findLast(({ model }) => model !== null);
+  const outdated = revisions.flatMap((versions) => versions.slice(0, -1));
+  const isLatest = (other: Part) =>
+    other.model
+      ? other === withModel
+      : platesIfCurrent(shop, other).some((plate) => !outdated.some((old) => isSamePlate(old, plate)));
+  const plates = others
+    .filter((other) => isLatest(other) && !other.model)
+    .flatMap((other) => platesIfCurrent(shop, other));
+  const files = {
+    ...(withModel?.model && { model: withModel.model.fileId }),
+    plates: plates.map(namedPlate),
+  };
+  return [...others.filter((other) => !isLatest(other)), part].map(({ id }) => ({
+    type: 'part.revise',
+    id,
+    ...files,
+    oldPartsGood,
+  }));
+}
+
+/** Returns an item for each wanted part whose earlier versions could be printed on printers that it has no plate for. */
+export function newPlateItems(shop: Shop): ItemOf<'newPlates'>[] {
+  const earlier = [...shop.parts.values()].filter(({ supersededBy }) => supersededBy !== null);
+  if (earlier.length === 0) return [];
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const profiles = profilesOf(shop).map(setupOf);
+  const queued = new Set(
+    shop.jobs.values().flatMap(({ part, completedAt }) => (completedAt === null ? [part] : [])),
+  );
+  return [...Map.groupBy(earlier, ({ id }) => latestVersion(shop, id))].flatMap(([part, versions]) => {
+    const plates = platesOf(shop, part);
+    // A model without any plate is on Today already.
+    if (part === undefined || plates.length === 0 || !queued.has(part.id)) return [];
+    const usable = part.model ? [...plates, ...profiles] : plates;
+    const lacking = versions
+      .flatMap((old) => platesIfCurrent(shop, old))
+      .filter(({ file, filaments }) =>
+        printers.some(
+          (printer) =>
+            fitsFile(file, printer) &&
+            !usable.some((one) => fitsFile(one.file, printer) && isInMaterial(one, mainMaterial(filaments))),
+        ),
+      );
+    const models = distinct(lacking.flatMap(({ file }) => file.printerModel ?? []));
+    if (models.length === 0) return [];
+    return {
+      ...about('newPlates', 'task', { type: 'part', id: part.id, name: part.name }),
+      action: 'openPart',
+      models,
+    };
+  });
+}
