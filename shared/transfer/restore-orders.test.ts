@@ -263,3 +263,18 @@ it('restores the spools that have yet to arrive', () => {
   restore(exported(shop.advance(1).do(spool('S2'))), into);
   expect(spoolsOnOrder(into, into.filaments.get('F-0001')!)).toBe(2);
 });
+
+it.each([true, false])('keeps an earlier version from printing (old parts good: %s)', (oldPartsGood) => {
+  const fixed = file('fixed');
+  const shop = new OrderShop().do(product(), fixed, {
+    type: 'part.revise',
+    id: 'PT-0001',
+    plates: [{ fileId: fixed.id }],
+    oldPartsGood,
+  });
+  const into = laterShop(LID_FILE);
+  restore(exported(shop), into);
+  into.do(fixed, order('A', [{ sku: 'LID', quantity: 1 }]), order('B', [{ fileId: LID, quantity: 1 }]));
+  const parts = into.openJobs().map(({ part }) => into.parts.get(part)?.plates.map((one) => one.fileId));
+  expect(parts).toEqual([[fixed.id], [fixed.id]]);
+});

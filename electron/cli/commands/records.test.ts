@@ -200,15 +200,18 @@ describe('sliced files', () => {
     expect(await json('orders add --customer Ada --material PETG', `${model}=6`)).toMatchObject({
       order: { lines: [{ quantity: 6, material: 'PETG' }] },
     });
-    await ok('parts slice clip --scale 2540 --down left --supports off --infill 0');
-    const settings = { scalePercent: 2540, down: 'left', supports: false, infillPercent: 0 };
-    expect(await json('parts show clip')).toMatchObject({ model: { settings } });
+    const sliced = await ok('parts slice clip --scale 500 --down left --supports off --infill 0');
+    expect(sliced).toContain('clip 500% (PT-0002)');
+    const settings = { scalePercent: 500, down: 'left', supports: false, infillPercent: 0 };
+    expect(await json('parts show PT-0002')).toMatchObject({ model: { settings } });
     expect((await cli('parts approve clip')).code).toBe(1);
     await ok('files add', samplePath('corner-bracket.gcode'));
     await ok('files profile corner-bracket.gcode automatic');
     expect(await json('files list')).toContainEqual(expect.objectContaining({ profile: 'automatic' }));
     await ok('files profile corner-bracket.gcode off');
     expect(await json('files list')).toMatchObject([{ profile: null }, { profile: null }]);
+    await writeFile(model, textStlOf(box(3, 2, 2)));
+    expect(await ok('parts revise PT-0001 --old-parts bad', model)).toMatch(/^clip has a new version/);
   });
 
   it('stores nothing after bad input', async () => {
