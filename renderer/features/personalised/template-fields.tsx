@@ -71,7 +71,10 @@ export function ParameterFields({ option, kind }: Readonly<{ option: string; kin
   if (templates.length === 0 || (kind !== 'text' && kind !== 'parts')) return null;
   const name = optionField(option, 'parameter');
   const chosen = values[name] ?? '';
-  const parameters = distinctBy(templates.flatMap(parametersOf), (one) => one.name);
+  const parameters = distinctBy(
+    templates.flatMap((source) => parametersOf(source)),
+    (one) => one.name,
+  );
   const parameter = parameters.find((one) => one.name === chosen);
   const offered = parameters.filter(({ value }) => kind !== 'text' || typeof value !== 'boolean');
   const keys = kind === 'parts' && chosen !== '' ? splitKeys(values[optionField(option, 'values')]) : [];

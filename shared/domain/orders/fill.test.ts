@@ -24,7 +24,9 @@ beforeEach(() => {
 });
 
 const listed = () => [...shop.parts.values()].filter(isListed).map(({ name }) => name);
-const queue = () => shop.openJobs().map((job) => shop.files.get(job.fileId)?.name);
+const FILES = ['Emma', 'Emmy', 'Ida', 'lid'];
+/** The files that open jobs print, by the names under which they were sent. */
+const queue = () => shop.openJobs().map((job) => FILES.find((name) => fileId(name) === job.fileId));
 const ownPart = (id = 'O') => shop.order(id).items.findLast(({ wanted }) => wanted > 0)?.part ?? '';
 
 describe('a personalised line', () => {
@@ -39,7 +41,9 @@ describe('a personalised line', () => {
     const before = listed();
     shop.do(plateFile('Emma'), fill('Emma'));
     expect([queue(), listed(), personalisedItems(shop, null)]).toEqual([['Emma'], before, []]);
-    expect(shop.parts.get(ownPart())?.name).toBe('lid');
+    expect(
+      JSON.stringify([shop.parts.get(ownPart()), shop.openJobs(), [...shop.files.values()]]),
+    ).not.toContain('Emma');
     shop.start('J-0001').do({ type: 'job.finish', id: 'J-0001' }).clear();
     expect(shop.order('O')).toMatchObject({
       state: 'ready',

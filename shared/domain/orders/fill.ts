@@ -36,14 +36,21 @@ type Fill = z.output<typeof Fill>;
 /** An upload's part, and its plate unless it is a model. */
 type Upload = Readonly<{ part: Part; entry: PartPlate | undefined }>;
 
-/** Deletes the part that an upload has got in the library, unless something has used it. */
-function unlist(draft: Draft, { part }: Upload): void {
+/**
+ * Deletes the part that an upload has got in the library, unless something has used it. Its file gets another name, since
+ * that often has the buyer's text and would take it to printers and into notifications.
+ */
+function unlist(draft: Draft, { part }: Upload, stem: string): void {
   const isUsed = isShared(draft, part, null) || draft.find('jobs', byPart(part.id)).length > 0;
   const isUpload = part.plates.length + Number(part.model !== null) === 1 && part.printed === 0;
   const isProfile = fileIdsIn(part).some((id) => draft.get('files', id)?.profile);
   if (part.personal || part.submittedBy !== null || isUsed || !isUpload || isProfile) return;
   if (draft.get('slicings', part.id)) draft.remove('slicings', part.id);
   draft.remove('parts', part.id);
+  for (const id of fileIdsIn(part)) {
+    const extension = /(?:\.gcode)?\.\w{1,6}$/.exec(draft.get('files', id)?.name ?? '')?.[0] ?? '';
+    edit(draft, 'files', id, { name: stem.replace(/[/\\]/g, ' ') + extension });
+  }
 }
 
 /** Unless the file says otherwise, the plate for one part is that part. */
@@ -108,7 +115,7 @@ export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false
   if (refusal) return refuse(refusal);
 
   // A watched folder goes on after a refusal, so nothing is changed before here.
-  if (upload) unlist(draft, upload);
+  if (upload) unlist(draft, upload, `${given.id}-${line.id}`);
   if (isSame) return accept(given.id);
   // A person may have sliced the line's model.
   const isSlice = old && upload?.entry && jobs.length === 0 && old.part.plates.length === 0;

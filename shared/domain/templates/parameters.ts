@@ -1,5 +1,6 @@
 /** Reads the parameters of an OpenSCAD template as its Customizer does, and checks values against them. */
 import { lowerCase } from '../letter-case.ts';
+import { memoize } from '../memoize.ts';
 import { sameText } from '../text.ts';
 import type { ValueProblem } from './schema.ts';
 
@@ -53,7 +54,9 @@ function limitsIn(comment: string, value: ParameterValue): Pick<Parameter, 'choi
 }
 
 /** The variables with a plain value that come before the first brace, except for those in the group `Hidden`. */
-export function parametersOf(source: string): Parameter[] {
+export const parametersOf = memoize(readParameters);
+
+function readParameters(source: string): readonly Parameter[] {
   const parameters = new Map<string, Parameter>();
   let statement = '';
   let isHidden = false;

@@ -1,4 +1,5 @@
 /** What has to be made from templates follows from the open orders, like what has to be sliced. */
+import { memoize } from '../memoize.ts';
 import type { Order, Part, Shop } from '../model.ts';
 import { byUrgency } from '../orders/booking.ts';
 import { optionContext } from '../orders/configure.ts';
@@ -28,6 +29,8 @@ export const unfilledIn = ({ parts }: Pick<Shop, 'parts'>, order: Order): Unfill
 
 export type Rendering = Readonly<{ part: Part; order: Id; recipe: Recipe; key: TaskKey }>;
 
+const hashOf = memoize(fnv1a);
+
 /** Another template or other values make another task, so correcting either leaves a failure behind. */
 function renderingOf(shop: Records, { order, line, part }: Unfilled): Rendering | FillState {
   const source = shop.parts.get(part.personal?.of)?.template;
@@ -37,7 +40,11 @@ function renderingOf(shop: Records, { order, line, part }: Unfilled): Rendering 
   if (!source) return { code: 'byHand' };
   const recipe = recipeFor(optionContext(shop), source, shop.products.get(line.product), line, part);
   if ('fault' in recipe) return { code: 'badValue', problem: recipe };
-  const key = { part: part.id, profile: null, source: `template/${fnv1a(JSON.stringify(recipe))}` };
+  const key = {
+    part: part.id,
+    profile: null,
+    source: `${hashOf(source)}/${fnv1a(JSON.stringify(recipe.values))}`,
+  };
   return { part, order: order.id, recipe, key };
 }
 

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { KindName } from '#shared/contract/v2.ts';
 import type { Archive, State } from '#shared/domain/model.ts';
 import { findByExternalId } from '#shared/domain/orders/lookup.ts';
+import { byFile } from '#shared/domain/state/keys.ts';
 import { Consistency } from '../../consistency.ts';
 import { initialArchiveCursor, scanArchive } from './archive-scan.ts';
 import { type Cursor, decodeCursor, Page } from './page.ts';
@@ -85,9 +86,16 @@ function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
     archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
     matches: buildFilter(kind, filters, shop),
     ...(kind === 'orders' && orderSource(shop, filters)),
+    ...(kind === 'files' && { rows: [...shop.files.values()].filter(({ id }) => !isPersonalFile(shop, id)) }),
   };
   // All parts have the same record type, which the compiler cannot infer across the union.
   return parts as unknown as ListSource;
+}
+
+/** Whether only personalised parts have a file. It belongs to their order lines, and not to the library. */
+function isPersonalFile({ index, parts }: State, id: string): boolean {
+  const owners = [...index.find('parts', byFile(id))];
+  return owners.length > 0 && owners.every((part) => parts.get(part)?.personal);
 }
 
 /** Spares a client the empty pages of a scan that cannot find anything, or that the index can replace. */

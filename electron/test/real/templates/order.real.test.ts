@@ -130,7 +130,7 @@ describe.skipIf(lacksSlicer || lacksOpenScad)(
       }
       expect(shapes.size).toBe(3);
       expect((await list('/parts', RECORDS.parts)).map(({ name }) => name).sort()).toEqual(['Name tag', 'a']);
-      expect(JSON.stringify(await send('GET', '/files'))).not.toMatch(/Ida|Zoë/);
+      expect(await list('/files', RECORDS.files)).toMatchObject([{ name: 'a.gcode' }]);
     });
   },
 );
