@@ -4,7 +4,6 @@ import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { omitUndefined } from '../fields.ts';
 import { ById, command, notFound, refuse, retired } from '../handler.ts';
 import type { Refusal } from '../results.ts';
-import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import { resolveChoice } from './choices.ts';
 import { MAIN_COLOUR, optionsOf } from './configure.ts';

@@ -5,7 +5,8 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { allOf } from '../../today/direct-start.ts';
 import { detailField, LEAVE_OUT, planAnswers, type Row } from './plan.ts';
 
-const [LID_PART, BOX_PART] = ['PT-0001', 'PT-0002'];
+const LID_PART = 'PT-0001';
+const BOX_PART = 'PT-0002';
 
 const line = (sku: string, values: Readonly<Record<string, string>> = {}) => ({
   sku,
