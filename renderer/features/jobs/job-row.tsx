@@ -19,7 +19,9 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useTotals } from '../dispatch/plan-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
+import { formatBuyersText } from '../orders/format-order.ts';
 import { formatOwner } from '../orders/job-owner.tsx';
+import { useLineOfJob } from '../orders/line-values.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
 import { JobFinish, JobLateness } from './job-times.tsx';
@@ -151,7 +153,12 @@ function Byline({ job }: JobProps) {
   const translator = useTranslator();
   const name = useSubmitter(job);
   const submitter = job.approval !== null && name && translator.t('account.approval.submittedBy', { name });
-  const texts = [formatOwner(translator, job), submitter, ifShort(job.note, MAX_NOTE)].filter(Boolean);
+  const line = useLineOfJob(job.id);
+  const typed = line && ifShort(formatBuyersText(line), MAX_NOTE);
+  const quoted = typed && translator.t('optionScreens.quoted', { value: typed });
+  const texts = [quoted, formatOwner(translator, job), submitter, ifShort(job.note, MAX_NOTE)].filter(
+    Boolean,
+  );
   return (
     <p className="job-detail job-byline">
       <SavingIndicator subject="job" id={job.id} />

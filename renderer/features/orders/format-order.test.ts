@@ -13,6 +13,10 @@ it('names a product and its colour once, whatever the store calls it', () => {
   expect(contentsOf({ name: 'Wall hook - Blue', colour: 'Blue' })).toBe('Wall hook (Blue)');
 });
 
+it("follows a product's name with the buyer's text", () => {
+  expect(contentsOf({ values: [{ option: 'Personalization', value: 'Emma' }] })).toBe('Wall hook: Emma');
+});
+
 it('names an unknown listing by the start of its title', () => {
   const name = 'Flexi cat, Articulated fidget toy | Gift for cat lovers, desk pet';
   expect(contentsOf({ sku: '127.0.0.1:6220:77', name })).toBe('Flexi cat');

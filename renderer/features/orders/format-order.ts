@@ -21,14 +21,18 @@ export const formatValue = ({ option, value }: OrderedValue): string =>
 export const shownSku = ({ sku, name }: Pick<OrderLine, 'sku' | 'name'>): string =>
   sku === null || sku === name || /:\d+$/.test(sku) ? '' : sku;
 
+/** Empty unless the buyer typed something. */
+export const formatBuyersText = (line: OrderLine): string =>
+  buyersTexts(line)
+    .flatMap(({ value }) => (value ? isolateRtl(value) : []))
+    .join(' / ');
+
 function nameOf(translator: Translator, { products }: Pick<Shop, 'products'>, line: OrderLine) {
   const name = line.sku === null ? line.name : (products.get(line.product)?.name ?? titleOf(line.name));
   const colour = coloursOf(line)
     .flatMap((one) => (one ? formatMaterial(translator, { colour: one }) : []))
     .join('/');
-  const text = buyersTexts(line)
-    .flatMap(({ value }) => (value ? isolateRtl(value) : []))
-    .join(' / ');
+  const text = formatBuyersText(line);
   if (text !== '') return { name, full: `${name}: ${text}` };
   return { name, full: colour && !name.includes(colour) ? `${name} (${colour})` : name };
 }

@@ -1,11 +1,10 @@
 /** What a buyer chose or typed, on the screens that follow an order. */
 import type { Shop } from '#shared/domain/model.ts';
-import { buyersTexts, type LineValue } from '#shared/domain/orders/option-schema.ts';
+import type { LineValue } from '#shared/domain/orders/option-schema.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
 import { titleOf } from '#shared/domain/orders/title.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { formatValue } from './format-order.ts';
+import { formatBuyersText, formatValue } from './format-order.ts';
 
 /** The buyer's text stands out, and keeps its spaces and line breaks. */
 export function LineValues({ values }: Readonly<{ values: readonly LineValue[] }>) {
@@ -40,13 +39,12 @@ export const useLineOfJob = (id: string | null | undefined) =>
 
 /** `Name keychain: Emma`. Renders nothing unless the job's line has a buyer's text. */
 export function BuyersText({ job }: Readonly<{ job: string | null | undefined }>) {
-  const { isolate } = useTranslator();
   const line = useLineOfJob(job);
-  const texts = line ? buyersTexts(line).flatMap(({ value }) => (value === '' ? [] : isolate(value))) : [];
-  if (line === undefined || texts.length === 0) return null;
+  const text = line && formatBuyersText(line);
+  if (!text) return null;
   return (
     <p translate="no">
-      {titleOf(line.name)}: <span className="buyers-text">{texts.join(' / ')}</span>
+      {titleOf(line.name)}: <span className="buyers-text">{text}</span>
     </p>
   );
 }

@@ -59,7 +59,6 @@ it('connects a store, takes over the earlier orders that were chosen, and discon
   await earlier.getByRole('checkbox', { name: /Vase/ }).check();
   await submit(earlier, 'Take over orders');
   const edit = await openByMenu(stores, name, 'Edit', `Edit ${name}`);
-  expect(await fieldOf(edit, 'Items that are not printed').inputValue()).toBe('LATE');
   await fill(edit, { 'Days from payment to due date': '7' });
   await submit(edit, 'Save');
   await button(stores, 'Check now').click();

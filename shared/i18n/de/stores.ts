@@ -31,7 +31,6 @@ export const stores: Translation<typeof english> = {
     leadDays: 'Tage von der Zahlung bis zum Termin',
     writeBack:
       'Im Onlineshop eine private Notiz oder ein Tag hinzufügen, wenn die Teile fertig sind (der Schlüssel braucht Schreibrechte)',
-    ignoredSkus: 'Artikel, die nicht gedruckt werden',
   },
   earlier: {
     action: 'Frühere Bestellungen wählen…',

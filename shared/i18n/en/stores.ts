@@ -26,7 +26,6 @@ export const stores = {
     replace: 'Enter a new address or new keys',
     leadDays: 'Days from payment to due date',
     writeBack: 'Add a private note or tag in the store when the parts are ready (needs a key that may write)',
-    ignoredSkus: 'Items that are not printed',
   },
   earlier: {
     action: 'Choose earlier orders…',

@@ -39,7 +39,7 @@ export const LEAVE_OUT = { once: 'leaveOut', always: 'notPrinted' } as const;
 /** `chosen` is what its field says, or else a suggestion that is certain. `variant` is a SKU that may stand for the value. */
 export type Row<Q extends Question = Question> = Choices &
   Readonly<{ question: Q; field: string; chosen: string; variant?: string | undefined }>;
-export type ProductRows = Readonly<{ product: Product; isNew: boolean; rows: readonly Row[] }>;
+type ProductRows = Readonly<{ product: Product; isNew: boolean; rows: readonly Row[] }>;
 
 /** The fields that some answers need beside their own. */
 export const detailField = (
@@ -54,6 +54,11 @@ const partOf = (part: string, quantity: number) => ({
   plateIndex: null,
   material: null,
   colour: null,
+});
+
+const asInput = ({ colours, ...part }: Product['parts'][number]) => ({
+  ...part,
+  ...(colours && { colours: [...colours] }),
 });
 
 /** What has been said about one product. A new one has the id `NEW` followed by its SKU. */
@@ -191,7 +196,7 @@ class Plan {
     const argument =
       option.parameter && this.#parse(blankAsNull(OptionName), detailField(field, 'argument'), '');
     if (chosen.length === 0) return argument ? { argument } : undefined;
-    const parts = [...fixed.flatMap((position) => product.parts[position] ?? []), ...chosen];
+    const parts = [...fixed.flatMap((position) => product.parts[position] ?? []), ...chosen].map(asInput);
     return { parts, ...(argument && { argument }) };
   }
 

@@ -261,7 +261,7 @@ function Spellings({ option, keys }: Readonly<{ option: string; keys: readonly s
     ...(values[optionField(option, 'parameter')] ? (['argument'] as const) : []),
   ] as const;
   const fields = keys.flatMap((key) => {
-    const value = values[valueField(option, key, 'value')]?.trim();
+    const value = values[valueField(option, key, 'value')]?.trim() ?? '';
     return (value ? shown : []).map((field) => ({
       name: valueField(option, key, field),
       label: t(`optionScreens.spellings.${field}`, { value }),
