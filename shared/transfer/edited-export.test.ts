@@ -18,7 +18,15 @@ function shopWithProducts(): Tables {
   const state = shop();
   for (const sku of ['KIT', 'LID']) {
     const product = { id: sku, sku, name: sku, priceCents: 500, minimumStock: 0, aliases: [], colours: [] };
-    const entity = { ...product, options: [], parts: [], retired: false, createdAt: 1 };
+    const entity = {
+      ...product,
+      options: [],
+      parts: [],
+      boughtParts: [],
+      labourMinutes: 0,
+      retired: false,
+      createdAt: 1,
+    };
     state.commit([{ table: 'products', id: sku, entity }]);
   }
   return state;

@@ -70,6 +70,7 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
           {estimate && <CostGaps open={estimate.summary.openJobs} />}
         </>
       )}
+      {isWorking && <p className="hint">{t('estimate.working')}</p>}
       <div className="quote-preview">
         <QuoteSheet quote={offer} />
       </div>
@@ -78,8 +79,8 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
         <CloseButton />
         <BusyButton
           kind="primary"
-          busy={busy || isWorking}
-          disabled={!isWorking && lacksPrices(offer)}
+          busy={busy}
+          disabled={isWorking || lacksPrices(offer)}
           icon={<Printer size={15} />}
           onClick={() => void print()}
         >

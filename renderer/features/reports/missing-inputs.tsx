@@ -9,7 +9,7 @@ export function MissingInputs({ missing }: Pick<ProfitReport, 'missing'>) {
   return (
     <p className="cost-gap">
       <span className="hint">{missing.map((gap) => t(`sales.profit.missing.${gap}`)).join(' ')}</span>
-      {missing.some((gap) => gap !== 'price') && (
+      {missing.some((gap) => gap === 'labourRate' || gap === 'storeFees') && (
         <DialogButton needs="settings.edit" dialog={{ form: 'cost.settings' }} className="button small">
           {t('reports.gaps.fill')}
         </DialogButton>

@@ -86,11 +86,11 @@ function ProfitTable({ report: { by, currency, rows, total } }: Readonly<{ repor
   };
   const cells = (row: ProfitFigures) => (
     <>
-      <td>{number(row.orders)}</td>
-      <td>{number(row.units)}</td>
       {PROFIT_FIGURES.map((name) => (
         <td key={name}>{figure(row, name)}</td>
       ))}
+      <td>{number(row.orders)}</td>
+      <td>{number(row.units)}</td>
     </>
   );
   return (
@@ -99,7 +99,7 @@ function ProfitTable({ report: { by, currency, rows, total } }: Readonly<{ repor
         <thead>
           <tr>
             <th scope="col">{t(`sales.profit.by.${by}`)}</th>
-            {(['orders', 'units', ...PROFIT_FIGURES] as const).map((name) => (
+            {([...PROFIT_FIGURES, 'orders', 'units'] as const).map((name) => (
               <th key={name} scope="col">
                 {t(`sales.profit.${name}`)}
               </th>

@@ -52,7 +52,7 @@ export const sales: Translation<typeof english> = {
     scope: 'Aus den Bestellungen, die in diesem Zeitraum ausgeliefert wurden.',
     missing: {
       price: 'Einige Positionen haben keinen Preis.',
-      parts: 'Die Kosten einiger Teile sind unbekannt.',
+      parts: 'Die Kosten einiger Teile sind unbekannt; den Grund nennt die jeweilige Bestellung.',
       labourRate: 'Der Stundensatz für Arbeit fehlt.',
       storeFees: 'Die Gebühren des Onlineshops fehlen.',
     },

@@ -50,7 +50,7 @@ export const sales = {
     scope: 'Of the orders that were delivered in this period.',
     missing: {
       price: 'Some items have no price.',
-      parts: 'The cost of some parts is not known.',
+      parts: 'The cost of some parts is not known; their orders say why.',
       labourRate: 'The labour rate is missing.',
       storeFees: 'The store’s fees are missing.',
     },

@@ -156,7 +156,7 @@ export const ORDER_FORMS = {
         await page.locator('.picker-popover').waitFor({ state: 'detached' });
       }
       await press('Save as quote');
-      await see('.quote-preview ~ footer [aria-busy=false]');
+      await see('.quote-preview ~ footer .primary:enabled');
     },
   },
   'order.reject': {
