@@ -17,16 +17,14 @@ const run = (state: Tables, ...inputs: CommandInput[]) =>
 function shopWithProducts(): Tables {
   const state = shop();
   for (const sku of ['KIT', 'LID']) {
-    const product = { id: sku, sku, name: sku, priceCents: 500, minimumStock: 0, aliases: [], colours: [] };
-    const entity = {
-      ...product,
-      options: [],
+    const entity = newRecord(productFields, {
+      id: sku,
+      sku,
+      name: sku,
+      priceCents: 500,
       parts: [],
-      boughtParts: [],
-      labourMinutes: 0,
-      retired: false,
       createdAt: 1,
-    };
+    });
     state.commit([{ table: 'products', id: sku, entity }]);
   }
   return state;

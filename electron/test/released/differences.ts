@@ -239,6 +239,18 @@ const AFTER_12: Differences = {
   // An open order is expected to cost its parts at their average.
   '/orders': [
     dropped('partsFromStock'),
+    // The fees of a store's order are not known, so its amounts are incomplete, and null where they were 0.
+    ...['cost', 'expectedCost', 'margin'].map((field) =>
+      derived(field, (order) => {
+        const amount = order[field] as Fields;
+        const lacksFees =
+          /^(?:shopify|etsy|woocommerce):/.test(String(order['externalId'])) &&
+          order['state'] !== 'cancelled';
+        return lacksFees
+          ? { cents: amount['cents'] === 0 ? null : amount['cents'], complete: false }
+          : amount;
+      }),
+    ),
     ...['expectedCost', 'margin'].map((field) =>
       derived(field, (order) => (order['state'] === 'open' ? ANY : order[field])),
     ),

@@ -99,11 +99,7 @@ const otherCostsOf = (shop: Prices, order: Order, line: OrderLine) => [
   orUnknown(labourOf(settingsOf(shop), order, line, shop.products.get(line.product ?? ''))),
 ];
 
-/** Everything but the printed parts. */
-const allOtherCosts = (shop: Prices, order: Order) => [
-  ...order.lines.flatMap((line) => otherCostsOf(shop, order, line)),
-  orUnknown(feeOf(settingsOf(shop), order)),
-];
+const feeAmount = (shop: Prices, order: Order) => orUnknown(feeOf(settingsOf(shop), order));
 
 /** What a line with these items has cost, in fractional cents. With the store's fees, the lines add up to `costOfOrder`. */
 export const costsOfLine = (
@@ -119,7 +115,11 @@ export const costOfPrintedParts = (shop: Pick<Shop, 'parts'>, { items }: Order):
 
 /** What an order's good parts, bought parts, labour and fees cost. Its page, exports and profit show this figure. */
 export const costOfOrder = (shop: Prices, order: Order): Amount =>
-  addAmounts([...order.items.map((item) => costSoFar(shop, item)), ...allOtherCosts(shop, order)]);
+  addAmounts([
+    ...order.items.map((item) => costSoFar(shop, item)),
+    ...order.lines.flatMap((line) => otherCostsOf(shop, order, line)),
+    feeAmount(shop, order),
+  ]);
 
 const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
@@ -161,15 +161,17 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     return { line, items, totalCents, suggestedCents, ...countsOf(shop, order, items) };
   });
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
-  const expectedCost = addAmounts([
+  const beforeFees = [
     ...[...costs.values()].flat(),
-    ...allOtherCosts(shop, order),
+    ...order.lines.flatMap((line) => otherCostsOf(shop, order, line)),
     ...waiting.map(() => UNKNOWN),
-  ]);
+  ];
+  const expectedCost = addAmounts([...beforeFees, feeAmount(shop, order)]);
+  const isPriced = beforeFees.every(({ complete }) => complete);
   const suggestedPrice = addAmounts(
     lines.map(({ line, suggestedCents }) => ({
       cents: suggestedCents && suggestedCents * line.quantity,
-      complete: suggestedCents !== null && expectedCost.complete,
+      complete: suggestedCents !== null && isPriced,
     })),
   );
   const price = priceOf(order);
