@@ -15,7 +15,7 @@ import { Draft } from './state/draft.ts';
 import { archiveFinished } from './state/archive-append.ts';
 import { logActivity } from './activity/log.ts';
 import { ShopOverlay } from './state/overlay.ts';
-import type { Change, ArchiveAppend, State } from './model.ts';
+import type { Change, ArchiveAppend, State, TableName } from './model.ts';
 import { type CommandDefinition, forbidden, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
@@ -48,6 +48,91 @@ export type Applied = Readonly<{
   changes: readonly Change[];
   appends: readonly ArchiveAppend[];
 }>;
+
+type Context = Readonly<{ command: SingleCommand | InternalCommand; meta: Meta; isUndo: boolean }>;
+
+/** `hooks.test.ts` checks both lists. */
+type Hook = Readonly<{
+  /** It runs only if the command, or an earlier hook, has changed one of these. */
+  watches: readonly TableName[] | 'any';
+  writes: readonly TableName[];
+  run: (draft: Draft, context: Context) => void;
+}>;
+
+/** How features react to an accepted command, so that its handler need not know them. They run once each, in this order. */
+export const HOOKS: Readonly<Record<string, Hook>> = {
+  reviewSlots: {
+    watches: ['prints', 'printers'],
+    writes: ['prints', 'spools', 'printers'],
+    run: reviewSlots,
+  },
+  postPrints: {
+    watches: ['prints'],
+    writes: ['prints', 'spools', 'journals', 'ledgers', 'counters'],
+    run: postPrints,
+  },
+  reviewOutput: { watches: ['prints'], writes: ['prints', 'jobs', 'spools', 'printers'], run: reviewOutput },
+  followPrinterControl: { watches: ['settings'], writes: ['printers'], run: followPrinterControl },
+  carryOutResolutions: {
+    watches: ['prints'],
+    writes: ['prints', 'jobs', 'printers', 'spools'],
+    run: carryOutResolutions,
+  },
+  reviewFailures: {
+    watches: ['prints'],
+    writes: ['printers', 'jobs'],
+    run: (draft, { isUndo }) => reviewFailures(draft, isUndo),
+  },
+  reviewEjections: { watches: ['files', 'prints'], writes: ['printers'], run: reviewEjections },
+  reviewTrials: { watches: ['prints'], writes: ['printers'], run: reviewTrials },
+  rememberFirstPrices: {
+    watches: ['filaments', 'spools', 'printers', 'settings'],
+    writes: ['firstPrices'],
+    run: (draft, { isUndo }) => rememberFirstPrices(draft, isUndo),
+  },
+  // What the hooks above write is part of the command's activity. What those below write is not logged.
+  logActivity: {
+    watches: 'any',
+    writes: [],
+    run: (draft, { command, meta }) =>
+      logActivity(draft, command, meta, (table, record) => viewRecord(libraryOf(draft), table, record)),
+  },
+  withdrawSpareUploads: {
+    watches: ['prints'],
+    writes: ['prints', 'jobs', 'printers', 'spools'],
+    run: withdrawSpareUploads,
+  },
+  releaseLoadedSpools: {
+    watches: ['jobs', 'spools', 'printers'],
+    writes: ['jobs', 'spools'],
+    run: releaseLoadedSpools,
+  },
+  adoptUpload: {
+    watches: 'any',
+    writes: ['parts', 'files', 'counters'],
+    run: (draft, { command }) => {
+      if (command.type === 'file.add') adoptUpload(draft, command);
+    },
+  },
+  adoptPlates: { watches: ['files'], writes: ['parts', 'counters'], run: adoptPlates },
+  followParts: {
+    watches: ['parts', 'files'],
+    writes: ['products', 'orders', 'jobs'],
+    run: (draft) => followParts(draft, changedParts(draft)),
+  },
+  followPlates: {
+    watches: ['parts', 'files', 'jobs'],
+    writes: ['parts', 'jobs', 'prints', 'spools', 'printers'],
+    run: (draft, { meta, isUndo }) => followPlates(draft, changedParts(draft), meta, isUndo),
+  },
+  resumeSlicing: { watches: ['orders', 'products'], writes: ['slicings'], run: resumeSlicing },
+  settle: {
+    watches: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers'],
+    writes: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers', 'spools', 'counters'],
+    run: (draft, { meta, isUndo }) => settle(draft, changedParts(draft), meta, isUndo),
+  },
+  trimJournals: { watches: ['journals', 'ledgers'], writes: ['journals', 'ledgers'], run: trimJournals },
+};
 
 /** Applies a validated command. Does not mutate `state`. */
 export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
@@ -118,28 +203,9 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   draft.beginCommand(submitterOf(draft.access, meta.actor.principal));
   const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
-  const isUndo = command.type === 'activity.undo';
-  // The features react to what the command has changed, so that its handler need not know them.
-  reviewSlots(draft);
-  postPrints(draft);
-  reviewOutput(draft);
-  followPrinterControl(draft);
-  carryOutResolutions(draft);
-  reviewFailures(draft, isUndo);
-  reviewEjections(draft);
-  reviewTrials(draft);
-  rememberFirstPrices(draft, isUndo);
-  logActivity(draft, command, meta, (table, record) => viewRecord(libraryOf(draft), table, record));
-  withdrawSpareUploads(draft);
-  releaseLoadedSpools(draft);
-  if (command.type === 'file.add') adoptUpload(draft, command);
-  adoptPlates(draft);
-  const parts = changedParts(draft);
-  followParts(draft, parts);
-  followPlates(draft, parts, meta, isUndo);
-  resumeSlicing(draft);
-  settle(draft, parts, meta, isUndo);
-  trimJournals(draft);
+  const context = { command, meta, isUndo: command.type === 'activity.undo' };
+  for (const { watches, run } of Object.values(HOOKS))
+    if (watches === 'any' || draft.hasTouched(watches)) run(draft, context);
   return answer;
 }
 

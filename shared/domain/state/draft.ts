@@ -57,6 +57,7 @@ export class Draft {
   readonly #counts = createArchives(() => 0);
   /** The previous value for each write by the current command. Reset between the commands of a batch. */
   #touched: Touched[] = [];
+  readonly #touchedTables = new Set<TableName>();
 
   /** Indexes the filaments written to this draft. */
   #products: ProductIndex | null = null;
@@ -88,6 +89,7 @@ export class Draft {
     this.submitter = submitter;
     this.event = null;
     if (this.#touched.length > 0) this.#touched = [];
+    this.#touchedTables.clear();
   }
 
   /** The records changed by the current command, in order of first write. */
@@ -99,6 +101,11 @@ export class Draft {
       if (!first.has(key)) first.set(key, one);
     }
     return [...first.values()];
+  }
+
+  /** Whether the current command has changed a record of one of these tables. */
+  hasTouched(tables: readonly TableName[]): boolean {
+    return tables.some((table) => this.#touchedTables.has(table));
   }
 
   /** An order is found even if it is archived, since much can still change it. Writing it makes it live again. */
@@ -281,6 +288,7 @@ export class Draft {
 
   #touch<T extends TableName>(table: T, id: Id, before: Entities[T] | undefined): void {
     this.#touched.push({ table, id, before } as Touched);
+    this.#touchedTables.add(table);
   }
 
   /** Moves a record from its table to the matching archive. */
