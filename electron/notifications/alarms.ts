@@ -7,6 +7,7 @@ import { about, type AttentionItem } from '#shared/attention/item.ts';
 import type { AttentionInput } from '#shared/attention/items.ts';
 import { awaitsRecord, OUTAGE_GRACE_MS, type Stop, unrecordedFailures } from '#shared/attention/trouble.ts';
 import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import {
   type Channel,
@@ -102,7 +103,7 @@ export function stopAlarm({ id, item, items }: Stop, standing: readonly Alarm[])
 /** The event of a print's end, if its message has said that the printer needs a person. */
 function endingEvent(item: AttentionItem): EventType | undefined {
   if (item.kind === 'failed') return `print.${item.outcome}`;
-  if (item.kind !== 'plate') return undefined;
+  if (item.kind !== NEEDS_CLEARING) return undefined;
   if (item.stopped !== null) return `print.${item.stopped}`;
   return item.obstacle === null ? undefined : 'print.finished';
 }

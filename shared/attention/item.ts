@@ -7,7 +7,7 @@ import type { SingleInput } from '../domain/commands.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { Obstacle } from '../domain/ejection/schema.ts';
 import { AttemptReason } from '../domain/printers/connection-schema.ts';
-import { PrinterFault } from '../domain/machines/schema.ts';
+import { NEEDS_CLEARING, PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
@@ -169,7 +169,7 @@ export const ITEM_SCHEMAS = [
   }),
   // An empty stack also comes before plates, or the next print would start without ejection.
   item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
-  item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
+  item(NEEDS_CLEARING, ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
     customers: z.array(z.string()).meta({ description: 'Whose parts are on it. Orders share plates.' }),
     destinations: z

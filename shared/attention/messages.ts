@@ -10,6 +10,7 @@ import { formatStoreProblem } from '../contract/stores.ts';
 import { titleOf } from '../domain/orders/title.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { ownModelName } from '../domain/machines/models.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { joinFacts } from '../i18n/bidi.ts';
@@ -182,7 +183,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     case 'spoolChange':
       return formatSpoolChange(translator, item);
-    case 'plate':
+    case NEEDS_CLEARING:
       return [
         item.obstacle === 'complaint'
           ? t('ejection.failed')

@@ -14,6 +14,7 @@ import { asIfOn, shutdownOf } from '../domain/machines/power.ts';
 import { destinationsOf } from '../domain/orders/destinations.ts';
 import { customersOf } from '../domain/orders/plate-customers.ts';
 import { SETUP_PROBLEMS } from '../domain/printers/connection-schema.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { estimateOf } from '../domain/prints/duration.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
@@ -92,7 +93,7 @@ export function printerItems(
     // The status also changes in a read-only shop, where a new print is not recorded.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
     if (printer.retired) continue;
-    const onPlate = state === 'plate' && !isPrinting ? lastPrints.get(id) : undefined;
+    const onPlate = state === NEEDS_CLEARING && !isPrinting ? lastPrints.get(id) : undefined;
     const facts = {
       shop,
       printer,
@@ -284,13 +285,13 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
   if (block?.code === 'failures' && isIdle)
     return { ...about('failures', 'trouble', subject), action: 'clearPlate', count: block.count };
   const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;
-  if (state !== 'plate' && unconfirmed === null) return null;
+  if (state !== NEEDS_CLEARING && unconfirmed === null) return null;
   const next = agenda?.next.get(printer.id)?.job;
   const waiting = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
   const isNeeded = (tool: number) =>
     printer.slots === 1 || waiting?.materials.some((one) => one.tool === tool);
   return {
-    ...about('plate', 'task', subject),
+    ...about(NEEDS_CLEARING, 'task', subject),
     action: 'clearPlate',
     print: onPlate ? summarise(shop, onPlate) : null,
     customers: onPlate ? customersOf(shop, onPlate) : [],

@@ -9,6 +9,7 @@ import { Principal } from '../domain/access/permissions.ts';
 import { Plate } from '../domain/files/schema.ts';
 import { Scope } from '../domain/access/schema.ts';
 import { storedShape } from '../domain/fields.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { jobViewFields } from '../domain/jobs/schema.ts';
 import { Source, USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
@@ -18,7 +19,7 @@ const text = z.string();
 const integer = z.int();
 const time = z.number().meta({ description: 'Epoch milliseconds.' });
 
-export const PRINTER_STATES = ['idle', 'printing', 'plate', 'maintenance', 'retired'] as const;
+export const PRINTER_STATES = ['idle', 'printing', NEEDS_CLEARING, 'maintenance', 'retired'] as const;
 const displayState = <const T extends readonly string[]>(states: T) =>
   z.enum(states).meta({ description: 'The state that the screens show and the `state` filter matches.' });
 

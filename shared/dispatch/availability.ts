@@ -6,6 +6,7 @@ import type { Printer, Shop } from '../domain/model.ts';
 import { asIfOn, isOnStandby, shutdownOf } from '../domain/machines/power.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
 import { estimateOf } from '../domain/prints/duration.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { needsConsent } from '../domain/preflight/blockers.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import { HOUR_MS } from '../lib/time.ts';
@@ -58,7 +59,7 @@ export const isInService = (around: WaitInput, printer: Printer): boolean =>
 export function suspension(around: Surroundings, printer: Printer): Wait | undefined {
   if (!isAutomatic(printer)) return undefined;
   // The plate's next confirmation is a routine step, and deals with heaters and prompts too.
-  const willBeConfirmed = printer.state === 'plate' || hasPrint(printer);
+  const willBeConfirmed = printer.state === NEEDS_CLEARING || hasPrint(printer);
   return lastingWaits(around, printer).find(
     (wait) => ruleOf(wait).suspends && !(willBeConfirmed && needsConsent(wait)),
   );

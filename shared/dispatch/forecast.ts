@@ -19,6 +19,7 @@ import {
 } from './availability.ts';
 import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { copiesOn, type Model, type PlanInput, type PrinterState } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { awaitingSpool, isObserved, planStarts, shopWait } from './planner.ts';
@@ -152,7 +153,7 @@ function* planTasks(input: PlanInput, model: Model, next: Map<Id, NextJob>): Gen
       .filter(({ printer }) => isInService(model, printer))
       .sort(
         (a, b) =>
-          Number(a.printer.state === 'plate') - Number(b.printer.state === 'plate') ||
+          Number(a.printer.state === NEEDS_CLEARING) - Number(b.printer.state === NEEDS_CLEARING) ||
           Number(hasUnlinkedSlot(b)) - Number(hasUnlinkedSlot(a)),
       ),
     (match) => {

@@ -7,6 +7,7 @@ import type { Job } from '../domain/model.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import type { Blocker } from '../domain/preflight/schema.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { preflight } from '../domain/preflight/preflight.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import type { Id } from '../domain/text.ts';
@@ -133,7 +134,7 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
       ...facts.about(printer).statusBlockers,
       ...sensorBlockers(model, job, printer),
     ];
-    const lasting = blockers.filter(({ code }) => code !== 'busy' && code !== 'plate');
+    const lasting = blockers.filter(({ code }) => code !== 'busy' && code !== NEEDS_CLEARING);
     return blocked(printer.id, lasting.slice(0, 1), { code: 'notReady' });
   }
   const free = suited.find((state) => idle.has(state) && canPrint(state));

@@ -20,6 +20,7 @@ import { Job, Print, Printer } from '#shared/contract/v2.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { printName, runName } from '#shared/domain/prints/names.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { CliContext } from '../context.ts';
@@ -64,7 +65,7 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
         const { id, name } = await writer().findPrinter(printer);
         const body = { kind, url, ...options, ...(askSecret && { secret: await readSecret() }) };
         const { entity } = await saveConnection(context, id, body);
-        const next = entity.state === 'plate' ? ' Check its plate, then run "printers clear".' : '';
+        const next = entity.state === NEEDS_CLEARING ? ' Check its plate, then run "printers clear".' : '';
         printSuccess(`Saved the connection to ${name}.${next}`, { id });
         for (const note of notesOn(kind)) warn(note);
       },

@@ -6,6 +6,7 @@ import { Print, Printer } from '#shared/contract/v2.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { UsageError } from '../../platform/flags.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand, PRINTER } from '../declare.ts';
 import { openUpload } from '../files.ts';
@@ -21,7 +22,7 @@ import {
 } from '../options.ts';
 import { addConnectionCommands } from './connections.ts';
 
-const STATES = ['idle', 'ready', 'printing', 'plate', 'maintenance', 'retired'];
+const STATES = ['idle', 'ready', 'printing', NEEDS_CLEARING, 'maintenance', 'retired'];
 
 export function addPrinterCommands(program: Command, context: CliContext): void {
   const { reader, writer, print, printSuccess } = context;

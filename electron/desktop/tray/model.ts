@@ -9,6 +9,7 @@ import {
   quittingStopsWrites,
 } from '#shared/contract/health-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
@@ -113,7 +114,7 @@ export function trayView(
 
 /** Plates are counted, and the worst of the other items are named. */
 function formatItems(translator: Translator, items: readonly AttentionItem[]): string[] {
-  const others = items.filter(({ kind }) => kind !== 'plate');
+  const others = items.filter(({ kind }) => kind !== NEEDS_CLEARING);
   const plates = items.length - others.length;
   const more = others.length - MAX_ITEMS;
   return [

@@ -8,6 +8,7 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import { jobBlock } from '#shared/domain/preflight/automatic.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { ShopFacts, type Statuses, variantFor } from '#shared/domain/preflight/facts.ts';
 import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
@@ -62,6 +63,6 @@ export function startBlockers(shop: Shop, statuses: Statuses | undefined, comman
     chosen: choicesOf(variantFor(shop, job, printer), body),
   });
   return [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers].filter(
-    ({ code }) => !(body.cleared && code === 'plate'),
+    ({ code }) => !(body.cleared && code === NEEDS_CLEARING),
   );
 }

@@ -5,6 +5,7 @@ import { isUnconfirmed, plateState } from '#shared/domain/machines/confirmation.
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { newBlockers } from '#shared/domain/preflight/preflight.ts';
 import type { AttemptReason } from '#shared/domain/printers/connection-schema.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
@@ -18,7 +19,7 @@ export const toReason = ({ code, detail, blockers, fileRemains }: AttemptReason)
 });
 
 export const blockedBy = (blockers: readonly Blocker[]): AttemptReason =>
-  blockers.some(({ code }) => code === 'plate')
+  blockers.some(({ code }) => code === NEEDS_CLEARING)
     ? { code: 'plateOccupied', detail: '' }
     : { code: 'preflight', detail: '', blockers };
 

@@ -5,6 +5,7 @@ import type { Printer, Shop } from '#shared/domain/model.ts';
 import { asIfOn, isOnStandby, type PlugStatus } from '#shared/domain/machines/power.ts';
 import { statusBlockers } from '#shared/domain/preflight/availability.ts';
 import { needsConsent } from '#shared/domain/preflight/blockers.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { emptyToolsOf, type MachineStatus, reportedMachine } from '#shared/domain/machines/status.ts';
 import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
@@ -51,7 +52,7 @@ export function toPlanInput({ tables, statuses }: LiveShop, now: number): ShopIn
 
 /** The ended print that has yet to be taken off the plate, if it is known. */
 export const printOnPlate = ({ prints }: Shop, { id, state }: Printer) =>
-  state === 'plate' ? lastPrintOn(prints, id) : undefined;
+  state === NEEDS_CLEARING ? lastPrintOn(prints, id) : undefined;
 
 /** The command that confirms a plate and releases any hold, or null if there is nothing to confirm. */
 export function clearCommand(live: LivePrinter, shop: Shop) {

@@ -9,6 +9,7 @@ import { hasColour } from '#shared/domain/jobs/suitability.ts';
 import { contentOf } from '#shared/domain/machines/slot-states.ts';
 import { isHard, isUnavailability, needsLoading, toolsToLink } from '#shared/domain/preflight/blockers.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import {
   compatibilityAmong,
@@ -59,7 +60,9 @@ function suggester(only?: (printer: Printer) => boolean) {
 }
 
 const suggestionsFor = suggester();
-const onFreePrinters = suggester((printer) => recordBlockers(printer).every(({ code }) => code === 'plate'));
+const onFreePrinters = suggester((printer) =>
+  recordBlockers(printer).every(({ code }) => code === NEEDS_CLEARING),
+);
 const onClearPrinters = suggester((printer) => recordBlockers(printer).length === 0);
 
 const isPassing = (obstacle: Blocker) => isUnavailability(obstacle) || needsLoading(obstacle);
@@ -87,7 +90,7 @@ const formatObstacles = (translator: Translator, reasons: readonly Blocker[]) =>
 // Formats on demand: a thousand jobs can have two hundred thousand placements.
 function startAt(translator: Translator, shop: QueueShop, job: string, place: Placement): StartOption {
   const { printer, spools, changes, otherColours, obstacles, manual } = place;
-  const others = obstacles.filter(({ code }) => code !== 'plate');
+  const others = obstacles.filter(({ code }) => code !== NEEDS_CLEARING);
   const isFinal = (blocker: Blocker) => isUnavailability(blocker) && isHard(blocker);
   // A connected printer starts at once, with whatever is loaded.
   const mustLoad = changes > 0 && Boolean(shop.printers.get(printer)?.connection);
@@ -270,7 +273,7 @@ export function startLabel({ t }: Translator, { clearPlate, blocked }: StartOpti
 
 /** Formats all obstacles; empty if there are none. */
 export function obstacles(translator: Translator, { clearPlate, blocked }: StartOption): string {
-  const plate = clearPlate ? formatBlocker(translator, { code: 'plate' }) : '';
+  const plate = clearPlate ? formatBlocker(translator, { code: NEEDS_CLEARING }) : '';
   return [plate, blocked].filter((item) => item !== '').join(' · ');
 }
 

@@ -15,6 +15,7 @@ import { isPrintingElsewhere } from '#shared/domain/preflight/filament.ts';
 import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
 import type { Choice, MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { allBlockers, type Preflight, preflight } from '#shared/domain/preflight/preflight.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import type { Requirements } from '#shared/domain/preflight/requirements.ts';
 import type { MachineStatus } from '#shared/domain/machines/status.ts';
 import type { SlotState } from '#shared/domain/machines/slot-states.ts';
@@ -141,13 +142,13 @@ function supplyOf(
       : preflight(after.facts, job, after.printer, { chosen: spools }).blockers;
   const reasons = [
     ...jobBlockers(job, requirements, settingsOf(shop)),
-    ...all.filter(({ code }) => code !== 'plate'),
+    ...all.filter(({ code }) => code !== NEEDS_CLEARING),
   ];
   // Without filament for each tool, there is nothing to accept.
   const isFinal = (blocker: Blocker) =>
     isHard(blocker) || (isUnfed && !isUnavailability(blocker)) || (isContradicted && needsLoading(blocker));
   const warnings = reasons.filter((blocker) => !isFinal(blocker));
-  const clearPlate = all.some(({ code }) => code === 'plate');
+  const clearPlate = all.some(({ code }) => code === NEEDS_CLEARING);
   const start: SingleInput = {
     type: 'job.start',
     id: job.id,

@@ -4,6 +4,7 @@ import { formatItem, type ItemText } from '#shared/attention/messages.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { byName, weakMemo } from '../../lib/collections.ts';
 import {
   type LivePrinter,
@@ -76,7 +77,7 @@ export function formatCondition(
   const running = formatRunName(translator, live, shop) ?? '';
   if (item !== null) {
     const text = formatItem(translator, item);
-    const hidesPlate = (item.kind === 'spoolChange' || item.kind === 'stack') && state === 'plate';
+    const hidesPlate = (item.kind === 'spoolChange' || item.kind === 'stack') && state === NEEDS_CLEARING;
     const facts = [hidesPlate && translator.t('attention.titles.plate'), text.detail];
     return { title: text.title, detail: joinFacts(...facts), file: text.file || running };
   }

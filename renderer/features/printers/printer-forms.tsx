@@ -3,7 +3,7 @@ import { useWatch } from 'react-hook-form';
 import type { PrinterInfo } from '#shared/contract/printer-status.ts';
 import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { PLATES } from '#shared/domain/machines/plates.ts';
+import { BED_SURFACES } from '#shared/domain/machines/bed-surfaces.ts';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -174,7 +174,7 @@ function CapabilityFields({ startsOpen, names = [], children }: CapabilityProps)
       />
       <SuggestField
         name="plate"
-        suggestions={PLATES}
+        suggestions={BED_SURFACES}
         label={t('forms.fields.plate')}
         placeholder={t('forms.printer.plateExample')}
       />

@@ -4,6 +4,7 @@ import type { Wait } from '#shared/dispatch/waits.ts';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
 import { type Condition, conditionOf, formatCondition, type Ranked, rankPrinters } from './condition.ts';
@@ -39,7 +40,7 @@ const EVIDENT: ReadonlySet<Wait['code']> = new Set([
   'manual',
   'onTrial',
   'busy',
-  'plate',
+  NEEDS_CLEARING,
   'unconfirmed',
   'failures',
   'fault',

@@ -5,6 +5,7 @@ import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
 import { isHeld } from '#shared/domain/preflight/automatic.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { storeOf, usePlan } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
@@ -22,7 +23,7 @@ function answered<S extends Shop>(shop: S, { print: id, releases, holdsJob = fal
   const ends = printer.print === id;
   const printers = new Map(shop.printers).set(printer.id, {
     ...printer,
-    ...(ends && { print: null, state: 'plate' }),
+    ...(ends && { print: null, state: NEEDS_CLEARING }),
     ...(releases && { fault: null }),
   });
   const jobs = new Map(shop.jobs);

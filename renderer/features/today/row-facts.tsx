@@ -7,6 +7,7 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Elapsed } from '../../components/time.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
@@ -21,7 +22,7 @@ export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
   const at = useLivePrinter(printer, ({ printer: { connection, state }, print, status }, { prints }) => {
     if (print || connection?.external)
       return status?.state === 'printing' ? null : (print?.attempt?.overAt ?? status?.stateSince);
-    const isDown = state !== 'plate' && status !== undefined && status.state !== 'idle';
+    const isDown = state !== NEEDS_CLEARING && status !== undefined && status.state !== 'idle';
     return isDown ? status.stateSince : lastPrintOn(prints, printer)?.endedAt;
   });
   return (

@@ -19,6 +19,7 @@ import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
 import { EndOverrun, ReachAnswers } from '../ejection/ejection-actions.tsx';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { PlateQuantity } from '../files/plate-quantity.tsx';
 import { SuggestionButtons } from '../files/suggestions.tsx';
 import { setFilter } from '../filters-store.ts';
@@ -77,7 +78,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'question':
     case 'notReady':
     case 'failures':
-    case 'plate':
+    case NEEDS_CLEARING:
     case 'start':
     case 'controlOff':
     case 'stock':

@@ -7,6 +7,7 @@ import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { BuyersText } from '../orders/line-values.tsx';
@@ -90,7 +91,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
           ) : (
             <p className="muted">
               {detail}
-              {item.kind === 'plate' && !done && (
+              {item.kind === NEEDS_CLEARING && !done && (
                 <EjectionLink printer={subject.id} obstacle={item.obstacle} />
               )}
             </p>

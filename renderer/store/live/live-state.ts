@@ -5,6 +5,7 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { ejectingSince } from '#shared/domain/ejection/duration.ts';
 import type { Print, Printer, Shop } from '#shared/domain/model.ts';
 import { statusBlockers } from '#shared/domain/preflight/availability.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { needsConsent } from '#shared/domain/preflight/blockers.ts';
 import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { type DisplayedState, getPrinterState } from '#shared/domain/printers/state.ts';
@@ -113,7 +114,7 @@ export function controlTargetOf({ printer, print, status }: LivePrinter): Contro
  */
 export function canClearPlate({ printer, status }: LivePrinter): boolean {
   const state = getPrinterState(printer);
-  if (state === 'plate') return !isRunning(status);
+  if (state === NEEDS_CLEARING) return !isRunning(status);
   const isIdle = status?.state === 'idle' || shutdownOf(printer) !== null;
   if (state !== 'free' || !isAutomatic(printer)) return false;
   if (statusBlockers(printer, status).some(needsConsent)) return true;

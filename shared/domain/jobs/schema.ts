@@ -156,6 +156,7 @@ export const jobFields = {
     description:
       'For each material that now requires the colour of the first copy, what it asked for before.',
   }),
+  /** The bed surface. Read it with `bedSurfaceOf`. */
   plate: input(requiredLine(40).nullable().default(null), { lockedWhen: 'printing', csv: ['Plate'] }),
   tags: input(Tags.default([]), { lockedWhen: 'printing', csv: ['Tags'] }),
 

@@ -1,6 +1,7 @@
 /** Whether a printer starts jobs by itself, and whether its plate is free. */
 import type { Printer } from '../model.ts';
 import type { Id } from '../text.ts';
+import { NEEDS_CLEARING } from './schema.ts';
 import type { Confirmation } from '../dispatch/schema.ts';
 
 export const MAX_UNOBSERVED_MS = 60_000;
@@ -38,7 +39,7 @@ export type PlateState = 'free' | 'occupied' | 'inUse' | Unconfirmed;
  */
 export function plateState(printer: Printer, now?: number, print: Id | null = null): PlateState {
   const { confirmation, external } = printer.connection ?? {};
-  if (printer.state === 'plate') return 'occupied';
+  if (printer.state === NEEDS_CLEARING) return 'occupied';
   if (printer.print !== print || external) return 'inUse';
   if (printer.state !== 'ready' || confirmation?.usedBy !== print) return 'missing';
   return confirmation.voided ?? (now !== undefined && hasLapsed(confirmation, now) ? 'unobserved' : 'free');

@@ -3,6 +3,7 @@ import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
 import type { Printer } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
+import { NEEDS_CLEARING } from './schema.ts';
 import type { Id } from '../text.ts';
 import type { Connection, Consent } from '../printers/connection-schema.ts';
 import { NO_CONSENT } from './consent.ts';
@@ -45,7 +46,7 @@ export function renewConsent(draft: Draft, id: Id, after: Consent['due'][number]
 
 /** Call when the plate is cleared. Until then, a print that the printer calls done may still be rejected. */
 export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Printer): void {
-  if (state !== 'plate' || !connection?.lastPrint) return;
+  if (state !== NEEDS_CLEARING || !connection?.lastPrint) return;
   const last = draft.getLiveOrArchived('prints', connection.lastPrint);
   if (last?.outcome === 'done') editConnection(draft, id, { failures: 0 });
 }
@@ -56,5 +57,5 @@ export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Pri
  */
 export function occupyPlate(draft: Draft, id: Id, lastPrint: Id | null): void {
   editConnection(draft, id, { lastPrint, confirmation: null });
-  if (draft.get('printers', id)?.state === 'ready') edit(draft, 'printers', id, { state: 'plate' });
+  if (draft.get('printers', id)?.state === 'ready') edit(draft, 'printers', id, { state: NEEDS_CLEARING });
 }

@@ -1,6 +1,9 @@
 /** What a printer reports about its equipment. Null means "not reported". */
 import { z } from 'zod';
 
+/** A printer whose bed must be cleared before its next print has this state, blocker and kind of task. */
+export const NEEDS_CLEARING = 'plate' as const;
+
 /** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
 export const reportedText = (maximum = 300) =>
   z

@@ -3,6 +3,7 @@ import type { Job, Printer } from '../model.ts';
 import { recordBlockers } from './availability.ts';
 import type { Unavailability } from './blockers.ts';
 import type { Settings } from '../settings/schema.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import { plateOf } from '../jobs/schema.ts';
 import type { Id } from '../text.ts';
 import { isUnconfirmed, needsTrialPrint, plateState, type Unconfirmed } from '../machines/confirmation.ts';
@@ -51,7 +52,7 @@ export function printerBlock(
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
   const [blocker] = recordBlockers(printer, print);
-  if (blocker !== undefined && blocker.code !== 'plate') return blocker;
+  if (blocker !== undefined && blocker.code !== NEEDS_CLEARING) return blocker;
   if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
   if (blocker !== undefined) return blocker;
   const plate = plateState(printer, now, print);

@@ -2,7 +2,7 @@
 import type { Printer } from '../model.ts';
 import { plateState } from '../machines/confirmation.ts';
 import { shutdownOf } from '../machines/power.ts';
-import type { Machine, TrayFacts } from '../machines/schema.ts';
+import { type Machine, NEEDS_CLEARING, type TrayFacts } from '../machines/schema.ts';
 import { unexpectedHeater } from '../machines/consent.ts';
 import { type MachineStatus, reportedMachine, standingFault } from '../machines/status.ts';
 import { SETUP_PROBLEMS } from '../printers/connection-schema.ts';
@@ -22,7 +22,7 @@ export function recordBlockers(printer: Printer, print: Id | null = null): Unava
   if (printer.print !== print || connection?.external) blockers.push({ code: 'busy' });
   if (printer.fault) blockers.push({ code: 'fault', fault: printer.fault });
   if (connection?.identityInDoubt) blockers.push({ code: 'identityInDoubt' });
-  if (plateState(printer) === 'occupied') blockers.push({ code: 'plate' });
+  if (plateState(printer) === 'occupied') blockers.push({ code: NEEDS_CLEARING });
   if (state === 'maintenance') blockers.push({ code: state });
   if (shutdownOf(printer)) blockers.push({ code: 'switchedOff' });
   return blockers;

@@ -1,6 +1,7 @@
 /** How serious each blocker is, and what would remove it. */
 import { compareMaterials } from '../filaments/materials.ts';
 import { isGenericModel } from '../machines/models.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import type { Blocker, BlockerCode, BlockerOf } from './schema.ts';
 
 /**
@@ -68,7 +69,7 @@ export const isHard = (blocker: Blocker): boolean => severityOf(blocker) === 'ha
 
 const UNAVAILABLE = [
   'busy',
-  'plate',
+  NEEDS_CLEARING,
   'maintenance',
   'retired',
   'fault',

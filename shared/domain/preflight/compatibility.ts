@@ -7,7 +7,7 @@ import type { Job, Printer } from '../model.ts';
 import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
 import type { Machine } from '../machines/schema.ts';
 import { isGenericModel, isSameModel, matchModel } from '../machines/models.ts';
-import { isSamePlate } from '../machines/plates.ts';
+import { bedSurfaceOf, isSameSurface } from '../machines/bed-surfaces.ts';
 import { slotCount } from '../machines/slot-states.ts';
 import { sameText } from '../text.ts';
 import { isHard } from './blockers.ts';
@@ -44,11 +44,12 @@ export function compatibilityBlockers(
   ];
   if (requirements.isSent && machine.unknownPart)
     blockers.push({ code: 'unknownPart', part: machine.unknownPart });
-  const wants = job.plate ?? requirements.plate?.plateType;
-  if (wants !== undefined && printer.plate !== '' && !isSamePlate(wants, printer.plate))
-    blockers.push({ code: 'plateType', wants, has: printer.plate });
+  const wants = bedSurfaceOf(job) ?? requirements.plate?.plateType;
+  const has = bedSurfaceOf(printer);
+  if (wants !== undefined && has !== null && !isSameSurface(wants, has))
+    blockers.push({ code: 'plateType', wants, has });
   for (const tag of job.tags)
-    if (!printer.tags.some((has) => sameText(has, tag))) blockers.push({ code: 'tag', wants: tag });
+    if (!printer.tags.some((own) => sameText(own, tag))) blockers.push({ code: 'tag', wants: tag });
   return blockers;
 }
 

@@ -1,6 +1,6 @@
 /** Why a plate cannot print on a printer. `wants` is what the job or its file needs, and `has` is what is there. */
 import { z } from 'zod';
-import { PrinterFault, UnknownPart } from '../machines/schema.ts';
+import { NEEDS_CLEARING, PrinterFault, UnknownPart } from '../machines/schema.ts';
 
 const of = <const C extends string, S extends z.ZodRawShape>(code: C, shape: S) =>
   z.object({ code: z.literal(code), ...shape });
@@ -24,7 +24,7 @@ const Difference = {
 
 export const Blocker = z.discriminatedUnion('code', [
   // The printer cannot take any print now.
-  z.object({ code: z.enum(['busy', 'plate', 'maintenance', 'retired']) }),
+  z.object({ code: z.enum(['busy', NEEDS_CLEARING, 'maintenance', 'retired']) }),
   /** The printer cannot be told from another, and they may have swapped addresses. */
   of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),

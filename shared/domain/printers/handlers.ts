@@ -17,6 +17,7 @@ import {
 } from '../handler.ts';
 import { unload } from '../slots/slots.ts';
 import { isAutomatic, needsTrialPrint, newConfirmation } from '../machines/confirmation.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import type { CommandResult } from '../results.ts';
 import { lastPrintOn } from '../prints/lookup.ts';
 import type { Draft } from '../state/draft.ts';
@@ -89,7 +90,8 @@ export const clearPrinter = command(
     const { connection, state } = printer;
     const permitsStart = isAutomatic(printer) && printer.print === null;
     const isRepeated = permitsStart && state === 'ready';
-    if (state !== 'plate' && !isRepeated) return refuse({ code: 'plateClear', params: { printer: id } });
+    if (state !== NEEDS_CLEARING && !isRepeated)
+      return refuse({ code: 'plateClear', params: { printer: id } });
     if (connection?.external) return refuse({ code: 'printing', params: { kind: 'printer', id } });
     const refusal = checkLastPrint(draft, printer, after);
     if (refusal !== null) return refusal;
@@ -127,7 +129,7 @@ export const maintainPrinter = command(
     if (printer === undefined) return notFound('printers', id);
     if (printer.retired) return retired('printers', id);
     if (on) return edit(draft, 'printers', id, { state: 'maintenance' });
-    const state = printer.connection === null ? 'ready' : 'plate';
+    const state = printer.connection === null ? 'ready' : NEEDS_CLEARING;
     return printer.state === 'maintenance' ? edit(draft, 'printers', id, { state }) : accept(id);
   },
 );

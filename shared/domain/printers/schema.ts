@@ -6,10 +6,9 @@ import { MaterialName } from '../filaments/schema.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
 import { line, Note, requiredLine, Tags } from '../text.ts';
 import { Connection } from './connection-schema.ts';
-import { PrinterFault } from '../machines/schema.ts';
+import { NEEDS_CLEARING, PrinterFault } from '../machines/schema.ts';
 
-/** `plate` means that the build plate must be cleared before the next print. */
-const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
+const PRINTER_STATES = ['ready', NEEDS_CLEARING, 'maintenance'] as const;
 
 export const USAGE_FROM = ['auto', 'prints', 'reports'] as const;
 
@@ -40,6 +39,7 @@ export const printerFields = {
   }),
   /** Number of spools the printer can hold. */
   slots: input(Slots.default(1), { csv: ['Slots'] }),
+  /** The bed surface. Read it with `bedSurfaceOf`. */
   plate: input(line(40).default(''), { csv: ['Plate'] }),
   /** Allowed materials; an empty list allows all. */
   materials: input(Materials.default([]), { csv: ['Materials'] }),

@@ -1,8 +1,9 @@
 /** A printer's state as the screens, the API's filter and the CLI show it. */
 import type { Printer } from './schema.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 
-/** `free` is shown as Idle. `plate`: the plate must be cleared before the next print. */
-export type DisplayedState = 'printing' | 'free' | 'plate' | 'maintenance' | 'retired';
+/** `free` is shown as Idle. */
+export type DisplayedState = 'printing' | 'free' | typeof NEEDS_CLEARING | 'maintenance' | 'retired';
 
 export function getPrinterState(
   printer: Pick<Printer, 'state' | 'print' | 'retired' | 'connection'>,

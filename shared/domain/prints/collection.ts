@@ -3,12 +3,16 @@ import { isOwned } from '../jobs/schema.ts';
 import type { Print, Printer, Shop } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { ON_PRINTERS } from '../state/keys.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import { byId, type Id } from '../text.ts';
 import { storePrint } from './assignment.ts';
 import { isUndoneStart } from './lookup.ts';
 
 const awaitsClearing = (printer: Printer | undefined) =>
-  printer?.state === 'plate' && !printer.retired && printer.print === null && !printer.connection?.external;
+  printer?.state === NEEDS_CLEARING &&
+  !printer.retired &&
+  printer.print === null &&
+  !printer.connection?.external;
 
 const inStartOrder = (a: Print, b: Print) => a.startedAt - b.startedAt || byId(a.id, b.id);
 

@@ -21,6 +21,7 @@ import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn, variantFor } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import { viewIn } from '../jobs/figures.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import type { Choice } from '../preflight/mapping.ts';
 import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
@@ -191,7 +192,7 @@ export function checkStart(
   { mapping, blockers }: Preflight,
   { cleared = false, ...acceptance }: Acceptance & Readonly<{ cleared?: boolean }>,
 ): CommandResult | null {
-  const reasons = blockers.filter(({ code }) => !(cleared && (code === 'plate' || code === 'prompt')));
+  const reasons = blockers.filter(({ code }) => !(cleared && (code === NEEDS_CLEARING || code === 'prompt')));
   const left = reasons.filter((blocker) => !accepts(acceptance, blocker));
   const isUnfed = mapping.some(({ spool, slot }) => spool === null && slot === null);
   if (left.length === 0 && !isUnfed) return null;

@@ -8,6 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { adjustOpenJobs } from '../jobs/handlers.ts';
 import type { Job, Print } from '../model.ts';
 import { lastPrintOf, lastPrintOn, runningPrints } from '../prints/lookup.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import {
   releasePrint,
   releaseWaiting,
@@ -74,7 +75,7 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
   // The printer has run another print since, or may have done so if it is connected.
   if (
     printer.connection !== null ||
-    printer.state === 'plate' ||
+    printer.state === NEEDS_CLEARING ||
     lastPrintOn(draft, printer.id)?.id !== print.id
   )
     return refuse({ code: 'changedSince', params: { kind: 'printer', id: printer.id } });

@@ -16,6 +16,7 @@ import { setMaterials } from '../prints/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
 import { orderTableOf, subjectOf } from '../activity/orders.ts';
 import { viewIn, viewRecord } from '../jobs/figures.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { undoOrderActivity } from '../orders/undo.ts';
 import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
@@ -270,7 +271,7 @@ function revertFields(
     case 'printers': {
       const { state } = before as Partial<Printer>;
       // A later start has cleared the plate.
-      if (state === 'plate' && draft.get('printers', id)?.print !== null)
+      if (state === NEEDS_CLEARING && draft.get('printers', id)?.print !== null)
         return refuse({ code: 'printing', params: { kind: 'printer', id } });
       if (state !== undefined) return edit(draft, 'printers', id, { state });
       return runHandler(editPrinter);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useFormContext } from 'react-hook-form';
-import { PLATES } from '#shared/domain/machines/plates.ts';
+import { BED_SURFACES } from '#shared/domain/machines/bed-surfaces.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
@@ -82,7 +82,7 @@ export function OrderFields({ priority, hasQuantity = true, fixed, children }: O
         />
         <SuggestField
           name="plate"
-          suggestions={PLATES}
+          suggestions={BED_SURFACES}
           label={t('forms.fields.plate')}
           width={2}
           placeholder={t('forms.any')}

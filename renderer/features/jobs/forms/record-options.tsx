@@ -9,6 +9,7 @@ import type { Printer } from '#shared/domain/model.ts';
 import { recordBlockers, statusBlockers } from '#shared/domain/preflight/availability.ts';
 import { severityOf } from '#shared/domain/preflight/blockers.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useQueueShop } from '../queue-store.ts';
 import type { QueueShop } from '../start-plan.ts';
 import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
@@ -21,8 +22,8 @@ function formatState(translator: Translator, printer: Printer, statuses: QueueSh
   const blocker = [
     ...recordBlockers(printer),
     ...(statuses ? statusBlockers(printer, statuses.get(printer.id)) : []),
-  ].find((one) => one.code !== 'plate' && severityOf(one) !== 'manual');
-  return (state === 'free' || state === 'plate') && blocker
+  ].find((one) => one.code !== NEEDS_CLEARING && severityOf(one) !== 'manual');
+  return (state === 'free' || state === NEEDS_CLEARING) && blocker
     ? formatBlocker(translator, blocker)
     : translator.t(`forms.choose.state.${state}`);
 }

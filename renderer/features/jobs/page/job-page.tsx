@@ -21,6 +21,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
 import { jobView } from '../../../store/replica/names.ts';
+import { bedSurfaceOf } from '#shared/domain/machines/bed-surfaces.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
@@ -237,7 +238,7 @@ function Details({ job }: JobProps) {
           {distinct(models.map(translator.modelName)).join(', ')}
         </Fact>
         <Fact name={t('jobs.page.nozzle')}>{nozzleUm && millimetres(nozzleUm)}</Fact>
-        <Fact name={t('forms.fields.plate')}>{job.plate}</Fact>
+        <Fact name={t('forms.fields.plate')}>{bedSurfaceOf(job)}</Fact>
         <Fact name={t('forms.fields.tags')}>{job.tags.join(', ')}</Fact>
         <Fact name={t('forms.fields.priority')}>{formatPriority(translator, job.priority)}</Fact>
         <Fact name={t('jobs.page.place')}>{place > 0 ? number(place) : ''}</Fact>

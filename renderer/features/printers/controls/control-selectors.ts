@@ -4,6 +4,7 @@ import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
 import type { FilamentUnit, Limits, PrinterStatus } from '#shared/contract/printer-status.ts';
 import { materialFamily } from '#shared/domain/filaments/matching.ts';
 import type { Shop } from '#shared/domain/model.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { heatedBy } from '#shared/domain/machines/consent.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { LivePrinter } from '../../../store/live/live-state.ts';
@@ -44,7 +45,7 @@ function isOffered(action: ControlAction, { printer, print }: LivePrinter, statu
   if (action === 'close-prompt') return status.busyWith?.kind === 'question';
   if (betweenPrints && status.file !== null && status.outcome === null && status.state !== 'error')
     return false;
-  if (action === 'home') return printer.state !== 'plate' && print === undefined;
+  if (action === 'home') return printer.state !== NEEDS_CLEARING && print === undefined;
   return action !== 'preheat' || printer.fault === null;
 }
 

@@ -11,6 +11,7 @@ import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../../store/commands/pending-store.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';
 import { plateOf } from '#shared/domain/jobs/schema.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { jobView } from '../../../store/replica/names.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -89,9 +90,9 @@ function First({ printer, start, job, isNext }: FirstProps) {
   // Confirming its plate starts this job.
   const startsItself = useLivePrinter(
     printer,
-    (live) => isAutomatic(live.printer) && isNext && state === 'plate',
+    (live) => isAutomatic(live.printer) && isNext && state === NEEDS_CLEARING,
   );
-  const isReady = state === 'free' || state === 'plate';
+  const isReady = state === 'free' || state === NEEDS_CLEARING;
   return (
     <div className="card-part">
       <JobSummary job={job} printer={printer} spools={start.spools} />

@@ -18,6 +18,7 @@ import { useRecord, useReplica } from '../../../store/replica/replica-store.ts';
 import { EjectionStatus } from '../../ejection/ejection-status.tsx';
 import { PrinterJournal } from '../../history/journal.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { ClearPlate } from '../../today/plate.tsx';
 import { PlatePicture } from '../../today/print-summary.tsx';
 import { TaskAction } from '../../today/task-action.tsx';
@@ -160,7 +161,7 @@ function Need({ item, isMain, printer }: NeedProps) {
   return (
     <div role="group" className="printer-need" data-severity={item.severity} aria-label={title}>
       {!isMain && <strong>{title}</strong>}
-      {(item.kind === 'plate' || item.kind === 'failed') && <PlatePicture item={item} />}
+      {(item.kind === NEEDS_CLEARING || item.kind === 'failed') && <PlatePicture item={item} />}
       {file !== '' && !isRunning && (
         <p>
           {print?.job ? (
@@ -172,7 +173,9 @@ function Need({ item, isMain, printer }: NeedProps) {
           )}
         </p>
       )}
-      {print?.customer && !isRunning && item.kind !== 'plate' && <p className="muted">{print.customer}</p>}
+      {print?.customer && !isRunning && item.kind !== NEEDS_CLEARING && (
+        <p className="muted">{print.customer}</p>
+      )}
       {detail !== '' && <p>{detail}</p>}
       {hasOwnAction(item) && (
         <div className="card-actions">

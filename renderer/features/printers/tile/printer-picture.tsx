@@ -4,6 +4,7 @@ import { lastPrintOn } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobThumbnail } from '../../files/thumbnail.tsx';
 import { plateOf } from '#shared/domain/jobs/schema.ts';
+import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { SlicerPicture } from '../../prints/print-photo.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
 import { useNextJob } from '../use-condition.ts';
@@ -20,7 +21,7 @@ export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; 
   const print = useReplica(({ tables: { printers, prints } }) => {
     const { print: id, connection, state } = printers.get(printer) ?? {};
     const running = prints.get(id ?? connection?.external?.print);
-    return running ?? (state === 'plate' ? lastPrintOn(prints, printer) : undefined);
+    return running ?? (state === NEEDS_CLEARING ? lastPrintOn(prints, printer) : undefined);
   });
   return (
     <div className="printer-picture" data-empty={!print}>

@@ -1,9 +1,9 @@
-/** Compares the names of build plates, as slicers write them and as people type them in English or German. */
+/** Compares the names of bed surfaces, as slicers write them and as people type them in English or German. */
 import { lowerCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
 
-/** The plates that forms suggest, as Bambu Studio and OrcaSlicer name them. Any other name is valid too. */
-export const PLATES = [
+/** The surfaces that forms suggest, as Bambu Studio and OrcaSlicer name them. Any other name is valid too. */
+export const BED_SURFACES = [
   'Textured PEI Plate',
   'Smooth PEI Plate',
   'Cool Plate',
@@ -11,6 +11,9 @@ export const PLATES = [
   'Textured Cool Plate',
   'Engineering Plate',
 ] as const;
+
+/** The surface that a printer has, or that a job asks for. The API and CSV files call it `plate`. */
+export const bedSurfaceOf = ({ plate }: Readonly<{ plate: string | null }>): string | null => plate || null;
 
 const TEXTURED = /textur|struktur|\brauh?(?:e[rs]?)?\b|rough|powder|pulver/;
 const COOL = /cool|cold|kalt|k(?:ü|ue)hl|low ?temp|niedrigtemp/;
@@ -29,13 +32,13 @@ const SURFACES: readonly (readonly [surface: string, ...patterns: RegExp[]])[] =
   ['smooth', /smooth|glatt|\bhot\b|high ?temp|hochtemp/],
 ];
 
-/** Words that tell no plate from another. */
+/** Words that tell no surface from another. */
 const FILLERS =
   /\b(?:(?:build|druck|bau)?(?:plate|platte|bed|bett)|build|sheet|(?:spring )?steel|federstahl(?:blech|platte)?|flex(?:ible)?|magneti(?:c|sch)|default|customi[sz]ed|standard|stock|original|any|unknown|bambu(?: ?lab)?|prusa)\b/g;
 
 /** The surfaces that a name can mean, or none if it says nothing. An unknown surface is its own name. */
 const surfacesOf = memoize((name): readonly string[] =>
-  // A plate may have two different sides.
+  // A sheet may have two different sides.
   lowerCase(name)
     .split(/[/&+]| (?:and|or|und|oder) /)
     .flatMap((side) => {
@@ -48,8 +51,8 @@ const surfacesOf = memoize((name): readonly string[] =>
     }),
 );
 
-/** Whether a file sliced for the plate `wants` suits the plate that a printer `has`. A vague name contradicts nothing. */
-export function isSamePlate(wants: string, has: string): boolean {
+/** Whether a file sliced for the surface `wants` suits the one that a printer `has`. A vague name contradicts nothing. */
+export function isSameSurface(wants: string, has: string): boolean {
   const wanted = surfacesOf(wants);
   const actual = surfacesOf(has);
   return wanted.length === 0 || actual.length === 0 || wanted.some((surface) => actual.includes(surface));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isSamePlate, PLATES } from './plates.ts';
+import { isSameSurface, BED_SURFACES } from './bed-surfaces.ts';
 
 /** Each row names one plate. */
 const NAMES = [
@@ -16,7 +16,7 @@ const NAMES = [
 
 it('matches the names of one plate, and no others', () => {
   for (const names of NAMES)
-    for (const wants of names) expect(NAMES.flat().filter((has) => isSamePlate(wants, has))).toEqual(names);
+    for (const wants of names) expect(NAMES.flat().filter((has) => isSameSurface(wants, has))).toEqual(names);
 });
 
 it.each([
@@ -24,10 +24,10 @@ it.each([
   ['Smooth/textured PEI', ['Textured PEI Plate', 'Smooth PEI Plate']],
   ['Dual-Texture PEI Plate', ['Textured PEI Plate', 'Smooth PEI Plate']],
   ['Cool Plate / Engineering Plate', ['Cool Plate', 'Engineering Plate']],
-  ['Spring steel sheet', PLATES],
-  ['Default Plate', PLATES],
-  ['', PLATES],
+  ['Spring steel sheet', BED_SURFACES],
+  ['Default Plate', BED_SURFACES],
+  ['', BED_SURFACES],
 ])('takes "%s" for any plate that it could be', (vague, plates) => {
-  expect(PLATES.filter((plate) => isSamePlate(plate, vague))).toEqual(plates);
-  expect(PLATES.filter((plate) => isSamePlate(vague, plate))).toEqual(plates);
+  expect(BED_SURFACES.filter((plate) => isSameSurface(plate, vague))).toEqual(plates);
+  expect(BED_SURFACES.filter((plate) => isSameSurface(vague, plate))).toEqual(plates);
 });
