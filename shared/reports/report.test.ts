@@ -4,6 +4,7 @@ import { RECENT_JOBS } from '../domain/state/archive-append.ts';
 import { drain } from '../domain/steps.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../domain/testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { viewJob } from '../domain/jobs/figures.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { presetDays, resolvePeriod } from './period.ts';
 import { aggregate, selectRows } from './report.ts';
@@ -115,7 +116,7 @@ it.each([
     id: 'J',
     printer: 'P1',
   });
-  const estimate = shop.jobs.get('J')!.figures.estimateSeconds!;
+  const estimate = viewJob(shop, shop.jobs.get('J')!).estimateSeconds!;
   shop.do(reportsOf(shop, 'P1').advance('starting')).advance(seen * estimate * 1_000);
   shop.do(reportsOf(shop, 'P1').end('done'));
   expect(report(shop).total.printSeconds / estimate).toBeCloseTo(counted);
