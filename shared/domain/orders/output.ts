@@ -130,7 +130,8 @@ const PLATE_FIELDS = ['file', 'fileId', 'plateIndex', 'printerModel', 'nozzleUm'
 export function checkOwnedEdit(draft: Draft, meta: Meta): CommandResult | null {
   for (const touched of draft.touched()) {
     if (touched.table !== 'jobs') continue;
-    const [before, job] = [viewIn(draft, touched.before), viewIn(draft, draft.get('jobs', touched.id))];
+    const before = viewIn(draft, touched.before);
+    const job = viewIn(draft, draft.get('jobs', touched.id));
     if (!job || !before || !isOwned(job)) continue;
     const isChanged = (name: keyof JobView) => !isSameValue(before[name], job[name]);
     // Otherwise the part and its plate decide these.

@@ -1,6 +1,6 @@
 /** A printer's state as the screens, the API's filter and the CLI show it. */
 import type { Printer } from './schema.ts';
-import { NEEDS_CLEARING } from '../machines/schema.ts';
+import type { NEEDS_CLEARING } from '../machines/schema.ts';
 
 /** `free` is shown as Idle. */
 export type DisplayedState = 'printing' | 'free' | typeof NEEDS_CLEARING | 'maintenance' | 'retired';

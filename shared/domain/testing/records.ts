@@ -1,7 +1,7 @@
-import { ENTITIES, type Entities, type EntityTable, viewFieldsOf } from '../entities.ts';
+import { type ENTITIES, type Entities, type EntityTable, viewFieldsOf } from '../entities.ts';
 import { newRecord, type NewRecord } from '../fields.ts';
 import { withMaterials } from '../jobs/materials.ts';
-import { type JobView, jobViewFields } from '../jobs/schema.ts';
+import type { JobView, jobViewFields } from '../jobs/schema.ts';
 import { viewJob, withFigures } from '../jobs/figures.ts';
 import type { Shop } from '../model.ts';
 import type { Print, PrintMaterial } from '../prints/schema.ts';
