@@ -50,7 +50,7 @@ export const ChoiceInput = z.object({
     description:
       "The main colour, as a name or #rrggbb. By default, the plate's. `Blue/Red` is short for `colours`.",
   }),
-  colours: z.array(Colour.nullable()).max(MAX_TOOLS).optional().meta({
+  colours: z.array(Colour.nullable()).max(MAX_TOOLS).readonly().optional().meta({
     description:
       "Instead of `colour`: one for each filament that shows, the main one first. Null keeps the plate's.",
   }),

@@ -63,6 +63,20 @@ describe("a line's colours", () => {
     expect(required()).toEqual([colours]);
   });
 
+  it.each([
+    [[WHITE], 'Blue/Green', [['Blue'], ['Green']]],
+    [[WHITE, RED], 'Blue/Green/Pink', [['Blue'], ['Green', 'Pink']]],
+    [[BLACK], 'Blue/Green', [['Blue/Green'], ['Blue/Green']]],
+  ])('replace those of a black base and a lid in %j one by one: %s', (sliced, colour, expected) => {
+    const parts = [BOX, fileId('top')].map((id) => ({ fileId: id, quantity: 1 }));
+    shop.do(
+      colouredFile('top', ...sliced),
+      product({ parts }),
+      order('O', [{ sku: 'LID', quantity: 1, colour }]),
+    );
+    expect([coloursOf('O'), required()]).toEqual([expected, expected]);
+  });
+
   it('are refused if there are more than filaments', () => {
     expect(shop.refusal(signs('O', { colours: ['Blue', 'Red', 'White'] }))).toMatchObject({
       code: 'tooManyColours',

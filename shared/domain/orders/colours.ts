@@ -1,6 +1,13 @@
 /** The material and colours that a line or a product asks for, and that an item fixes when it is ordered. */
 import { distinct, lowestBy } from '../../lib/arrays.ts';
-import { colourHex, colourMatches, normalizeColour, sharedColour } from '../filaments/matching.ts';
+import {
+  colourHex,
+  colourMatches,
+  colourName,
+  isHex,
+  normalizeColour,
+  sharedColour,
+} from '../filaments/matching.ts';
 import { materialsOf } from '../jobs/variants.ts';
 import { defaultPlate, type Library } from '../parts/plates.ts';
 import { type Colours, colourFields, coloursOf, type PartChoice, parseColours } from '../parts/schema.ts';
@@ -76,7 +83,23 @@ export function splitFor(library: Library, parts: readonly PartChoice[], colours
 export function inColours<T extends PartChoice>(library: Library, parts: readonly T[], given: Colours): T[] {
   const open = given.length === 0 ? [] : lowestBy(parts, ({ colour }) => Number(colour !== null));
   const colours = splitFor(library, open, given);
-  return parts.map((choice) => (open.includes(choice) ? withColours(choice, colours) : choice));
+  const replace = colours.length === 1 ? replacing(library, open, parseColours(colours[0] ?? '')) : undefined;
+  return parts.map((choice) =>
+    open.includes(choice) ? withColours(choice, replace?.(choice) ?? colours) : choice,
+  );
+}
+
+/** For a black base with a white lid, Blue/Red replaces each of Black/White. Undefined unless there are as many. */
+function replacing(library: Library, parts: readonly PartChoice[], colours: Colours) {
+  if (colours.length < 2 || parts.length < 2) return undefined;
+  const namesOf = (choice: PartChoice) =>
+    wantedBy(library, choice, false).map(
+      ({ colour }) => colour && normalizeColour(isHex(colour) ? colourName(colour) : colour),
+    );
+  const names = distinct(parts.flatMap(namesOf)).filter((name) => name !== null);
+  if (names.length !== colours.length) return undefined;
+  return (choice: PartChoice) =>
+    namesOf(choice).map((name) => colours[name === null ? 0 : names.indexOf(name)] ?? null);
 }
 
 /** A product's parts, once for each colour in which it is sold. */

@@ -14,7 +14,7 @@ export const LID = fileId('lid');
 export const BOX = fileId('box');
 
 /** A plate of one part in PLA. Its first colour is that of the body, and the others are lettering. */
-export function colouredFile(name: string, ...colours: readonly string[]): CommandInput {
+export function colouredFile(name: string, ...colours: readonly string[]) {
   const filaments = colours.map((colourHex, tool) => ({
     tool,
     material: 'PLA',
