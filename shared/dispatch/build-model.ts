@@ -12,7 +12,6 @@ import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
 import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { filamentSuits, suitsByTray, trayColour, wantedKey } from '../domain/jobs/suitability.ts';
-import { viewJob } from '../domain/jobs/figures.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import type { Job, JobMaterial, Print, Printer, Table } from '../domain/model.ts';
@@ -90,7 +89,7 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
       isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
       peers,
-      waiting: waitingParts(viewJob(shop, job)),
+      waiting: waitingParts(facts.view(job)),
       waitingSince,
     };
     for (const group of groups) {

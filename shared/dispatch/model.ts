@@ -5,7 +5,6 @@ import type { Filament, Job, Printer, Shop } from '../domain/model.ts';
 import type { ShopFacts } from '../domain/preflight/facts.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import type { SlotState } from '../domain/machines/slot-states.ts';
-import { viewJob } from '../domain/jobs/figures.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { type Availability, DEFAULT_PRINT_MS } from './availability.ts';
@@ -201,7 +200,7 @@ export function nextPlate(
 export function takeParts(model: Model, work: JobState, parts: number, job: Job): void {
   for (const fit of work.fits) addDemand(fit, -copiesOn(fit));
   work.waiting = Math.max(0, work.waiting - parts);
-  const countsCopies = job.parts === null && parts === viewJob(model.shop, job).partsPerPlate;
+  const countsCopies = job.parts === null && parts === model.facts.view(job).partsPerPlate;
   const counted = countsCopies
     ? { running: job.running + 1 }
     : { parts: job.goodParts + job.runningParts + job.coveredParts + work.waiting };

@@ -10,7 +10,6 @@ import { isHard } from '../domain/preflight/blockers.ts';
 import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import type { Id } from '../domain/text.ts';
 import { addTo } from '../lib/maps.ts';
-import { viewJob } from '../domain/jobs/figures.ts';
 import { isInService } from './availability.ts';
 import { nearestFilament } from './explain.ts';
 import { leavesRest } from './last-plates.ts';
@@ -50,7 +49,7 @@ export function* findStalls(
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
   const waiting = waitingJobs(model, left);
   const unclaimed = new Map(
-    waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(viewJob(model.shop, job))]),
+    waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(model.facts.view(job))]),
   );
   const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job);
   function claim(job: Job | undefined, printer: Printer): void {

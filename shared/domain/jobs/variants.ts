@@ -40,8 +40,10 @@ export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightM
  * The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour.
  * Copies of one plate are never converted to another's by a guessed quantity.
  */
-export function variantsOf(library: Library, stored: Job): Variant[] {
-  const job = viewJob(library, stored);
+export const variantsOf = (library: Library, job: Job): Variant[] =>
+  variantsOfView(library, viewJob(library, job));
+
+export function variantsOfView(library: Library, job: JobView): Variant[] {
   const material = mainMaterial(job.materials) ?? materialOf(library, job);
   const part = findPart(library, job.part);
   const isGuess = (plate?: PartPlate) => plate?.quantityFrom === 'guess';

@@ -2,8 +2,8 @@
 import { distinct, lowestBy, sumBy } from '../../lib/arrays.ts';
 import { Allocation, type Inventory, keepsSpools } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
-import { bestFor, chooseVariant, type Variant, variantsOf } from '../jobs/variants.ts';
-import type { Job, Printer } from '../model.ts';
+import { bestFor, chooseVariant, type Variant, variantsOfView } from '../jobs/variants.ts';
+import type { Job, JobView, Printer } from '../model.ts';
 import { type Library, libraryOf } from '../parts/plates.ts';
 import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { emptyToolsOf, type MachineStatus, reportedMachine } from '../machines/status.ts';
@@ -81,6 +81,11 @@ export class ShopFacts {
     return facts;
   }
 
+  /** Like `viewJob`, without looking up the job's part and file again. */
+  view(job: Job): JobView {
+    return this.#checkerOf(job).view;
+  }
+
   /** The plates that the printer chooses among. */
   choices(job: Job, printer: Printer): readonly Variant[] {
     return this.#checkerOf(job).choices(printer, this.about(printer).machine);
@@ -94,7 +99,7 @@ export class ShopFacts {
     const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
     const found =
       byProfile.get(profile) ??
-      checker.check(chooseVariant(viewJob(this.records, job), this.choices(job, printer)), printer, machine);
+      checker.check(chooseVariant(checker.view, checker.choices(printer, machine)), printer, machine);
     this.#compatibility.set(job, byProfile.set(profile, found));
     return found;
   }
@@ -118,7 +123,8 @@ const flawsOf = ({ blockers }: Compatibility) =>
 type PlateChecker = ReturnType<typeof plateChecker>;
 
 function plateChecker(library: Library, job: Job) {
-  const variants = variantsOf(library, job);
+  const view = viewJob(library, job);
+  const variants = variantsOfView(library, view);
   function check(variant: Variant, printer: Printer, machine: Machine): Compatibility {
     const requirements = requirementsOf(variant, library.files.get(variant.fileId), printer, machine);
     return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, variants) };
@@ -129,7 +135,7 @@ function plateChecker(library: Library, job: Job) {
     const usable = lowestBy(forModel, (variant) => flawsOf(check(variant, printer, machine)));
     return bestFor(usable, printer);
   }
-  return { check, choices };
+  return { view, check, choices };
 }
 
 /** The plate that the job's next copy would use on the printer, as far as the records tell. */
