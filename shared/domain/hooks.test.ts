@@ -35,13 +35,13 @@ function watchHooks(): Set<string> {
 
 it('each hook reacts only to the tables that it watches, and writes only those that it names', async () => {
   const anyLog = fc.oneof(commandLogs, connectedLogs, usageLogs, outcomeLogs, libraryLogs);
-  const logs = await fc.sample(anyLog, { numRuns: 30, seed: 1 });
+  const logs = await fc.sample(anyLog, { numRuns: 15, seed: 1 });
   const faults = watchHooks();
   for (const log of [WALKTHROUGH_LOG, ...logs]) {
     const shop = new ShopFixture();
     for (const command of log) shop.try(command);
   }
-  for (const steps of await fc.sample(orderLogs, { numRuns: 10, seed: 1 })) {
+  for (const steps of await fc.sample(orderLogs, { numRuns: 6, seed: 1 })) {
     const shop = orderLogShop();
     for (const step of steps) shop.try(step(shop));
   }

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { aJob, aPrinter } from '../../test/support/records.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { job, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { withChanges } from './tables.ts';
 
 const before = new Tables();
@@ -45,4 +47,19 @@ it('treats Object.prototype names as ordinary ids', () => {
   ]);
   expect(after.printers.has('__proto__')).toBe(true);
   expect(after.printers.get('toString')).toBeUndefined();
+});
+
+it('replaces only the jobs whose name or figures change with the library', () => {
+  const shop = new ShopFixture().do(file('clip'), job('manual'), {
+    type: 'job.create',
+    id: 'J',
+    fileId: fileId('clip'),
+  });
+  const part = shop.parts.get('PT-0001') ?? expect.unreachable();
+  const edited = (fields: object) =>
+    withChanges(shop, [{ table: 'parts', id: part.id, entity: { ...part, ...fields } }]).jobs;
+  expect(edited({ printed: 1 })).toBe(shop.jobs);
+  const jobs = edited({ name: 'Peg' });
+  expect(jobs.get('J')).not.toBe(shop.jobs.get('J'));
+  expect(jobs.get('manual')).toBe(shop.jobs.get('manual'));
 });
