@@ -103,6 +103,7 @@ function parts(fileId: FileIds): SingleInput[] {
       id: current.partId,
       fileId: fileId(current),
       replaces: { fileId: fileId(earlier) },
+      sameShape: true,
     },
   ];
 }
