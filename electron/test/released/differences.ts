@@ -156,6 +156,8 @@ const ADJUSTMENTS = ['setupCents', 'discountCents', 'refundedCents'];
 const TERMS = ['currency', 'feeCents', 'taxPercent', 'leadDays', 'expiresAt'];
 const SALES_FIELDS = [...ADJUSTMENTS, ...TERMS, 'labourMinutes', 'labourRateCents', 'storeFees'];
 
+const PERSONALISED = / \[personalised \w+\]$/;
+
 const AFTER_12: Differences = {
   counters: [newPositions],
   // The fixtures have sign-in on, and their tokens are the owner's.
@@ -236,9 +238,14 @@ const AFTER_12: Differences = {
     ...['collectedAt', 'booked'].map(unchecked),
   ],
   '/prints': [unchecked('span')],
+  '/stores': [dropped('ignoredSkus')],
   // An open order is expected to cost its parts at their average.
   '/orders': [
     dropped('partsFromStock'),
+    derived('unknownSkus', ({ unknownSkus }) =>
+      (unknownSkus as string[]).map((sku) => sku.replace(PERSONALISED, '')),
+    ),
+    derived('obstacle.message', ({ code, message }) => (code === 'unknownSku' ? ANY : message)),
     // The fees of a store's order are not known, so its amounts are incomplete, and null where they were 0.
     ...['cost', 'expectedCost', 'margin'].map((field) =>
       derived(field, (order) => {
@@ -271,7 +278,11 @@ const AFTER_12: Differences = {
     derived('items.material', ({ material }) => material ?? ANY),
     derived('items.colour', ({ colour }) => colour ?? ANY),
     unchecked('items.colours'),
-    set('lines.values', []),
+    // A personalised line gets its SKU back, and an empty text in place of the one that was not kept.
+    derived('lines.values', ({ sku }) =>
+      PERSONALISED.test(String(sku)) ? [{ option: 'Personalisation', value: '', isText: true }] : [],
+    ),
+    derived('lines.sku', ({ sku }) => (sku as string | null)?.replace(PERSONALISED, '') ?? null),
     set('source.lines.item', null),
     set('rejects', []),
     set('deliveredParts', []),

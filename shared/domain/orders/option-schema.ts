@@ -14,7 +14,7 @@ export const NOT_IN_VALUE =
   /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/u;
 
 /** It is not trimmed, since it may be the buyer's text. */
-export const ValueText = z
+const ValueText = z
   .string()
   .max(MAX_VALUE, `must be at most ${MAX_VALUE} characters`)
   .refine((text) => !NOT_IN_VALUE.test(text), {
