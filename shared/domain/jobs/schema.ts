@@ -266,8 +266,9 @@ export const jobViewFields = { ...figureFields, ...shorthandFields, ...jobFields
 /** A job as people and programs see it, from `viewJob`. */
 export type JobView = RecordOf<typeof jobViewFields>;
 
-/** Drops what `viewJob` has added. */
-export const storedJob = (job: Job): Job => ('name' in job ? newRecord(jobFields, job) : job);
+/** Drops what `viewJob` or `withMaterials` has added. A snapshot with any of it would not load. */
+export const storedJob = (job: Job): Job =>
+  'name' in job || 'weightMg' in job ? newRecord(jobFields, job) : job;
 
 /** The plate that the job's materials are for. */
 export const plateOf = ({ figures }: Pick<Job, 'figures'>): PlateRef => ({

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { jobFields } from '../jobs/schema.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { sentBy, token } from '../testing/people.ts';
 
@@ -218,4 +219,10 @@ describe('undo', () => {
     expect(shop.order('O')).toMatchObject({ state: 'open', good: 0, missing: 0, cost: { cents: 0 } });
     expect(shop.jobs.size).toBe(1);
   });
+});
+
+it('stores only the fields of a job for an order or for stock', () => {
+  const shop = new OrderShop().do(product({ minimumStock: 2 }), lids(4));
+  const fields = Object.keys(jobFields).sort();
+  expect([...shop.jobs.values()].map((job) => Object.keys(job).sort())).toEqual([fields, fields]);
 });
