@@ -36,7 +36,7 @@ type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
 type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem'> &
   Readonly<{ path: string; name: string; plates: Plate[] }>;
 
-type Work = Claimed<Task> &
+export type Work = Claimed<Task> &
   Readonly<{
     /** Null for a STEP file that has not been converted. */
     mesh: Mesh | null;

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { personalisedItems } from '../../attention/personalised.ts';
+import type { CommandInput } from '../commands.ts';
 import { isListed } from '../parts/schema.ts';
 import { fileId, model, file, plate } from '../testing/files.ts';
 import { LID, order, product } from '../testing/orders.ts';
@@ -87,14 +88,14 @@ describe('a personalised line', () => {
 
   it('cannot lend its part to an order, a product, stock or another part', () => {
     const part = shop.do(plateFile('Emma'), fill('Emma')).order('O').items[0]?.part ?? '';
-    for (const command of [
+    const commands: CommandInput[] = [
       order('B', [{ fileId: fileId('Emma'), quantity: 1 }]),
       product({ id: 'B', sku: 'B', parts: [{ part, quantity: 1 }] }),
       { type: 'part.count', id: part, stock: 1 },
       { type: 'part.merge', id: 'PT-0001', parts: [part] },
       { type: 'part.setPlate', id: 'PT-0001', fileId: fileId('Emma') },
-    ] as const)
-      expect(shop.refusal(command)).toMatchObject({ code: 'notShared' });
+    ];
+    for (const command of commands) expect(shop.refusal(command)).toMatchObject({ code: 'notShared' });
   });
 
   it('is printed again from a corrected file, but not from the same one', () => {
