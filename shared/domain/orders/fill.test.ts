@@ -34,7 +34,7 @@ describe('a personalised line', () => {
   it('waits with its text, and takes neither the plain part nor its stock', () => {
     expect([shop.order('O').state, shop.stock(), queue()]).toEqual(['open', 5, []]);
     expect(personalisedItems(shop, null)).toMatchObject([
-      { texts: ['Emma'], line: 1, state: { code: 'byHand' } },
+      { texts: ['Emma'], part: { name: 'Lid' }, line: 1, state: { code: 'byHand' } },
     ]);
   });
 

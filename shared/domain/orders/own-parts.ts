@@ -43,7 +43,9 @@ export function personalise(
   const hasText = product && chosen && carriesText(draft, product, chosen);
   if (!hasText && !draft.get('parts', item.part)?.template) return item;
   const material = item.material ?? mainMaterial(defaultPlate(libraryOf(draft), item)?.filaments ?? []);
-  return withOwnPart(draft, { ...item, material }, { of: item.part, position: chosen?.position ?? 0 });
+  // The part may be named after its sample, as in `Keychain Alex`.
+  const name = product?.parts.length === 1 ? product.name : item.name;
+  return withOwnPart(draft, { ...item, material, name }, { of: item.part, position: chosen?.position ?? 0 });
 }
 
 export type OwnItem = Readonly<{ item: OrderItem; part: Part }>;

@@ -62,7 +62,6 @@ export const optionScreens: Translation<typeof english> = {
     hint: 'So heißt sie in anderen Onlineshops. Mehrere mit Kommas trennen.',
     aliases: 'Andere Namen für {{value}}',
     skus: 'SKUs für {{value}}',
-    argument: 'Was die Vorlage für {{value}} erhält',
   },
   trial: {
     title: 'Kombination ausprobieren',

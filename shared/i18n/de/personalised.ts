@@ -45,7 +45,7 @@ export const personalised: Translation<typeof english> = {
     parameters: 'Parameter: {{names}}',
     noParameters: 'Sie hat keine Parameter.',
     tooLong: 'Eine Vorlage darf höchstens {{max}} Zeichen haben.',
-    parameter: 'Füllt den Parameter der Vorlage',
+    parameter: 'Parameter der Vorlage',
     checkPictures: 'Jedes Bild vor dem Druck prüfen',
     noParameter: 'Keiner',
     argument: '{{parameter}} für {{value}}',

@@ -60,7 +60,6 @@ export const optionScreens = {
     hint: 'What other stores call it. Separate them with commas.',
     aliases: 'Other names for {{value}}',
     skus: 'SKUs for {{value}}',
-    argument: 'What the template gets for {{value}}',
   },
   trial: {
     title: 'Try a combination',

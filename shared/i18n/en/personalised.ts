@@ -41,7 +41,7 @@ export const personalised = {
     parameters: 'Parameters: {{names}}',
     noParameters: 'It has no parameters.',
     tooLong: 'A template can have at most {{max}} characters.',
-    parameter: 'Fills the template’s parameter',
+    parameter: 'Template parameter',
     checkPictures: 'Check each picture before it prints',
     noParameter: 'None',
     argument: '{{parameter}} for {{value}}',

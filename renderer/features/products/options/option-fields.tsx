@@ -255,11 +255,7 @@ function ValueRows({ option, kind, parts, ticks }: OptionProps & Readonly<{ kind
 function Spellings({ option, keys }: Readonly<{ option: string; keys: readonly string[] }>) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
-  const shown = [
-    'aliases',
-    'skus',
-    ...(values[optionField(option, 'parameter')] ? (['argument'] as const) : []),
-  ] as const;
+  const shown = ['aliases', 'skus'] as const;
   const fields = keys.flatMap((key) => {
     const value = values[valueField(option, key, 'value')]?.trim() ?? '';
     return (value ? shown : []).map((field) => ({
