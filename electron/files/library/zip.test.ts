@@ -45,6 +45,11 @@ it('adds the models in any folder, and names what it skips', async () => {
   });
 });
 
+it('adds both models if their names differ only in letter case', async () => {
+  const { result } = await add(zipSync({ 'part.stl': LID, 'Part.stl': BASE }));
+  expect(result).toMatchObject({ zip: { files: [sha256(LID), sha256(BASE)], skipped: [] } });
+});
+
 it('skips a model whose checksum is wrong', async () => {
   const bytes = Buffer.from(zipSync({ 'lid.stl': LID, 'base.stl': BASE }, { level: 0 }));
   bytes.write('!', 200);

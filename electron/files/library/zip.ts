@@ -47,9 +47,9 @@ async function addEntries(archive: Archive, add: Add): Promise<AddedFile> {
 /** Resolves with the first file, and lists them all. A ZIP file inside it is skipped. */
 export async function addZip(path: string, add: Add): Promise<AddedFile> {
   // `Archive.open` would blame the file for any error.
-  const [result] = await Archive.open(path, (archive) =>
-    Promise.allSettled([addEntries(archive, add)]),
-  ).catch(blameUpload);
+  const [result] = await Archive.open(path, (archive) => Promise.allSettled([addEntries(archive, add)]), {
+    keepsNamesakes: true,
+  }).catch(blameUpload);
   if (result.status === 'rejected') throw result.reason;
   return result.value;
 }

@@ -26,7 +26,7 @@ export function checkExpansion(packed: number, unpacked: number): void {
   }
 }
 
-async function listEntries(zip: ZipFile): Promise<Map<string, Entry>> {
+async function listEntries(zip: ZipFile, keepsNamesakes: boolean): Promise<Map<string, Entry>> {
   if (zip.entryCount > MAX_ENTRIES) throw unsafe('It has too many entries.');
   const entries = new Map<string, Entry>();
   let unpacked = 0;
@@ -40,7 +40,9 @@ async function listEntries(zip: ZipFile): Promise<Map<string, Entry>> {
     unpacked += entry.uncompressedSize;
     checkExpansion(entry.compressedSize, entry.uncompressedSize);
     checkExpansion(zip.fileSize, unpacked);
-    entries.set(name.toLowerCase(), entry);
+    const key = name.toLowerCase();
+    // No entry's own name starts with a slash.
+    entries.set(keepsNamesakes && entries.has(key) ? `/${entries.size}/${key}` : key, entry);
   }
   return entries;
 }
@@ -55,14 +57,21 @@ export class Archive {
     this.#entries = entries;
   }
 
-  /** Checks the archive's directory, calls `use` and closes the file. Rejects with SlicedFileError or the system's error. */
-  static async open<T>(path: string, use: (archive: Archive) => Promise<T>): Promise<T> {
+  /**
+   * Checks the archive's directory, calls `use` and closes the file. Rejects with SlicedFileError or the system's error.
+   * With `keepsNamesakes`, `Part.stl` does not replace `part.stl`, but is listed under a name of its own.
+   */
+  static async open<T>(
+    path: string,
+    use: (archive: Archive) => Promise<T>,
+    { keepsNamesakes = false } = {},
+  ): Promise<T> {
     const zip = await openZip(path, { decodeStrings: false }).catch((error: unknown) => {
       // The directory comes last in a ZIP file, so a truncated file loses it first.
       throw blameFile(error, 'truncated');
     });
     try {
-      return await use(new Archive(zip, await listEntries(zip)));
+      return await use(new Archive(zip, await listEntries(zip, keepsNamesakes)));
     } catch (error) {
       throw blameFile(error, 'damaged');
     } finally {
