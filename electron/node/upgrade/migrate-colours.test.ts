@@ -13,7 +13,7 @@ const made = (quantity: number, ...names: string[]) => ({
 });
 
 /** A white sign with black lettering, in the form of format 12. */
-async function migrated(anyColour: boolean) {
+async function migrated(anyColour: boolean, storedKey = 'PLA/#000000/red') {
   const shop = new OrderShop().do(
     { type: 'settings.edit', anyColour },
     colouredFile('sign', '#ffffff', '#000000'),
@@ -27,7 +27,7 @@ async function migrated(anyColour: boolean) {
     files: [...shop.files.values()],
     parts: [{ ...shop.parts.get('sign'), stock: [made(2, 'Black', 'Red'), made(1, 'Pink')] }],
     orders: [...shop.orders.values()].map((one) => ({ ...one, items: [{ ...one.items[0], ...old }] })),
-    jobs: shop.openJobs().map((job) => ({ ...job, stockKey: job.stockKey && 'PLA/#000000/red' })),
+    jobs: shop.openJobs().map((job) => ({ ...job, stockKey: job.stockKey && storedKey })),
   };
   const machine = await load(migrate(snapshotRecords(tables)));
   return { key: shop.openJobs()[1]?.stockKey, shop: machine.shop };
@@ -45,6 +45,17 @@ it('fixes the colours of an open order, and puts the main colour of its parts an
   ]);
   expect(shop.parts.get('sign')?.stock.map(stockKey)).toEqual(['PLA/red/black', 'PLA/pink']);
   expect([...shop.jobs.values()].map((job) => job.stockKey)).toEqual([null, key]);
+});
+
+it.each([
+  ['PLA/creme', 'Creme'],
+  ['PLA/red wine', 'Wine Red'],
+  ['PLA/blue petrol', 'Petrolblau'],
+  ['PLA/grey light', 'Hellgrau'],
+  ['PLA/#ff0000', '#ff0000'],
+])('keeps the stock job %s for the colour %s', async (storedKey, colour) => {
+  const { shop } = await migrated(false, storedKey);
+  expect([...shop.jobs.values()].at(-1)?.stockKey).toBe(stockKey(made(1, colour)));
 });
 
 it('leaves the colours open in a shop that allows any', async () => {

@@ -55,7 +55,7 @@ export function migrateColours(shop: OldShop): void {
     if (typeof job['stockKey'] !== 'string') return job;
     const [material, ...names] = job['stockKey'].split('/');
     const made = { material: material || null, colours: names.map((colour) => ({ colour, hex: null })) };
-    return names.length < 2 ? job : { ...job, stockKey: stockKey(ordered(made, job['part'])) };
+    return { ...job, stockKey: stockKey(ordered(made, job['part'])) };
   };
   shop.tables.set('jobs', shop.rows('jobs').map(withKey));
 }

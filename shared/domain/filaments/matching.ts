@@ -97,10 +97,11 @@ function colourWords(name: string): string[] {
 }
 
 /** "Navy Blue" is equivalent to "Navy". */
-const REDUNDANT = /\b(?:(navy|sky) blue|(olive|lime|mint) green|(anthracite|charcoal) grey)\b/;
+const REDUNDANT =
+  /\b(?:(navy|sky|teal) blue|(olive|lime|mint) green|(anthracite|charcoal) grey|(burgundy|maroon|wine) red|(cream) white|red (wine)|blue (teal))\b/;
 
 const keyOf = (words: readonly string[]) =>
-  distinct(words.join(' ').replace(REDUNDANT, '$1$2$3').split(' ')).sort().join(' ');
+  distinct(words.join(' ').replace(REDUNDANT, '$1$2$3$4$5$6$7').split(' ')).sort().join(' ');
 
 type NamedColour = Readonly<{ name: string; hex: string; samples: readonly Oklab[] }>;
 
@@ -136,6 +137,12 @@ const parseHex = memoize((hex) => {
   return { value, nearest, product };
 });
 
+/** Red/Blue and Schwarz-Weiß are two colours, but Blue Grey is one. */
+function namesTwoTones(name: string, words: readonly string[]): boolean {
+  const isList = /[/&+]| [au]nd /i.test(name) && distinct(words.filter((word) => byKey.has(word))).length > 1;
+  return isList || (words.includes('black') && words.includes('white'));
+}
+
 const parseName = memoize((name) => {
   const words = isHex(name) ? [] : colourWords(name);
   const known = words.filter(isColourWord);
@@ -148,6 +155,7 @@ const parseName = memoize((name) => {
     /** The key without a maker's words: `black` for Galaxy Black. */
     plainKey,
     isBasic: known.some((word) => BASIC_COLOURS.has(word)),
+    isTwoTone: namesTwoTones(name, known),
     named: byKey.get(plainKey) ?? byKey.get(known.findLast((word) => byKey.has(word)) ?? ''),
   };
 });
@@ -164,7 +172,8 @@ export function isPlainColour(text: string): boolean {
 
 /** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
 export const colourName = (hex: string) =>
-  parseHex(hex).nearest.name as keyof typeof PALETTE | 'Bronze' | 'Cream' | 'Gold' | 'Silver' | 'Turquoise';
+  parseHex(hex).nearest.name as
+    keyof typeof PALETTE | 'Bronze' | 'Cream' | 'Gold' | 'Ivory' | 'Silver' | 'Turquoise';
 
 /** Returns a typical `#rrggbb` for a name or hex value, or null if the name is unknown. */
 export const colourHex = (colour: string): string | null =>
@@ -196,11 +205,11 @@ const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS
 
 /** Compares a `#rrggbb` in lower case with a filament's name and value. */
 function hasValue(wanted: string, name: string, hex: string | null): boolean {
-  const { key, plainKey, named } = parseName(name);
+  const { key, plainKey, named, isTwoTone } = parseName(name);
   const { value, nearest } = parseHex(wanted);
   // Makers give clear filament the value of white.
   if (plainKey === 'clear' && nearest.name === 'White') return false;
-  if (hex === null) return describes(named, wanted);
+  if (hex === null) return !isTwoTone && describes(named, wanted);
   const distance = difference(value, parseHex(hex).value);
   const isBlackOrWhite = nearest.name === 'Black' || nearest.name === 'White';
   // Red is as close to some oranges and browns as two makers' reds are to each other.

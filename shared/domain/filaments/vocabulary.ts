@@ -124,21 +124,23 @@ export const SHADES = spellings({
   ivory: 'elfenbein',
   copper: 'kupfer',
   magenta: 'fuchsia',
+  burgundy: 'bordeaux burgund',
+  cream: 'creme crème',
+  lavender: 'lavendel',
+  rose: 'rosé',
+  teal: 'petrol',
+  wine: 'wein',
   baby: '',
   beige: '',
   bronze: '',
-  burgundy: '',
   charcoal: '',
-  cream: '',
   cyan: '',
   ice: '',
-  lavender: '',
   lime: '',
+  maroon: '',
   mint: '',
   neon: '',
   pale: '',
-  rose: '',
-  teal: '',
 });
 
 /** Typical values of the names that describe a hex value. The first one is the swatch. */
@@ -172,6 +174,7 @@ export const PALETTE = {
 export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Silver: '#c0c0c0 #a6a9aa',
   Gold: '#d4af37 #ffd700',
+  'Rose Gold': '#b76e79',
   Bronze: '#a9743a',
   Copper: '#b87333',
   Natural: '#f1ead8',
@@ -180,6 +183,8 @@ export const OTHER_COLOURS: Readonly<Record<string, string>> = {
   Anthracite: '#383e42',
   Charcoal: '#333333',
   Burgundy: '#800020',
+  Maroon: '#800000',
+  Wine: '#722f37',
   Lime: '#a4e02c #00ff00',
   Mint: '#98e4c0',
   Turquoise: '#30d5c8',
@@ -193,6 +198,9 @@ export const HUES: Readonly<Record<string, string>> = {
   Anthracite: 'Grey',
   Charcoal: 'Black',
   Burgundy: 'Red',
+  Maroon: 'Red',
+  Wine: 'Red',
+  'Rose Gold': 'Pink',
   Lime: 'Green',
   Mint: 'Green',
   Sky: 'Blue',
@@ -202,7 +210,7 @@ export const HUES: Readonly<Record<string, string>> = {
 
 /**
  * Values that Bambu Lab and Prusament publish for these names, although they are far from the typical ones. Slicers and
- * trays repeat them exactly. From SpoolmanDB.
+ * trays repeat them exactly. From SpoolmanDB, with the values of `OTHER_COLOURS` that no other colour goes by.
  */
 export const PRODUCT_COLOURS = {
   Beige: '#f7e6de',
@@ -211,17 +219,18 @@ export const PRODUCT_COLOURS = {
   Bronze: '#847d48',
   Brown: '#9d432c',
   Charcoal: '#000000',
-  Cream: '#f9dfb9',
+  Cream: '#f9dfb9 #fffdd0',
   Cyan: '#0086d6',
   'Dark Green': '#68724d',
   'Dark Red': '#bb3d43',
-  Gold: '#f4a925 #b28b33 #e4bd68',
+  Gold: '#f4a925 #b28b33 #e4bd68 #d4af37',
   Green: '#becf00',
   Grey: '#c6c6c6',
+  Ivory: '#fffff0',
   Lime: '#6ee53c',
   Navy: '#0c2340',
   Olive: '#789d4a',
-  Silver: '#87909a',
+  Silver: '#87909a #a6a9aa #c0c0c0',
   Sky: '#56b7e6',
   Turquoise: '#00b1b7',
 };

@@ -61,6 +61,7 @@ export const materials: Translation<typeof english> = {
     Bronze: 'Bronze',
     Cream: 'Creme',
     Gold: 'Gold',
+    Ivory: 'Elfenbein',
     Silver: 'Silber',
     Turquoise: 'Türkis',
   },

@@ -60,6 +60,7 @@ export const materials = {
     Bronze: 'Bronze',
     Cream: 'Cream',
     Gold: 'Gold',
+    Ivory: 'Ivory',
     Silver: 'Silver',
     Turquoise: 'Turquoise',
   },
