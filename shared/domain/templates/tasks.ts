@@ -2,8 +2,9 @@
 import { memoize } from '../memoize.ts';
 import type { Order, Part, Shop } from '../model.ts';
 import { byUrgency } from '../orders/booking.ts';
-import { optionContext } from '../orders/configure.ts';
+import { configure, optionContext } from '../orders/configure.ts';
 import { buyersTexts } from '../orders/option-schema.ts';
+import { ownItems } from '../orders/own-parts.ts';
 import { type OrderItem, type OrderLine, partsToSlice } from '../orders/schema.ts';
 import { awaitsFile } from '../parts/schema.ts';
 import { attemptFor, hasFailed, type TaskKey } from '../slicing/schema.ts';
@@ -31,8 +32,23 @@ export type Rendering = Readonly<{ part: Part; order: Id; recipe: Recipe; key: T
 
 const hashOf = memoize(fnv1a);
 
+/** If the product has replaced the part that a line was sold with by a template, the line's part is made from that. */
+function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part {
+  const { personal } = part;
+  const product = shop.products.get(line.product);
+  if (!personal || !product || product.parts.some((one) => one.part === personal.of)) return part;
+  const [template, second] = configure(optionContext(shop), product, line).parts.filter(
+    (one) => shop.parts.get(one.part)?.template,
+  );
+  // With several, nothing says which has replaced which.
+  if (!template || second || ownItems(shop, order.items, line).length > 1) return part;
+  return { ...part, personal: { ...personal, of: template.part, position: template.position } };
+}
+
 /** Another template or other values make another task, so correcting either leaves a failure behind. */
-function renderingOf(shop: Records, { order, line, part }: Unfilled): Rendering | FillState {
+function renderingOf(shop: Records, unfilled: Unfilled): Rendering | FillState {
+  const { order, line } = unfilled;
+  const part = withPresentOrigin(shop, unfilled);
   const source = shop.parts.get(part.personal?.of)?.template;
   const texts = buyersTexts(line);
   if (!source && texts[0] && texts.every(({ value }) => value.trim() === ''))

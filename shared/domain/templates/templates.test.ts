@@ -109,6 +109,26 @@ describe('a product with a template', () => {
     expect([shop.openJobs(), states()]).toMatchObject([[{ part: 'PT-0001' }], [{ code: 'rendering' }]]);
   });
 
+  it('makes the lines that were waiting for a file by hand when it replaced their part', () => {
+    const edit = (part: Readonly<{ part: string } | { fileId: string }>) =>
+      shop.do({ type: 'product.edit', id: 'PD', parts: [{ ...part, quantity: 1 }], options: [NAME, SIZE] });
+    edit({ fileId: LID });
+    buy({ Name: 'Emma' });
+    expect(states()).toEqual([{ code: 'byHand' }]);
+    edit({ part: 'T' });
+    expect(values()).toEqual([{ name: 'Emma', length: 90 }]);
+    shop.do(finish()).sliceAll();
+    expect(partItems(shop)).toMatchObject([{ action: 'review', texts: ['Emma'] }]);
+  });
+
+  it('makes the lines that wait with the template that has taken its place', () => {
+    buy({ Name: 'Emma' }).do(
+      { type: 'part.addTemplate', id: 'U', name: 'Tag', source: `${source}cube(1);` },
+      { type: 'product.edit', id: 'PD', parts: [{ part: 'U', quantity: 1 }], options: [NAME, SIZE] },
+    );
+    expect(renderingsOf(shop)).toMatchObject([{ recipe: { source: `${source}cube(1);` } }]);
+  });
+
   it('fails for one line alone, and is tried again on request or with a new template', () => {
     buy({ Name: 'Emma' });
     buy({ Name: 'Ida' }, 'P');
