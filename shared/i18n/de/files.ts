@@ -180,6 +180,7 @@ export const files: Translation<typeof english> = {
     known: 'Schon vorhanden als {{name}}',
     queued_one: 'Auftrag eingereiht',
     queued_other: '{{count}} Aufträge eingereiht, einer je Platte',
+    filled: 'Zur Bestellung hinzugefügt',
     notQueued: 'Datei hinzugefügt, aber kein Auftrag bestätigt.',
     incomplete: 'Noch nicht eingereiht: Material oder Gewicht fehlt.',
     model: 'Noch nicht eingereiht: Ein Modell braucht eine Bestellung.',

@@ -170,6 +170,7 @@ export const files = {
     known: 'Already in the library as {{name}}',
     queued_one: 'Job queued',
     queued_other: '{{count}} jobs queued, one per plate',
+    filled: 'Added to its order',
     notQueued: 'Added to the library, but no job was confirmed.',
     incomplete: 'Not queued yet: the material or weight is missing.',
     model: 'Not queued yet: a model goes on an order.',

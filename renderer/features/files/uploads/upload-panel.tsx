@@ -24,6 +24,7 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   added: 'good',
   known: 'good',
   queued: 'good',
+  filled: 'good',
   incomplete: 'warn',
   model: 'warn',
   offered: 'warn',

@@ -64,6 +64,12 @@ it('lists the files of a ZIP in its place, and queues them together', async () =
   expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [job('a'), job('b')] }]]);
 });
 
+it("claims no job for a line's file, which may still have to be sliced", async () => {
+  const line = { order: 'O', line: 1 };
+  expect(states(await setup().add(files('a'), line))).toEqual(['filled']);
+  expect(states(await setup(false).add(files('a'), line))).toEqual(['notQueued']);
+});
+
 it('does not claim a job that was refused', async () => {
   expect(states(await setup(false).add(files('a'), 'queue'))).toEqual(['notQueued']);
 });

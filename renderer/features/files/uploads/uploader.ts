@@ -75,10 +75,19 @@ export type UploadStatus = Readonly<
   /**
    * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
    * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
-   * `offered`: it has an `offerFor`, which a person answers.
+   * `offered`: it has an `offerFor`, which a person answers. `filled`: it is now the file of an order line.
    */
   | {
-      state: 'added' | 'known' | 'uploaded' | 'queued' | 'notQueued' | 'incomplete' | 'model' | 'offered';
+      state:
+        | 'added'
+        | 'known'
+        | 'uploaded'
+        | 'queued'
+        | 'filled'
+        | 'notQueued'
+        | 'incomplete'
+        | 'model'
+        | 'offered';
       record: LibraryFile;
     }
 >;
@@ -198,7 +207,8 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
       );
     if (ready.length === 0) return;
     const accepted = await run(asOneCommand(ready.flatMap(({ record }) => commandsFor(record))));
-    for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
+    const done = to ? 'filled' : 'queued';
+    for (const { key, record } of ready) setStatus(key, { state: accepted ? done : 'notQueued', record });
   };
 
   const questionFor: Uploader['questionFor'] = (uploads, target) => {
