@@ -11,6 +11,7 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useShopColours } from './choice-fields.tsx';
+import { choicesOf } from './value-choices.ts';
 import { optionInput } from './values-text.ts';
 
 export function useOptionContext() {
@@ -66,7 +67,7 @@ export function ValueFields({ name, product, options, values, onChange }: ValueF
             name={optionInput(name, label)}
             label={label}
             option={option}
-            colours={colours}
+            choices={option ? choicesOf(option, colours, product?.colours) : []}
             text={given?.value ?? ''}
             onChange={change}
           />
@@ -81,13 +82,12 @@ type ValueFieldProps = Readonly<{
   name: string;
   label: string;
   option: ProductOption | undefined;
-  /** For a colour option that lists none. */
-  colours: readonly string[];
+  choices: readonly string[];
   text: string;
   onChange: (value: string) => void;
 }>;
 
-function ValueField({ name, label, option, colours, text, onChange }: ValueFieldProps) {
+function ValueField({ name, label, option, choices, text, onChange }: ValueFieldProps) {
   const { t } = useTranslator();
   const { clearErrors } = useFormContext<Values>();
   const { ref } = useController<Partial<Values>>({ name }).field;
@@ -97,7 +97,6 @@ function ValueField({ name, label, option, colours, text, onChange }: ValueField
   };
   const value = option?.values.find((entry) => isSpelt(entry, text))?.value ?? text;
   const listed = option?.values.map((entry) => entry.value) ?? [];
-  const choices = option?.kind === 'colour' && listed.length === 0 ? colours : listed;
   const blank = listed.length === 0 || listed.includes('') ? 'noValue' : 'choose';
   return (
     <Field name={name} label={label}>

@@ -35,7 +35,10 @@ export function Combination({ parts }: Pick<Product, 'parts'>) {
     const own = tried.find(({ option }) => option === name)?.value;
     const fits =
       own !== undefined &&
-      (kind === 'text' || listed.length === 0 || listed.some((one) => isSpelt(one, own)));
+      (kind === 'text' ||
+        listed.length === 0 ||
+        listed.some((one) => isSpelt(one, own)) ||
+        (kind === 'colour' && context.colourNamed(own) !== undefined));
     const value = fits ? own : listed[0]?.value;
     return value ? { option: name, value } : [];
   });
