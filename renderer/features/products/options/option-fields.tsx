@@ -1,6 +1,7 @@
 /** The options of the product form. */
 import { Boxes, CircleSlash, Layers, Palette, Plus, Ruler, Type, X } from 'lucide-react';
 import { useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionKind } from '#shared/domain/orders/option-schema.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
@@ -45,9 +46,8 @@ function useAdd() {
   const setValues = useSetValues();
   const { setFocus, getValues } = useFormContext<Values>();
   return (change: (values: Values) => Values, list: string, fieldOf: (key: string) => string) => {
-    setValues(change);
-    const field = fieldOf(splitKeys(getValues(list)).at(-1) ?? '');
-    requestAnimationFrame(() => setFocus(field, { shouldSelect: true }));
+    flushSync(() => setValues(change));
+    setFocus(fieldOf(splitKeys(getValues(list)).at(-1) ?? ''), { shouldSelect: true });
   };
 }
 
