@@ -51,6 +51,17 @@ export function LateOrder({ id }: Readonly<{ id: string }>) {
   );
 }
 
+/** Begins the row of a personalised line, whose file is recognised by this number. */
+export function OrderNumber({ id }: Readonly<{ id: string }>) {
+  const order = useTable('orders').get(id);
+  return (
+    <>
+      <bdi>{(order && customerReferenceOf(order)) ?? id}</bdi>
+      {' · '}
+    </>
+  );
+}
+
 export const needsFilament = (item: AttentionItem): item is ItemOf<'runout' | 'spoolChange'> =>
   item.kind === 'runout' || (item.kind === 'spoolChange' && item.action === 'changeSpool');
 

@@ -14,7 +14,7 @@ import { BuyersText } from '../orders/line-values.tsx';
 import { targetOfItem } from '../personalised/fill-actions.tsx';
 import { zoneOf } from '../personalised/fill-target.ts';
 import { PlatePicture } from './print-summary.tsx';
-import { Bring, LateOrder, needsFilament, StoppedFor } from './row-facts.tsx';
+import { Bring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
@@ -90,6 +90,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
             <LateOrder id={subject.id} />
           ) : (
             <p className="muted">
+              {item.kind === 'toFill' && <OrderNumber id={subject.id} />}
               {detail}
               {item.kind === NEEDS_CLEARING && !done && (
                 <EjectionLink printer={subject.id} obstacle={item.obstacle} />
