@@ -77,7 +77,9 @@ export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {
   });
   const text =
     distinct(names).join(', ') ||
-    t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter');
+    (part.template !== null
+      ? t('personalised.template.title')
+      : t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter'));
   return (
     <span className="wrap" title={text}>
       {text}
