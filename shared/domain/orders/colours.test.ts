@@ -83,6 +83,19 @@ describe("a line's colours", () => {
     });
   });
 
+  it.each([
+    ['Blue & White', ['Blue', 'White']],
+    ['Blue+White', ['Blue', 'White']],
+    ['Sky Blue, White', ['Sky Blue', 'White']],
+    ['blue and white', ['blue', 'white']],
+    ['Blau und Weiß', ['Blau', 'Weiß']],
+    ['Blue, matte', ['Blue, matte', RED]],
+    ['Salt & Pepper', ['Salt & Pepper', RED]],
+  ])('can be typed as %s', (colour, colours) => {
+    shop.do(signs('O', { colour }));
+    expect(required()).toEqual([colours]);
+  });
+
   it('name a two-tone filament for a part that shows only one', () => {
     shop.do(order('O', [{ fileId: BOX, quantity: 1, colour: 'Blue/Red' }]));
     expect(required()).toEqual([['Blue/Red']]);

@@ -10,7 +10,7 @@ import {
 } from '../filaments/matching.ts';
 import { materialsOf } from '../jobs/variants.ts';
 import { defaultPlate, type Library } from '../parts/plates.ts';
-import { type Colours, colourFields, coloursOf, type PartChoice, parseColours } from '../parts/schema.ts';
+import { type Colours, colourFields, coloursOf, type PartChoice } from '../parts/schema.ts';
 import { type Filter, suiting, visibleFilaments, type Wanted } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 import type { OrderItem, Product } from './schema.ts';
@@ -68,6 +68,13 @@ export function withColours<T extends PartChoice>(choice: T, colours: Colours): 
   const own = coloursOf(choice);
   const length = Math.max(own.length, colours.length);
   return { ...choice, ...colourFields(Array.from({ length }, (_, n) => colours[n] ?? own[n] ?? null)) };
+}
+
+/** Reads `Blue/Red` and `/Red`. Other separators count only between colours, since Salt & Pepper is one. */
+function parseColours(text: string): Colours {
+  const listed = text.split(/[&+,]| [au]nd /i);
+  const isList = !text.includes('/') && listed.every((one) => colourHex(one.trim()) !== null);
+  return (isList ? listed : text.split('/')).map((one) => one.trim() || null);
 }
 
 const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library, choice, false).length;

@@ -256,5 +256,3 @@ export const colourFields = (colours: Colours): Coloured => ({
 
 /** As a person types them: `Blue/Red`, or `/Red` for the second filament only. */
 export const colourText = (choice: Partial<Coloured>): string => coloursOf(choice).join('/');
-
-export const parseColours = (text: string): Colours => text.split('/').map((one) => one.trim() || null);
