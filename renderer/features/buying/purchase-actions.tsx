@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
-import type { Purchase } from '#shared/domain/buying/to-buy.ts';
+import { type Purchase, putOnOrder } from '#shared/domain/buying/to-buy.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -14,8 +14,7 @@ const unitOf = ({ kind, packSize }: Purchase) => (kind === 'part' ? 1 : packSize
 
 /** Sets how many spools or pieces are on order. A filament that the shop has never had is added for that. */
 function setOnOrder(purchase: Purchase, count: number): CommandInput {
-  if (purchase.kind === 'part')
-    return { type: 'part.edit', id: purchase.part.id, bought: { onOrder: count } };
+  if (purchase.kind === 'part') return putOnOrder(purchase.part, count);
   const mark = { type: 'filament.markOrdered', spools: count } as const;
   if (purchase.kind === 'filament') return { ...mark, id: purchase.filament.id };
   const id = `F-${Date.now().toString(36)}`;

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { DAY_MS } from '../../lib/time.ts';
+import type { Part } from '../model.ts';
 import { order, OrderShop, product } from '../testing/orders.ts';
 import { job, spool } from '../testing/shop-fixture.ts';
 import { recentUse } from './recent-use.ts';
-import { toBuy } from './to-buy.ts';
+import { putOnOrder, toBuy } from './to-buy.ts';
 
 function listOf(shop: OrderShop) {
   const steps = recentUse(shop, shop.now);
@@ -74,4 +75,36 @@ it('lists a bought part by its deliveries and open orders, in whole packs', () =
   shop.do({ type: 'part.edit', id: 'magnet', bought: { onOrder: 150 } });
   expect(listOf(shop)).toMatchObject([{ onOrder: 150, packsToOrder: 0 }]);
   expect(listOf(shop.do({ type: 'part.receive', id: 'magnet' }))).toEqual([]);
+});
+
+/** It has delivered 40 magnets, of which 6 were counted. */
+function overdrawnShop(onOrder: number) {
+  return new OrderShop().do(
+    { type: 'part.create', id: 'magnet', name: 'Magnet', bought: { packSize: 50, stock: 6, onOrder } },
+    product({ boughtParts: [{ part: 'magnet', quantity: 4 }] }),
+    { type: 'part.count', id: 'PT-0001', stock: 99 },
+    order('A', [{ sku: 'LID', quantity: 10 }]),
+    { type: 'order.deliver', id: 'A' },
+  );
+}
+
+const magnetOf = (shop: OrderShop) => shop.parts.get('magnet') as Part;
+
+it('does not take parts that were delivered uncounted out of the next purchase', () => {
+  const shop = overdrawnShop(0);
+  expect(listOf(shop)).toMatchObject([{ free: 0, perWeek: 40 }]);
+  shop.do(putOnOrder(magnetOf(shop), 200), { type: 'part.receive', id: 'magnet' });
+  expect(magnetOf(shop).bought).toMatchObject({ stock: 200, onOrder: 0 });
+});
+
+it('can undo marking an overdrawn part as ordered', () => {
+  const shop = overdrawnShop(0);
+  shop.do(putOnOrder(magnetOf(shop), 200)).undo();
+  expect(listOf(shop)).toMatchObject([{ free: 0, onOrder: 0 }]);
+});
+
+it('takes them out of a purchase that was already on its way', () => {
+  const shop = overdrawnShop(100);
+  shop.do(putOnOrder(magnetOf(shop), 150), { type: 'part.receive', id: 'magnet' });
+  expect(magnetOf(shop).bought).toMatchObject({ stock: 116, onOrder: 0 });
 });

@@ -84,12 +84,25 @@ function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
   return [...others, ...stocked];
 }
 
+/** More was delivered than was in stock, and no purchase on its way explains that. The next one is not to make up for it. */
+const isMiscounted = (bought: Part['bought']) => bought !== null && bought.stock < 0 && bought.onOrder === 0;
+
+/** Sets how many of a bought part are on order. */
+export function putOnOrder({ id, bought }: Part, onOrder: number) {
+  return {
+    type: 'part.edit',
+    id,
+    bought: isMiscounted(bought) ? { onOrder, stock: 0 } : { onOrder },
+  } as const;
+}
+
 export function partsToBuy(shop: Pick<Shop, 'parts' | 'orders'>, use: RecentUse) {
   const rates = new Map(use.parts);
   let needed: ReadonlyMap<string, number> | undefined;
   return [...shop.parts.values()].flatMap((part) => {
     if (part.bought === null || part.bought.retired) return [];
-    const { stock, reorderBelow, packSize, onOrder } = part.bought;
+    const { reorderBelow, packSize, onOrder } = part.bought;
+    const stock = isMiscounted(part.bought) ? 0 : part.bought.stock;
     const free = stock - ((needed ??= boughtPartsNeeded(shop.orders.values())).get(part.id) ?? 0);
     const perWeek = rates.get(part.id) ?? 0;
     return purchaseOf({ kind: 'part', part }, { free, perWeek, reorderBelow, packSize, onOrder });
