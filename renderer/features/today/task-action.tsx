@@ -39,6 +39,7 @@ import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
+import { screenOf } from './screen-of.ts';
 import { ShadeButton } from './shade-button.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
@@ -81,8 +82,9 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case NEEDS_CLEARING:
     case 'start':
     case 'controlOff':
-    case 'stock':
       return <Cure item={item} roomy={roomy} />;
+    case 'stock':
+      return <Open href={routeHref(screenOf(item))} />;
     case 'model':
       return <ModelAnswers item={item} />;
     case 'identity':

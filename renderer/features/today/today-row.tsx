@@ -5,7 +5,7 @@ import { formatItem } from '#shared/attention/messages.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
-import { routeHref, type Screen } from '../../shell/route.ts';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -15,25 +15,12 @@ import { targetOfItem } from '../personalised/fill-actions.tsx';
 import { zoneOf } from '../personalised/fill-target.ts';
 import { PlatePicture } from './print-summary.tsx';
 import { Bring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
+import { screenOf } from './screen-of.ts';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
 
 const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Info };
-
-const isAboutComputers = ({ action }: AttentionItem) => action === 'openShop' || action === 'admit';
-
-/** The screen on which an item belongs, if it is not about one printer. */
-function screenOf(item: AttentionItem): Screen {
-  const { action, kind } = item;
-  if (item.subject.type === 'part') return 'files';
-  if (item.subject.type === 'order' || 'orders' in item || kind === 'earlierOrders') return 'orders';
-  if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
-  if ('source' in item) return 'files';
-  if (kind === 'stock') return 'filament';
-  if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
-  return 'jobs';
-}
 
 /** The name of the job or print that a row is about. A part's row has its name already, and needs no file's. */
 function nameOfWork(item: AttentionItem, file: string): string {
