@@ -11,6 +11,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { CostGaps } from '../reports/cost-gaps.tsx';
 import { useReportFormats } from '../reports/formats.ts';
+import { MissingCharges } from './page/adjustments.tsx';
 import { PlateAdvice } from './plate-advice.tsx';
 import type { EstimateState } from './use-estimate.ts';
 
@@ -31,6 +32,7 @@ export function DeliveryEstimate({ result, isStale }: EstimateState) {
         <>
           <Figures estimate={result.estimated} now={result.now} />
           <CostGaps open={result.estimated.summary.openJobs} />
+          <MissingCharges order={result.estimated.order} />
           {result.estimated.missingPlates && (
             <PlateAdvice missing={result.estimated.missingPlates} now={result.now} />
           )}

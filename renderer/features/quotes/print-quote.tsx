@@ -17,6 +17,7 @@ import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { Quote } from '../models/quote.tsx';
+import { MissingCharges } from '../orders/page/adjustments.tsx';
 import { CostGaps } from '../reports/cost-gaps.tsx';
 import { QuoteSheet } from './quote-sheet.tsx';
 import { useQuoteEstimate } from './use-quote-estimate.ts';
@@ -68,6 +69,7 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
           </p>
           {state && <Slicing quote={order} />}
           {estimate && <CostGaps open={estimate.summary.openJobs} />}
+          <MissingCharges order={order} />
         </>
       )}
       {isWorking && <p className="hint">{t('estimate.working')}</p>}

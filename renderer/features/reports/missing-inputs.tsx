@@ -10,7 +10,12 @@ export function MissingInputs({ missing }: Pick<ProfitReport, 'missing'>) {
     <p className="cost-gap">
       <span className="hint">{missing.map((gap) => t(`sales.profit.missing.${gap}`)).join(' ')}</span>
       {missing.some((gap) => gap === 'labourRate' || gap === 'storeFees') && (
-        <DialogButton needs="settings.edit" dialog={{ form: 'cost.settings' }} className="button small">
+        <DialogButton
+          needs="settings.edit"
+          dialog={{ form: 'cost.settings' }}
+          className="button small"
+          returns
+        >
           {t('reports.gaps.fill')}
         </DialogButton>
       )}

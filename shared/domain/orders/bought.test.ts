@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
 import { LID, order, OrderShop, product } from '../testing/orders.ts';
-import { boughtPartsNeeded } from './bought.ts';
+import { boughtPartsNeeded, unpricedPartsOf } from './bought.ts';
+import type { Order } from './schema.ts';
 
 /** A lid costs 0.50. Each comes with four magnets at 0.035, in a carton at 0.80. */
 function shopWith(magnets: object = {}) {
@@ -54,6 +55,14 @@ it('shows a missing price as missing, until it is known', () => {
   const shop = shopWith({ priceCents: null }).printPlates('J-0001').do(deliver);
   expect(shop.order('O').cost).toEqual({ cents: 260, complete: false });
   expect(shop.do(setPrice(350)).order('O').cost).toEqual({ cents: 288, complete: true });
+});
+
+it('does not blame the prints for a missing price, and names the part', () => {
+  const shop = shopWith({ priceCents: null }).printPlates('J-0001');
+  const unpriced = () => unpricedPartsOf(shop, shop.orders.get('O') as Order).map(({ name }) => name);
+  expect([shop.order('O').arePrintsPriced, unpriced()]).toEqual([true, ['Magnet']]);
+  shop.do(setPrice(350), deliver, { type: 'part.edit', id: 'magnet', bought: { priceCents: null } });
+  expect(unpriced()).toEqual([]);
 });
 
 it('takes no further ones when a returned part is replaced', () => {

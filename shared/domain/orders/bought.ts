@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { addTo } from '../../lib/maps.ts';
 import { edit } from '../handler.ts';
+import type { Part, Shop } from '../model.ts';
 import type { BoughtQuantity } from '../parts/bought-schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -44,6 +45,12 @@ export const boughtPartsOf = (lines: readonly OrderLine[]): BoughtQuantity[] =>
   );
 
 const deliveredOf = ({ deliveredParts }: Order, id: Id) => deliveredParts.find(({ part }) => part === id);
+
+/** The bought parts that the order's cost leaves out, since they have no price. */
+export const unpricedPartsOf = ({ parts }: Pick<Shop, 'parts'>, order: Order): Part[] =>
+  boughtPartsOf(order.lines)
+    .flatMap(({ part }) => parts.get(part) ?? [])
+    .filter((part) => (deliveredOf(order, part.id)?.unitMillicents ?? unitMillicentsOf(part)) === null);
 
 /** What the open and ready ones among the orders will still take from stock, by part. */
 export function boughtPartsNeeded(orders: Iterable<Order>): ReadonlyMap<Id, number> {

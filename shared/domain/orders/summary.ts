@@ -57,8 +57,8 @@ export type OrderSummary = PartCounts &
     cost: Amount;
     /** What `cost` will be once the remaining plates have been printed at today's prices. */
     expectedCost: Amount;
-    /** Whether `expectedCost` lacks nothing, or only the labour rate or the store's fees. */
-    arePartsPriced: boolean;
+    /** Whether `expectedCost` lacks nothing for the printed parts. */
+    arePrintsPriced: boolean;
     /** What was paid, after discounts and refunds, in the order's currency. */
     price: Amount;
     /** The lines' suggested prices. If not `complete`, it is a lower bound. */
@@ -187,10 +187,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     openJobs: order.items.flatMap((item) => openJobsOf(shop, item)),
     cost: costOfOrder(shop, order),
     expectedCost,
-    arePartsPriced:
-      waiting.length === 0 &&
-      [...costs.values()].flat().every(({ complete }) => complete) &&
-      order.lines.every((line) => costOfBoughtParts(shop, order, line).gaps === 0),
+    arePrintsPriced: waiting.length === 0 && [...costs.values()].flat().every(({ complete }) => complete),
     price,
     suggestedPrice,
     margin: hasMargin

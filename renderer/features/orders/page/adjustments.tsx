@@ -1,9 +1,10 @@
-/** What makes an order's price differ from its lines, and what its cost lacks besides its parts. */
+/** What makes an order's price differ from its lines, and what its cost lacks besides its prints. */
 import { feeOf, isForeign, labourOf, priceOf } from '#shared/domain/orders/charges.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { Fact } from '../../../components/fact.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useShopSettings, useTable } from '../../../store/replica/replica-store.ts';
+import { UnpricedParts } from '../../buying/line-parts.tsx';
 import { MissingInputs } from '../../reports/missing-inputs.tsx';
 import { Money } from '../figures.tsx';
 
@@ -27,11 +28,14 @@ export function MissingCharges({ order }: Readonly<{ order: Order }>) {
   );
   const lacksFees = feeOf(settings, order) === null && priceOf(order).complete && !isForeign(settings, order);
   return (
-    <MissingInputs
-      missing={[
-        ...(lacksRate ? (['labourRate'] as const) : []),
-        ...(lacksFees ? (['storeFees'] as const) : []),
-      ]}
-    />
+    <>
+      <UnpricedParts order={order} />
+      <MissingInputs
+        missing={[
+          ...(lacksRate ? (['labourRate'] as const) : []),
+          ...(lacksFees ? (['storeFees'] as const) : []),
+        ]}
+      />
+    </>
   );
 }

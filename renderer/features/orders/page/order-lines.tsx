@@ -7,7 +7,7 @@ import { AnswerButton } from '../answers/answer-button.tsx';
 import { LineFiles } from '../../personalised/fill-actions.tsx';
 import { takesFile, zoneOf } from '../../personalised/fill-target.ts';
 import { Money } from '../figures.tsx';
-import { PartNotices } from '../../buying/line-parts.tsx';
+import { ShortParts } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
@@ -31,7 +31,7 @@ export function OrderLines({ order, summary }: Readonly<{ order: Order; summary:
           ))}
         </tbody>
       </table>
-      <PartNotices order={order} />
+      <ShortParts order={order} />
     </section>
   );
 }

@@ -128,7 +128,7 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
           </Fact>
         </dl>
         <OrderAdvice order={order.id} />
-        {!summary.arePartsPriced && <CostGap order={order} summary={summary} />}
+        {!summary.arePrintsPriced && <CostGap order={order} summary={summary} />}
         <MissingCharges order={order} />
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
