@@ -16,14 +16,24 @@ const names = files.filter((name) => name.endsWith('.case.json'));
 
 /** The cases in `open/` that pass by now. The others there describe known faults, and are expected to fail. */
 const FIXED: readonly string[] = [
+  'beige-on-white',
   'change-by-hand',
+  'class-of',
+  'clips-and-cube',
+  'colour-at-height',
   'end-macro',
   'ender-3-v2',
   'kilograms',
   'looped',
+  'order-material',
+  'plate-names',
   'push-below-top',
   'shopify-colour',
+  'shopify-discount',
+  'small-bowl',
+  'split-clips',
   'spool-weight',
+  'two-colour-sign',
   'two-models',
   'woocommerce',
 ];

@@ -35,6 +35,11 @@ const EXEMPT = [
   'features/settings/shop-settings.tsx',
   // Ticks on a list that the store sends afresh each time.
   'features/stores/earlier-orders.tsx',
+  // Ticks on today's orders, and amounts that apply at once.
+  'features/packing/pack-orders.tsx',
+  'features/packing/pick-list-sheet.tsx',
+  'features/buying/purchase-actions.tsx',
+  'features/models/scale.tsx',
   // Commands for a printer as it is now, which must not come back later.
   'features/printers/controls/printer-controls.tsx',
   'features/printers/controls/skip-dialog.tsx',
@@ -49,6 +54,7 @@ const PERSISTED = {
   'features/products/options/part-ticks.tsx': /useController/,
   'features/orders/answers/question-rows.tsx': /useController/,
   'features/orders/form/value-fields.tsx': /useController/,
+  'features/buying/product-parts.tsx': /useSetValues/,
   'features/dispatch/hours-field.tsx': /useController/,
   'features/printers/connect/kind-field.tsx': /useController/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,

@@ -127,7 +127,7 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
   },
   resumeSlicing: { watches: ['orders', 'products'], writes: ['slicings'], run: resumeSlicing },
   settle: {
-    watches: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers'],
+    watches: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers', 'firstPrices'],
     writes: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers', 'spools', 'counters'],
     run: (draft, { meta, isUndo }) => settle(draft, changedParts(draft), meta, isUndo),
   },

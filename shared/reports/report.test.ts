@@ -166,8 +166,7 @@ it('charges a job to its submitter, whoever starts it, also once they are remove
 });
 
 it('follows the calendar', () => {
-  const resolve = (from: string, to: string) =>
-    drain(resolvePeriod({ from, to, by: 'job' }, 'Europe/Berlin', 0));
+  const resolve = (from: string, to: string) => drain(resolvePeriod({ from, to }, 'Europe/Berlin', 0));
   const { span } = resolve('2027-03-28', '2027-03-28');
   expect(span.end - span.start).toBe(23 * HOUR_MS);
   expect(resolve('2027-01-15', '2027-04-30').steps.map(({ from }) => from.slice(5))).toEqual([

@@ -14,8 +14,12 @@ const NEW = 'PT-0003';
 const FIXED = fileId('fixed');
 
 const lidShop = () => new OrderShop().do(plateFile('fixed', { quantity: 4 }), product());
-const revise = (oldPartsGood: boolean, file = FIXED) =>
-  ({ type: 'part.revise', id: OLD, plates: [{ fileId: file }], oldPartsGood }) as const;
+const revise = (oldPartsGood: boolean, file = FIXED) => ({
+  type: 'part.revise' as const,
+  id: OLD,
+  plates: [{ fileId: file }],
+  oldPartsGood,
+});
 const lids = (id: string, quantity: number) => order(id, [{ sku: 'LID', quantity }]);
 const count = (stock: number) => ({ type: 'part.count', id: OLD, stock }) as const;
 const waiting = (shop: OrderShop) =>
