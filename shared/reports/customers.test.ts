@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { ReportScope } from '../contract/reports.ts';
 import { drain } from '../domain/steps.ts';
 import { order, OrderShop, product } from '../domain/testing/orders.ts';
+import { reportCsv } from '../transfer/report-csv.ts';
 import { aggregate } from './report.ts';
 
 it('charges each customer what their order costs, and the stock the rest', () => {
@@ -19,4 +20,17 @@ it('charges each customer what their order costs, and the stock the rest', () =>
     Stock: { cents: 75, complete: true },
   });
   expect([costs['Ada']?.cents, costs['Bo']?.cents, total.totalCost.cents]).toEqual([75, 150, 300]);
+});
+
+it("exports an order's printing cost under that name, since its cost also has labour and fees", () => {
+  const shop = new OrderShop().do(
+    { type: 'settings.edit', hourlyRateCents: 100, powerWatts: 0, labourRateCents: 600 },
+    product({ labourMinutes: 10 }),
+    order('A', [{ sku: 'LID', quantity: 4 }], { feeCents: 50 }),
+  );
+  expect(shop.printPlates('J-0001').order('A').cost.cents).toBe(750);
+  const report = drain(aggregate(shop, ReportScope.parse({ by: 'customer' }), shop.now));
+  const [header = [], ...rows] = [...reportCsv(report)].slice(1).map((line) => line.split(','));
+  const column = header.findIndex((name) => name.startsWith('Printing cost'));
+  expect(rows.find(([name]) => name === 'Ada')?.[column]).toBe('3.00');
 });

@@ -8,11 +8,14 @@ const NAME_HEADERS = { printer: 'Printer', job: 'Name', person: 'Person', custom
 const percent = (share: number | null) => (share === null ? null : (share * 100).toFixed(1));
 const money = ({ cents }: Cost) => (cents === null ? null : (cents / 100).toFixed(2));
 
-export const costColumns = (currency: string): Record<string, (row: Figures) => string | null> => ({
+export const costColumns = (
+  currency: string,
+  total = 'Total',
+): Record<string, (row: Figures) => string | null> => ({
   [`Material (${currency})`]: (row) => money(row.materialCost),
   [`Machine (${currency})`]: (row) => money(row.machineCost),
   [`Energy (${currency})`]: (row) => money(row.energyCost),
-  [`Total (${currency})`]: (row) => money(row.totalCost),
+  [`${total} (${currency})`]: (row) => money(row.totalCost),
   'Missing prices': (row) =>
     (['material', 'machine', 'energy'] as const).filter((kind) => !row[`${kind}Cost`].complete).join(' '),
 });
@@ -31,7 +34,8 @@ export function* reportCsv({ by, currency, rows }: FullReport): Generator<string
     ...(by === 'printer' && { 'Utilisation (%)': (row) => percent(row.utilisation) }),
     'Filament (g)': (row) => row.usedMg / 1_000,
     'Waste (g)': (row) => row.wastedMg / 1_000,
-    ...costColumns(currency),
+    // An order's cost also has its bought parts, labour and fees.
+    ...costColumns(currency, by === 'customer' ? 'Printing cost' : 'Total'),
     'Unknown outcome': (row) => row.unknown,
     'Estimated (g)': (row) => row.estimatedMg / 1_000,
     'Unknown amounts': (row) => row.unknownAmounts,

@@ -31,7 +31,7 @@ it('reports the last 30 days by printer', async () => {
 });
 
 it('exports CSV with empty unknown costs and escaped formulas, also for the app', async () => {
-  const ending = `Total (USD),Missing prices,Unknown outcome,Estimated (g),Unknown amounts\r\n"'=Acme, Inc",1,1,0,0,100.0,0.00,100,0,,0.00,0.00,,material,0,0,0\r\n`;
+  const ending = `Printing cost (USD),Missing prices,Unknown outcome,Estimated (g),Unknown amounts\r\n"'=Acme, Inc",1,1,0,0,100.0,0.00,100,0,,0.00,0.00,,material,0,0,0\r\n`;
   expect((await get('/csv?by=customer')).body).toContain(ending);
   const { parts } = fileToSave(served.solo, { kind: 'report', scope: { by: 'customer' } });
   expect(await text(Readable.from(parts))).toContain(ending);

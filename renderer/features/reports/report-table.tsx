@@ -11,10 +11,17 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
   const { figure } = useReportFormats(report.currency);
   const { sort, order } = useReportView();
   const { by, rows, rowCount, total } = report;
+  const hasOrders = rows.some(({ id }) => id === STOCK_ROW);
   const columns = FIGURES.filter((name) => name !== 'utilisation' || by === 'printer');
   const sortBy = (column: typeof sort) => {
     const ascending = column === sort ? order === 'desc' : column === 'name';
     useReportView.setState({ sort: column, order: ascending ? 'asc' : 'desc' });
+  };
+  const headerOf = (column: 'name' | (typeof FIGURES)[number]) => {
+    if (column === 'name') return t(`reports.by.${by}`);
+    return column === 'totalCost' && by === 'customer'
+      ? t('reports.printingCost')
+      : t(`reports.figures.${column}`);
   };
   const cells = (figures: Figures) => columns.map((name) => <td key={name}>{figure(figures, name)}</td>);
   return (
@@ -34,7 +41,7 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
                   order={{ column: sort, descending: order === 'desc' }}
                   onSort={sortBy}
                 >
-                  {column === 'name' ? t(`reports.by.${by}`) : t(`reports.figures.${column}`)}
+                  {headerOf(column)}
                 </SortHeader>
               ))}
             </tr>
@@ -64,6 +71,7 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
           </tfoot>
         </table>
       </div>
+      {by === 'customer' && hasOrders && <p className="muted">{t('reports.printingOnly')}</p>}
       {rows.length < rowCount && (
         <p className="muted">
           {t('reports.truncated', { shown: number(rows.length), all: number(rowCount) })}

@@ -86,6 +86,9 @@ export const reports: Translation<typeof english> = {
     customer: 'Kunde',
   },
   stock: 'Bestand',
+  printingCost: 'Druckkosten',
+  printingOnly:
+    'Die Druckkosten enthalten keine Zukaufteile, Arbeit und Gebühren. Die gesamten Kosten der Bestellungen stehen unter Gewinn.',
   unnamed: 'Ohne Angabe',
   total: 'Gesamt',
   truncated: '{{shown}} von {{all}} Zeilen. Die Summe und der CSV-Export enthalten alle.',

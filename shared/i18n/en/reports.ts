@@ -84,6 +84,9 @@ export const reports = {
     customer: 'Customer',
   },
   stock: 'Stock',
+  printingCost: 'Printing cost',
+  printingOnly:
+    'Printing cost leaves out bought parts, labour and fees. Profit has the whole cost of the orders.',
   unnamed: 'Not specified',
   total: 'Total',
   truncated: 'Showing {{shown}} of {{all}} rows. The total and the CSV export include them all.',

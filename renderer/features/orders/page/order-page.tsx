@@ -1,6 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
-import type { OrderSummary } from '#shared/domain/orders/summary.ts';
+import { costOfPrintedParts, type OrderSummary } from '#shared/domain/orders/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
@@ -10,7 +10,7 @@ import { formatPriority } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
 import { QuoteOverview } from '../../quotes/quote-overview.tsx';
 import { CostGaps } from '../../reports/cost-gaps.tsx';
@@ -91,6 +91,7 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
   const { t, number } = useTranslator();
   const { state, dueAt, deliveredAt, cancelledAt, note } = order;
   const { good, wanted, cost, expectedCost, price, margin } = summary;
+  const printingCost = costOfPrintedParts({ parts: useTable('parts') }, order);
   const isOpen = state === 'open';
   const endedAt = state === 'cancelled' ? cancelledAt : state === 'delivered' ? deliveredAt : null;
   return (
@@ -111,6 +112,11 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
             {endedAt === null ? null : <Timestamp at={endedAt} />}
           </Fact>
           <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
+          {printingCost.cents !== cost.cents && (
+            <Fact name={t('reports.printingCost')}>
+              <Money amount={printingCost} />
+            </Fact>
+          )}
           {isOpen && (
             <Fact name={t('orderScreens.page.costSoFar')}>
               <Money amount={cost} />
