@@ -26,6 +26,7 @@ import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields, skusOf
 import { type OptionInput, OptionsInput, toOption } from './option-input.ts';
 import { positionsAfter, withMovedParts } from './option-parts.ts';
 import { MAX_OPTION_VALUES, MAX_OPTIONS } from './option-schema.ts';
+import { withoutSamples } from './samples.ts';
 import { restock } from './stock.ts';
 
 export const ProductPart = ChoiceInput.extend({
@@ -191,7 +192,8 @@ export const editProduct = command(
     if (product === undefined) return notFound('products', id);
     const resolved = resolveContents(draft, parts, boughtParts, options, product);
     if ('code' in resolved) return refuse(resolved);
-    return saveProduct(draft, { ...product, ...omitUndefined(fields), ...resolved }, meta);
+    const edited = { ...product, ...omitUndefined(fields), ...resolved };
+    return saveProduct(draft, withoutSamples(draft, product, edited), meta);
   },
 );
 

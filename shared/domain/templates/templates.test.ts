@@ -3,7 +3,7 @@ import { partItems } from '../../attention/parts.ts';
 import { personalisedItems } from '../../attention/personalised.ts';
 import { NO_COST } from '../prints/usage-schema.ts';
 import { model } from '../testing/files.ts';
-import { LID, order, product } from '../testing/orders.ts';
+import { BOX, LID, order, product } from '../testing/orders.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
 import { ModelShop } from '../testing/slicing.ts';
 import { renderingsOf } from './tasks.ts';
@@ -119,6 +119,45 @@ describe('a product with a template', () => {
     expect(values()).toEqual([{ name: 'Emma', length: 90 }]);
     shop.do(finish()).sliceAll();
     expect(partItems(shop)).toMatchObject([{ action: 'review', texts: ['Emma'] }]);
+  });
+
+  describe('that was made by hand before', () => {
+    const edit = (parts: readonly object[], options: readonly object[] = [NAME, SIZE]) =>
+      shop.do({
+        type: 'product.edit',
+        id: 'PD',
+        parts: parts.map((one) => ({ ...one, quantity: 1 })),
+        options,
+      } as never);
+    const [SAMPLE, TEMPLATE] = [{ fileId: LID }, { part: 'T' }];
+
+    it('does not print its sample part, unless that is added again', () => {
+      edit([SAMPLE]);
+      edit([SAMPLE, TEMPLATE]);
+      buy({ Name: 'Emma' });
+      expect([shop.openJobs(), values()]).toEqual([[], [{ name: 'Emma', length: 90 }]]);
+      edit([SAMPLE, TEMPLATE]);
+      expect(buy({ Name: 'Ida' }, 'P').openJobs()).toHaveLength(1);
+    });
+
+    it.each([
+      [[{ option: 'Personalization', value: 'Jo' }], ['T']],
+      [[], ['PT-0001', 'T']],
+    ])('knows a sample by its orders, if it had no option for the text: %j', (given, parts) => {
+      edit([SAMPLE], []).do(order('A', [{ sku: 'TAG', quantity: 1, values: given }]));
+      expect(
+        edit([SAMPLE, TEMPLATE])
+          .products.get('PD')
+          ?.parts.map(({ part }) => part),
+      ).toEqual(parts);
+    });
+
+    it('prints none of several samples, since nothing says which the template replaces', () => {
+      edit([SAMPLE, { fileId: BOX }]);
+      edit([SAMPLE, { fileId: BOX }, TEMPLATE]);
+      buy({ Name: 'Emma' });
+      expect([shop.openJobs(), values()]).toEqual([[], [{ name: 'Emma', length: 90 }]]);
+    });
   });
 
   it('makes the lines that wait with the template that has taken its place', () => {
