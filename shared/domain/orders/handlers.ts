@@ -78,8 +78,11 @@ export const createOrder = command(
       .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
   }),
   (draft, { id: requestedId, lines, quote, ...fields }, meta) => {
-    const { externalId, discountCents, refundedCents, feeCents } = fields;
-    const isShops = externalId !== null || Boolean(quote || discountCents || refundedCents || feeCents);
+    const { externalId, currency, setupCents, discountCents, refundedCents, feeCents, taxPercent } = fields;
+    const prices = lines.map(({ priceCents }) => priceCents ?? null);
+    const isShops =
+      Boolean(quote || setupCents || discountCents || refundedCents) ||
+      [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
     if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);

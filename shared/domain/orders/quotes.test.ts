@@ -78,7 +78,16 @@ it("keeps the shop's tax of its day", () => {
   expect(shop.do({ type: 'settings.edit', taxPercent: 9 }).order('Q').taxPercent).toBe(8.875);
 });
 
-it.each([{ quote: true }, { refundedCents: 100 }])('refuses %o from a submitter', (fields) => {
+it.each([
+  { quote: true },
+  { refundedCents: 100 },
+  { discountCents: -100 },
+  { setupCents: 100 },
+  { feeCents: 0 },
+  { currency: 'JPY' },
+  { taxPercent: 19 },
+  { lines: [{ fileId: LID, quantity: 1, priceCents: 0 }] },
+])('refuses %o from a submitter', (fields) => {
   const shop = sentBy(SUBMITTER, new OrderShop().do(...PEOPLE)).as(SUBMITTER);
   const command = order('Q', [{ fileId: LID, quantity: 1 }], { id: undefined, ...fields });
   expect(shop.refusal(command)).toMatchObject({ code: 'forbidden' });

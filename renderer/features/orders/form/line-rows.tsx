@@ -175,7 +175,9 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
         </>
       )}
       {!inProduct && (
-        <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
+        <Allowed needs="jobs.manage">
+          <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
+        </Allowed>
       )}
       {!isLocked && (
         <>
