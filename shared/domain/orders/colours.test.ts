@@ -70,6 +70,7 @@ describe("a line's colours", () => {
   ])('replace those of a black base and a lid in %j one by one: %s', (sliced, colour, expected) => {
     const parts = [BOX, fileId('top')].map((id) => ({ fileId: id, quantity: 1 }));
     shop.do(
+      spool('T', {}, { colour: 'Blue/Green' }),
       colouredFile('top', ...sliced),
       product({ parts }),
       order('O', [{ sku: 'LID', quantity: 1, colour }]),
@@ -96,7 +97,25 @@ describe("a line's colours", () => {
     expect(required()).toEqual([colours]);
   });
 
-  it('name a two-tone filament for a part that shows only one', () => {
+  it.each([{ fileId: BOX }, { sku: 'LID' }])('are refused as Blue/Red for one filament: %j', (line) => {
+    shop.do(product());
+    for (const colour of ['Blue/Red', 'Blue & Red'])
+      expect(shop.refusal(order('O', [{ ...line, quantity: 1, colour }]))).toMatchObject({
+        code: 'tooManyColours',
+        params: { filaments: 1 },
+      });
+  });
+
+  it('name a two-tone filament in which the product is sold', () => {
+    shop.do(
+      product({ colours: ['Blue/Red'] }),
+      order('O', [{ sku: 'LID', quantity: 1, colour: 'Blue/Red' }]),
+    );
+    expect(required()).toEqual([['Blue/Red']]);
+  });
+
+  it("name the shop's two-tone filament for a part that shows only one", () => {
+    shop.do(spool('T', {}, { colour: 'Blue/Red' }));
     shop.do(order('O', [{ fileId: BOX, quantity: 1, colour: 'Blue/Red' }]));
     expect(required()).toEqual([['Blue/Red']]);
   });

@@ -71,7 +71,7 @@ export function withColours<T extends PartChoice>(choice: T, colours: Colours): 
 }
 
 /** Reads `Blue/Red` and `/Red`. Other separators count only between colours, since Salt & Pepper is one. */
-function parseColours(text: string): Colours {
+export function parseColours(text: string): Colours {
   const listed = text.split(/[&+,]| [au]nd /i);
   const isList = !text.includes('/') && listed.every((one) => colourHex(one.trim()) !== null);
   return (isList ? listed : text.split('/')).map((one) => one.trim() || null);

@@ -8,6 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { type Id, sameText } from '../text.ts';
 import { findPart, isVersionOf, libraryOf, lookUpPart } from '../parts/plates.ts';
 import {
+  awaitsFile,
   choiceOf,
   colourFields,
   coloursOf,
@@ -19,8 +20,9 @@ import {
 } from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
 import { ChoiceInput, fillInWeight, resolveChoice } from './choices.ts';
-import { fixedBy, wantedBy } from './colours.ts';
-import { configure, optionContextIn } from './configure.ts';
+import { fixedBy, parseColours, wantedBy } from './colours.ts';
+import { configure, optionContextIn, optionsOf } from './configure.ts';
+import { isSpelt } from './option-names.ts';
 import { ValuesInput } from './option-schema.ts';
 import { isIgnored } from './lookup.ts';
 import { personalise } from './own-parts.ts';
@@ -132,7 +134,27 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   };
 }
 
+/** Blue/Red for a part that shows one filament is a mistake, unless the shop or the product has such a filament. */
+function checkTwoTone(draft: Draft, given: LineInput, { line, items }: Expanded): Refusal | null {
+  const [typed] = coloursOf(given);
+  if (!typed || parseColours(typed).length < 2) return null;
+  const product = draft.get('products', line.product);
+  const isSold =
+    product && optionsOf(product).some(({ values }) => values.some((one) => isSpelt(one, typed)));
+  if (isSold || optionContextIn(draft).colourNamed(typed) !== undefined) return null;
+  // A file that is yet to be made may have several filaments.
+  const item = items.find(({ part, colour }) => colour === typed && !awaitsFile(draft.get('parts', part)));
+  if (item === undefined) return null;
+  const filaments = wantedBy(libraryOf(draft), item, false).length;
+  return { code: 'tooManyColours', params: { name: item.name, filaments } };
+}
+
 function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
+  const expanded = expandLine(draft, id, given);
+  return 'code' in expanded ? expanded : (checkTwoTone(draft, given, expanded) ?? expanded);
+}
+
+function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
   const { sku = null, quantity, priceCents = null, values = [], contains } = given;
   const line = { id, quantity, priceCents, sku, values, product: null, ...(contains && { contains }) };
   if (sku !== null)

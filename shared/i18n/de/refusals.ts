@@ -132,7 +132,7 @@ export const refusals: Translation<typeof english> = {
   partShared:
     '{{name}} ist im Bestand oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
   tooManyColours:
-    'Das sind zu viele Farben für {{name}}. Für jedes sichtbare Filament eine angeben: höchstens {{filaments}}.',
+    'Das sind zu viele Farben für {{name}}. Für jedes sichtbare Filament eine angeben: höchstens {{filaments}}. Ein zweifarbiges Filament bitte zuerst anlegen.',
   plateQuantity:
     'Diese Platte ergibt {{quantity}} Stück von {{name}}. Falls das nicht stimmt, auf der Seite des Teils korrigieren.',
   ownedFilament:

@@ -117,7 +117,7 @@ export const refusals = {
   otherMaterial: 'A revision must be in the same material. Add this to {{name}} as another plate instead.',
   partShared: '{{name}} is in stock, or a product or someone else uses it. Ask an operator to change it.',
   tooManyColours:
-    'These are too many colours for {{name}}. Give one for each filament that shows: at most {{filaments}}.',
+    'These are too many colours for {{name}}. Give one for each filament that shows: at most {{filaments}}. If you mean a two-tone filament, add that filament first.',
   plateQuantity:
     'This plate makes {{quantity}} of {{name}}. If that is wrong, correct it on the page of the part.',
   ownedFilament:
