@@ -9,6 +9,7 @@ import { archivedRecords } from '../../domain/state/archived-records.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import type { Column } from '../sheets/sheet.ts';
 import { FIELD_COLUMNS } from './layouts.ts';
+import { writeVariations } from './variations.ts';
 
 type Row = Readonly<{ order: Order; part: LineSummary; totals: ReturnType<typeof summariseOrder> | null }>;
 
@@ -35,10 +36,7 @@ function columnsOf(currency: string): Cells {
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),
     Currency: ({ order }) => order.currency ?? currency,
-    Variations: ({ part }) =>
-      part.line.values
-        .map(({ option, value }) => (option === '' ? value : `${option}: ${value}`))
-        .join(' | '),
+    Variations: ({ part }) => writeVariations(part.line.values),
     // The number of parts is unknown while the SKU is.
     Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
     'Good parts': ({ part }) => part.good,

@@ -9,7 +9,6 @@ import type { StoreLine } from '../../domain/stores/schema.ts';
 import {
   decodeEntities,
   keptValues,
-  parseOptions,
   parseValues,
   splitName,
   withoutPrices,
@@ -17,6 +16,7 @@ import {
 import { dayOf, parseZonedTime } from '../../i18n/zoned-time.ts';
 import { DAY_MS } from '../../lib/time.ts';
 import type { OrderRow } from './layouts.ts';
+import { readVariations } from './variations.ts';
 
 /** The columns that are options by themselves. */
 const OPTION_COLUMNS: Readonly<Record<string, string>> = {
@@ -36,7 +36,7 @@ function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine 
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
   const named = hasVariant ? split : { title: item, variant: '' };
   const chosen =
-    row.variations === undefined ? parseValues(named.variant) : parseOptions(decode(row.variations));
+    row.variations === undefined ? parseValues(named.variant) : readVariations(decode(row.variations));
   const columns = Object.entries(row).flatMap(([field, value]) => {
     const option = field.startsWith(OPTION_FIELD) ? field.slice(OPTION_FIELD.length) : OPTION_COLUMNS[field];
     return option !== undefined && typeof value === 'string' ? { option, value } : [];

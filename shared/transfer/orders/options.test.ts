@@ -2,12 +2,13 @@ import { expect, it } from 'vitest';
 import { openQuestions } from '../../domain/orders/questions.ts';
 import { drain } from '../../domain/steps.ts';
 import { file, fileId, plate } from '../../domain/testing/files.ts';
-import { BOX, LID, OrderShop, product } from '../../domain/testing/orders.ts';
+import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
 import { spool } from '../../domain/testing/shop-fixture.ts';
 import { exportShop } from '../export.ts';
 import { planFileSteps } from '../import-file.ts';
 import { csvOf, importCsv } from '../testing/import-csv.ts';
 import { etsyCsv, shopifyCsv } from '../testing/order-files.ts';
+import { writeOrders } from './export.ts';
 
 function run(shop: OrderShop, text: string, kind: 'orders' | 'everything' = 'orders') {
   const { commands, errors } = drain(planFileSteps(kind, text, shop));
@@ -34,6 +35,19 @@ it("keeps the buyer's text out of the line's name, and decodes it", () => {
     sku: 'LID',
     values: [{ value: "Jo's, =1+1", isText: true }],
   });
+});
+
+it.each([
+  [{ Name: 'Emma, Color:Red' }],
+  [{ Personalization: 'Emma; Size: L' }],
+  [{ Sign: 'Open: 9 / Closed: 5', Size: 'Large' }],
+  [{ Size: 'Large', Name: 'Emma | Color: Red' }],
+  [{ '': 'Large, wide' }],
+  [{ Size: 'Large', Name: 'Emma' }],
+])('brings the values %j to another shop in an export', (given) => {
+  const values = Object.entries(given).map(([option, value]) => ({ option, value }));
+  const shop = new OrderShop().do(order('O', [{ sku: 'TAG', quantity: 1, values }]));
+  expect(firstLine(run(new OrderShop(), [...writeOrders(shop)].join('')))?.values).toMatchObject(values);
 });
 
 it.each(['Material', 'Size', 'Größe', 'Engraving', 'Font'])('holds a line with the column %s', (header) => {
