@@ -2,6 +2,8 @@
 import { getOrAdd } from '../../lib/maps.ts';
 import { colourHex, colourName, materialFamily, materialWords } from '../filaments/matching.ts';
 import { POLYMERS } from '../filaments/vocabulary.ts';
+import type { Library } from '../parts/plates.ts';
+import type { Id } from '../text.ts';
 import { type OptionContext, optionsOf } from './configure.ts';
 import { isColourName, isMaterialName, isSpelt, mayBeText, nameKey, valueKey } from './option-names.ts';
 import type { OptionKind, OptionValue, ProductOption } from './option-schema.ts';
@@ -23,6 +25,57 @@ const SIZES = new Map(Object.entries({ s: 'small', m: 'medium', l: 'large', xl: 
 const isMaterial = (value: string) => materialWords(value).some((word) => POLYMERS.has(word));
 const looseKey = (value: string) => SIZES.get(valueKey(value)) ?? valueKey(value).replace(/[ -]/g, '');
 
+const wordsOf = (text: string): string[] =>
+  valueKey(text)
+    .split(/[\s_()[\],;:/–-]+/)
+    .filter(Boolean);
+
+/** `Large (15 cm)` and `Large - 15cm` are Large. */
+const withoutDetail = (value: string) => value.replace(/(?<=\S) ?(?:[([]|[-–,:] ?\d).*$/s, '');
+
+/** Extra Large is no kind of Large. */
+const QUALIFIERS = new Set(['extra', 'x', 'xx', 'super', 'no', 'non', 'not', 'without', 'ohne']);
+
+/** Whether a name has all these words, and no other that changes their meaning. */
+function hasWords(name: string, words: readonly string[]): boolean {
+  const own = wordsOf(name);
+  return (
+    words.length > 0 &&
+    words.every((word) => own.includes(word)) &&
+    own.every((word) => words.includes(word) || !QUALIFIERS.has(word))
+  );
+}
+
+/** The only listed value that this one adds a detail to, as Silk Gold does to Gold. */
+function nearValue(kind: OptionKind, values: readonly OptionValue[], value: string): OptionValue | undefined {
+  const isNear = (entry: OptionValue) =>
+    kind === 'colour'
+      ? hasWords(value, wordsOf(entry.value))
+      : kind === 'parts' && looseKey(entry.value) === looseKey(withoutDetail(value));
+  const [near, second] = values.filter(isNear);
+  return second ? undefined : near;
+}
+
+/** The only one of these parts that is named after the product and a value, as `Planter large` is. */
+export function suggestPart(
+  { parts }: Pick<Library, 'parts'>,
+  product: Product,
+  among: readonly Id[],
+  value: string,
+): Id | undefined {
+  const nameOf = (id: Id) => parts.get(id)?.name ?? '';
+  const words = wordsOf(withoutDetail(value));
+  const own = product.parts.map(({ part }) => part);
+  const known = [product.name, ...own.map(nameOf)].flatMap(wordsOf).filter((word) => !words.includes(word));
+  const named = among.filter((id) => hasWords(nameOf(id), words));
+  const listed = named.filter((id) => own.includes(id));
+  const [part, second] =
+    listed.length > 0
+      ? listed
+      : named.filter((id) => wordsOf(nameOf(id)).some((word) => known.includes(word)));
+  return second ? undefined : part;
+}
+
 /** @param option may be one that a person is about to add */
 export function suggestValue(
   context: OptionContext,
@@ -32,9 +85,11 @@ export function suggestValue(
   if (value === '') return perhaps(null);
   const similar = values.find((entry) => looseKey(entry.value) === looseKey(value));
   if (similar !== undefined) return perhaps({ sameAs: similar.value });
+  const colour = kind === 'colour' ? context.colourNamed(value) : undefined;
+  if (colour !== undefined) return { suggestion: { colour }, certain: true };
+  const near = nearValue(kind, values, value);
+  if (near !== undefined) return perhaps({ sameAs: near.value });
   if (kind === 'colour') {
-    const colour = context.colourNamed(value);
-    if (colour !== undefined) return { suggestion: { colour }, certain: true };
     const hex = colourHex(value);
     return perhaps(hex === null ? null : { colour: colourName(hex) });
   }

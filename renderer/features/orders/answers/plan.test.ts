@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { suggestPart } from '#shared/domain/orders/suggestions.ts';
 import { BOX, LID, order, OrderShop, product } from '#shared/domain/testing/orders.ts';
+import { plateFile } from '#shared/domain/testing/parts.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { allOf } from '../../today/direct-start.ts';
@@ -184,4 +187,38 @@ it('ignores a field for every product with one answer', () => {
   form.answer('Estimated delivery', 'ignore');
   form.save();
   expect(printed(shop, 'A')).toHaveLength(2);
+});
+
+it.each([
+  ['Color', 'Silk Gold', 'same/Gold'],
+  ['Color', 'Silk Silver', 'in/Silver'],
+  ['Size', 'Large (15 cm)', 'same/Large'],
+  ['Size', 'Large - 15cm', 'same/Large'],
+  ['Size', 'Extra Large', undefined],
+])('suggests what is near to %s: %s', (option, value, suggested) => {
+  const size = { name: 'Size', kind: 'parts', values: [{ value: 'Large', parts: [0] }] };
+  const shop = new OrderShop().do(
+    spool('S2', {}, { colour: 'Silver' }),
+    product({ colours: ['Gold'], options: [size] }),
+    order('A', [line('LID', { Size: 'Large', Color: 'Gold', [option]: value })]),
+  );
+  const rows = formFor(shop)
+    .plan()
+    .products.flatMap((one) => one.rows);
+  expect(rows.map((row) => [row.chosen, row.suggested])).toEqual([['', suggested]]);
+});
+
+it.each([
+  ['Large', 'Planter large'],
+  ['Large (15 cm)', 'Planter large'],
+  ['Extra large', 'Planter extra large'],
+  ['Medium', undefined],
+])("suggests the product's part whose name has the value %s", (value, expected) => {
+  const shop = new OrderShop().do(
+    ...['Planter extra large', 'Vase large', 'Planter large'].map((name) => plateFile(name)),
+    product({ name: 'Round planter' }),
+  );
+  const sold = shop.products.get('PD') ?? expect.unreachable();
+  const part = suggestPart(shop, sold, [...shop.parts.keys()], value);
+  expect(shop.parts.get(part)?.name).toBe(expected);
 });
