@@ -195,7 +195,7 @@ const AFTER_12: Differences = {
   ],
   '/files': [
     derived('part', ({ mesh, part }) =>
-      mesh ? (id: unknown) => [part, `${String(part)}-100`].includes(id) : part,
+      mesh ? (id: unknown) => [part, `${String(part)}-100`].includes(id) : (part ?? ANY),
     ),
   ],
   files: [unchecked('senders'), set('inheritsEjection', false)],
@@ -311,6 +311,11 @@ const ON_RESTORE: Differences = {
 /** A new job's rank comes from the log's length, which depends on when files are scanned. */
 const ON_IMPORT: Differences = { '/jobs': [unchecked('rank')] };
 
+/** A CSV file is read like a store's: a line takes its product's name, and an old SKU's checksum stays a question. */
+const FROM_CSV: Differences = {
+  '/orders': ['currency', 'lines.name', 'lines.sku', 'lines.values', 'unknownSkus'].map(unchecked),
+};
+
 const ON_OPENING: Record<Fixture['kind'], Differences> = {
   folder: {},
   backup: ON_RESTORE,
@@ -319,8 +324,9 @@ const ON_OPENING: Record<Fixture['kind'], Differences> = {
 
 /** These depend on the moment of asking, or on the log's length. */
 const IN_ANSWERS: Differences = {
-  '/orders': [unchecked('expectedAt')],
-  '/printers': [unchecked('connection.generation')],
+  // The printers are out of reach, which the forecast and their confirmations allow for only briefly.
+  '/orders': ['expectedAt', 'approximate', 'late', 'obstacle'].map(unchecked),
+  '/printers': ['connection.generation', 'connection.confirmation.voided'].map(unchecked),
 };
 
 const since = (fixture: Fixture) =>
@@ -329,7 +335,12 @@ const since = (fixture: Fixture) =>
 /** Returns what today's build should have, given the fixture's value of a table or a path. */
 export function expectedOf(fixture: Fixture, name: string, value: unknown): unknown {
   const keys = [...new Set([name.replace(/^\//, ''), name])];
-  return [...since(fixture), ON_OPENING[fixture.kind], IN_ANSWERS]
+  return [
+    ...since(fixture),
+    ON_OPENING[fixture.kind],
+    fixture.name === 'exports-csv' ? FROM_CSV : {},
+    IN_ANSWERS,
+  ]
     .flatMap((differences) => keys.flatMap((key) => differences[key] ?? []))
     .reduce((changed, { apply }) => apply(changed), value);
 }
