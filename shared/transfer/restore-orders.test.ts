@@ -8,6 +8,7 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { exportShop } from './export.ts';
 import { planFileSteps } from './import-file.ts';
@@ -277,4 +278,26 @@ it.each([true, false])('keeps an earlier version from printing (old parts good: 
   into.do(fixed, order('A', [{ sku: 'LID', quantity: 1 }]), order('B', [{ fileId: LID, quantity: 1 }]));
   const parts = into.openJobs().map(({ part }) => into.parts.get(part)?.plates.map((one) => one.fileId));
   expect(parts).toEqual([[fixed.id], [fixed.id]]);
+});
+
+it('keeps a scale waiting for its corrected model, with the hold of its job', () => {
+  const fixed = file('fixed');
+  const shop = new ModelShop()
+    .addProfile('automatic')
+    .do(
+      { type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 200 } },
+      order('A', [{ part: 'PT-0005', quantity: 1 }]),
+    );
+  shop.sliceAll();
+  shop.do({ type: 'job.hold', id: 'J-0001', held: true }, fixed, {
+    type: 'part.revise',
+    id: CLIP_PART,
+    plates: [{ fileId: fixed.id }],
+    oldPartsGood: false,
+  });
+  const into = laterShop();
+  expect(restore(exported(shop), into).errors).toEqual([]);
+  const [item] = into.order('A').items;
+  expect([item?.place?.held, into.parts.get(item?.part)?.model?.withdrawn]).toEqual([true, true]);
+  expect(liveParts(into)).toHaveLength(liveParts(shop).length);
 });

@@ -133,7 +133,7 @@ export function ModelPanel({
               {t('slicing.cancel')}
             </Runs>
           )}
-          {(isIdle || state?.code === 'failed') && (
+          {(isIdle || state?.code === 'failed') && !part.model.withdrawn && (
             <Runs needs="part.slice" command={slice}>
               {t(isIdle ? 'slicing.slice' : 'jobs.history.tryAgain')}
             </Runs>

@@ -15,6 +15,7 @@ import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
+import { partHref } from '../files/parts.ts';
 import { DeclineButton } from '../jobs/approval.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
@@ -46,7 +47,7 @@ export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: stri
   const file = useRecord('files', (placement && meshId) ?? fileId);
   const { request, problem } = useDesktopRequest();
   const slicers = useSlicers();
-  if (!useAllows()('files.download') || slicers === null) return null;
+  if (!useAllows()('files.download') || slicers === null || part.model.withdrawn) return null;
   const icon = <ExternalLink size={15} />;
   const entries = (isProject ? [] : slicers).map((slicer) => ({
     label: slicer === 'BambuStudio' ? 'Bambu Studio' : slicer,
@@ -111,6 +112,12 @@ function SlicingCure({ item: { subject, state } }: ItemProps) {
   const { id } = subject;
   const part = useRecord('parts', id);
   if (!hasModel(part)) return null;
+  if (part.model.withdrawn)
+    return (
+      <a className="button" href={partHref(id)}>
+        {t('products.openPart', { name: part.name })}
+      </a>
+    );
   const isSpreadOut = state.code === 'failed' && state.problem.code === 'spreadOut';
   if (state.code === 'noProfile' || state.code === 'noSlicer' || isSpreadOut)
     return <SliceByHand part={part} scope="page" />;

@@ -23,6 +23,7 @@ import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
 import { isUndecided } from './colours.ts';
 import { findOwnedJob } from './cost.ts';
 import { isLive, liveJobs } from './lookup.ts';
+import { withPlaceOf } from './place.ts';
 import { isOrdered, neededParts, type Order, type OrderItem } from './schema.ts';
 import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
 import { getOrAdd } from '../../lib/maps.ts';
@@ -170,11 +171,13 @@ function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly S
   };
 }
 
-function editItem(edits: ItemEdits, { order, item }: ItemClaim, cover: Cover | undefined): void {
-  if (cover === undefined || (cover.taken.length === 0 && (item.toSlice ?? cover.toPrint) === cover.toPrint))
+function editItem(edits: ItemEdits, { order, item, job }: ItemClaim, cover: Cover | undefined): void {
+  const placed = withPlaceOf(item, job);
+  if (cover === undefined) return;
+  if (cover.taken.length === 0 && (item.toSlice ?? cover.toPrint) === cover.toPrint && placed === item)
     return;
   getOrAdd(edits, order.id, () => new Map()).set(item, {
-    ...item,
+    ...placed,
     held: withEntries(item.held, cover.taken),
     ...(item.toSlice !== undefined && { toSlice: cover.toPrint }),
   });

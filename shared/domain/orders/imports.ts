@@ -144,7 +144,9 @@ export const importPart = command(
       submittedBy === part.submittedBy && personal === null && part.personal === null;
     const owners = [
       ...part.plates.flatMap((plate) => partsWith(draft, plate)),
-      ...partsWithModel(draft, part.model?.fileId).filter((one) => scaleOf(one) === scaleOf(part)),
+      ...partsWithModel(draft, part.model?.fileId).filter(
+        (one) => scaleOf(one) === scaleOf(part) && one.model?.withdrawn === part.model?.withdrawn,
+      ),
     ].filter(isOfSameSender);
     const plates = [
       ...part.plates.map((one) => reconcile(partsWith(draft, one).find(isOfSameSender), one)),
@@ -206,6 +208,9 @@ const Item = Choice.extend({
   name: Name,
   perUnit: Parts,
   toSlice: Amount.optional(),
+  place: z
+    .object({ rank: z.number(), held: z.boolean(), heldBy: Id.nullable(), printer: Id.nullable() })
+    .optional(),
   fixedCost: Cost.extend({ parts: Amount }).default(NO_FIXED_COST),
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });

@@ -77,6 +77,17 @@ export const OrderItem = PartChoice.extend({
   toSlice: Count.optional().meta({
     description: 'Present while its part has a model but no plate: the parts that wait for one.',
   }),
+  place: z
+    .strictObject({
+      rank: z.number(),
+      held: z.boolean(),
+      heldBy: z.string().nullable(),
+      printer: z.string().nullable(),
+    })
+    .optional()
+    .meta({
+      description: 'Of a job that was on hold or pinned when it lost its plate. The next job gets it.',
+    }),
   jobs: z.array(z.string()).readonly().meta({ description: 'Oldest first, including archived ones.' }),
   fixedCost: FixedCost.meta({ description: "Of its delivered parts. The others cost their part's average." }),
 });

@@ -13,6 +13,7 @@ import { addJob, asShop, colouredAs } from './add-job.ts';
 import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
 import { restock, takeStock, usableIn } from './stock.ts';
 import { liveJobs } from './lookup.ts';
+import { takePlace } from './place.ts';
 
 /**
  * Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced.
@@ -48,9 +49,16 @@ function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): Ord
   return { ...item, held: withEntries(item.held, taken) };
 }
 
-function withJob(draft: Draft, order: Order, item: OrderItem, meta: Meta, isPending: boolean) {
-  const parts = Math.max(0, neededParts(order, item));
-  if (awaitsSlicing(libraryOf(draft), item)) return { ...item, toSlice: parts };
+function withJob(
+  draft: Draft,
+  order: Order,
+  given: OrderItem,
+  meta: Meta,
+  isPending: boolean,
+): OrderItem | CommandResult {
+  const parts = Math.max(0, neededParts(order, given));
+  if (awaitsSlicing(libraryOf(draft), given)) return { ...given, toSlice: parts };
+  const { place, ...item } = given;
   if (parts === 0) return item;
   const [job] = liveJobs(draft, item.jobs);
   if (job !== undefined) {
@@ -61,6 +69,8 @@ function withJob(draft: Draft, order: Order, item: OrderItem, meta: Meta, isPend
   const inputs = { customer, dueAt, priority, parts, ...(isPending && PENDING) };
   const result = addJob(draft, item, inputs, { order: id, submittedBy }, meta);
   if (!result.ok) return result;
+  const added = draft.get('jobs', result.id);
+  if (place && added) takePlace(draft, added, place);
   return { ...item, jobs: [...item.jobs, result.id] };
 }
 

@@ -1,7 +1,5 @@
 /** Moves an order to the new version of a part whose old parts are no good. With good ones, it follows as in a merge. */
 import { withCurrentPlate } from '../jobs/files.ts';
-import type { Job } from '../model.ts';
-import { adjustOpenJobs } from '../jobs/handlers.ts';
 import { changePlate } from '../prints/follow-plates.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -9,6 +7,7 @@ import { viewIn } from '../jobs/figures.ts';
 import { libraryBefore } from '../parts/plates.ts';
 import { inLatestVersion, withSameColours } from './choices.ts';
 import { liveJobs } from './lookup.ts';
+import { takePlace, withPlaceOf } from './place.ts';
 import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
 import { addStock } from './stock.ts';
 import { trySupplyItem } from './supply.ts';
@@ -47,18 +46,8 @@ export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Orde
     const supplied = trySupplyItem(draft, order, moved, meta, order.needsApproval);
     const [job] = liveJobs(draft, supplied.jobs);
     if (job && live[0] && waiting.length === 0) takePlace(draft, job, live[0]);
-    return supplied;
+    return withPlaceOf(supplied, live[0]);
   });
   const lines = order.lines.map((line) => inLatestVersion(draft, line));
   return { ...order, lines, items: [...items, ...left] };
-}
-
-/** The new version's job has the old one's place in the queue, its hold and its printer. */
-function takePlace(draft: Draft, job: Job, { priority, orderDueAt, rank, held, heldBy, printer }: Job): void {
-  adjustOpenJobs(draft, printer, 1);
-  changePlate(
-    draft,
-    job,
-    withCurrentPlate(draft, { ...viewIn(draft, job), priority, orderDueAt, rank, held, heldBy, printer }),
-  );
 }

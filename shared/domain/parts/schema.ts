@@ -57,6 +57,10 @@ export const PartModel = z.strictObject({
   }),
   settings: SliceSettings,
   reviewed: z.boolean().meta({ description: 'A person has approved a slice with these settings.' }),
+  withdrawn: z.literal(true).optional().meta({
+    description:
+      'It is the old design, since another scale has a new version without a model. It is not sliced.',
+  }),
 });
 export type PartModel = Readonly<z.output<typeof PartModel>>;
 

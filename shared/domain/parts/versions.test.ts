@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { waitingParts } from '../jobs/schema.ts';
-import { tasksOf } from '../slicing/tasks.ts';
+import { demandsOf, slicingState, tasksOf } from '../slicing/tasks.ts';
 import { fileId, model } from '../testing/files.ts';
 import { LID, order, OrderShop, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
@@ -191,6 +191,61 @@ describe('a corrected model', () => {
     ]);
     shop.undo();
     expect(asked()).toEqual(before);
+  });
+
+  it.each([true, false])("keeps the hold, the printer and the place of the order's job (%s)", (isGood) => {
+    const shop = clipShop();
+    shop.sliceAll();
+    const { id = '', rank } = shop.openJobs()[0] ?? {};
+    const [printer = ''] = shop.printers.keys();
+    shop.do({ type: 'job.edit', id, printer }, { type: 'job.hold', id, held: true });
+    shop.do({ ...correct, oldPartsGood: isGood }).sliceAll();
+    expect(shop.openJobs()).toMatchObject([{ part: 'PT-0005', held: true, printer, rank }]);
+  });
+
+  it('keeps them for a job that has started', () => {
+    const shop = clipShop();
+    shop.sliceAll(2);
+    const { id = '' } = shop.openJobs()[0] ?? {};
+    shop.start(id).do({ type: 'job.hold', id, held: true }, correct).finish(id).sliceAll();
+    expect(shop.openJobs()).toMatchObject([{ part: 'PT-0005', held: true }]);
+  });
+
+  describe.each([true, false])('after a version with only plates (old parts good: %s)', (oldPartsGood) => {
+    function revised() {
+      const shop = clipShop().do(
+        { type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 200 } },
+        order('B', [{ part: 'PT-0006', quantity: 1 }]),
+      );
+      shop.sliceAll();
+      const plates = [{ fileId: FIXED }];
+      return shop.do(plateFile('fixed'), { type: 'part.revise', id: CLIP_PART, plates, oldPartsGood });
+    }
+    const asked = (shop: ModelShop) => tasksOf(shop).map(({ part }) => [part.name, part.model.fileId]);
+    const ordersOf = (shop: ModelShop) => shop.openJobs().map((job) => job.order);
+
+    it('is awaited by the other scales, which print and slice nothing', () => {
+      const shop = revised().do(order('C', [{ part: 'PT-0006', quantity: 1 }]));
+      expect([ordersOf(shop), asked(shop)]).toEqual([['O'], []]);
+      const [demand] = demandsOf(shop);
+      expect(demand && slicingState(shop, demand, () => true)).toMatchObject({
+        problem: { code: 'oldModel' },
+      });
+    });
+
+    it('lets them print again if that is undone', () => {
+      expect(ordersOf(revised().undo())).toEqual(['O', 'B']);
+    });
+
+    it.each([CORRECTED, CLIP])('gives each scale the model %s', (file) => {
+      const shop = revised().do({ ...correct, model: file });
+      shop.sliceAll();
+      const parts = shop.openJobs().flatMap(({ part }) => shop.parts.get(part) ?? []);
+      expect(parts.map((part) => [part.name, part.model?.fileId, scaleOf(part)]).sort()).toEqual([
+        ['clip 200%', file, 200],
+        ['clip', file, 100],
+      ]);
+    });
   });
 
   it('must be another one', () => {

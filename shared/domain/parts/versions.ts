@@ -6,7 +6,7 @@ import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
-import { Id } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import {
   DescribedPlate,
   inheriting,
@@ -20,7 +20,7 @@ import {
   withoutDoubt,
   withoutSlice,
 } from './handlers.ts';
-import { entryOf, libraryOf, lookUpFile, platesOf } from './plates.ts';
+import { entryOf, isVersionOf, libraryOf, lookUpFile, platesOf } from './plates.ts';
 import { atScale, nameAtScale, scalesOf } from './scales.ts';
 import {
   AS_DRAWN,
@@ -77,6 +77,12 @@ export const revisePart = command(
     }
     const [first] = holders;
     if (first === undefined) return refuse({ code: 'noFile', params: {} });
+    // The other scales of its model are the old design too.
+    const drawn = model === undefined ? old : withLastModel(draft, old);
+    const family = scalesOf(draft, drawn).filter(
+      (one) =>
+        !one.supersededBy && one.id !== old.id && (one.model?.withdrawn ?? one.model?.fileId !== model),
+    );
     const next = partFor(draft, old, first);
     // From here on, the old part is not merged away if it loses its last plate.
     edit(draft, 'parts', old.id, { supersededBy: next });
@@ -84,15 +90,38 @@ export const revisePart = command(
       const refusal = addPlate(draft, old, next, plate);
       if (refusal !== null) return refusal;
     }
-    // The other scales of its model are the old design too.
-    const family =
-      model === undefined ? [] : scalesOf(draft, old).filter(({ supersededBy }) => !supersededBy);
-    for (const other of family) supersede(draft, other, inScaleOf(draft, other, next), oldPartsGood);
-    const own = model === undefined ? next : inScaleOf(draft, old, next);
-    supersede(draft, old, own, oldPartsGood);
+    for (const other of family) {
+      if (model !== undefined) supersede(draft, other, inScaleOf(draft, other, next), oldPartsGood);
+      else if (other.id !== next) withdraw(draft, other, oldPartsGood);
+    }
+    const own = model === undefined ? next : inScaleOf(draft, drawn, next);
+    supersede(draft, drawn, own, oldPartsGood);
     return accept(own);
   },
 );
+
+/** A version that has only plates is still at the scale of the model before it. */
+function withLastModel(draft: Draft, part: Part): Part {
+  if (part.model !== null) return part;
+  const library = libraryOf(draft);
+  const earlier = [...draft.all('parts')]
+    .filter(({ id, model, supersededBy }) => model && supersededBy && isVersionOf(library, id, part.id))
+    .sort(inIdOrder);
+  return { ...part, model: earlier.at(-1)?.model ?? null };
+}
+
+/** Plates cannot be scaled, so another scale gets a version that waits for a model or for plates of its own. */
+function withdraw(draft: Draft, old: Part, oldPartsGood: boolean): void {
+  const { name, submittedBy } = old;
+  if (old.model === null || old.model.withdrawn) return;
+  const id = draft.newId('parts');
+  const model = { ...old.model, withdrawn: true as const };
+  draft.put(
+    'parts',
+    newRecord(partFields, { id, name, plates: [], model, submittedBy, createdAt: draft.at }),
+  );
+  supersede(draft, old, id, oldPartsGood);
+}
 
 /** Returns the part that becomes the new version: the one that has its first file, unless that is the old part or another owner's. */
 function partFor(draft: Draft, old: Part, holder: Part): Id {

@@ -39,6 +39,7 @@ export const SliceProblem = z.strictObject({
     'cancelled',
     'unavailable',
     'noFile',
+    'oldModel',
     ...TEMPLATE_PROBLEMS,
   ]),
   detail: line(500),

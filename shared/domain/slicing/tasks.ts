@@ -106,6 +106,7 @@ export function usualMaterial(
 
 /** The profiles for a demand: those for the shop's printers, if any. */
 function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
+  if (part.model.withdrawn) return [];
   const chosen = material ?? usualMaterial(shop, part, all);
   const profiles = all.filter(
     (file) => isInMaterial(setupOf(file), chosen) && !isSlicerTooNew(file.slicerVersion),
@@ -275,6 +276,7 @@ export function slicingState(
     return { code: 'review', doubt: doubtAbout(meshOf(shop, part), part.model.settings) };
   const isPending = quantity && pendingProfiles(shop, { ...wanted, quantity }, isOnline).length > 0;
   if (!isPending && !awaitsSlicing(shop, { part: part.id, material })) return null;
+  if (part.model.withdrawn) return { code: 'failed', problem: { code: 'oldModel', detail: '' } };
   // A full export brings back a part without its files.
   if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
   const profiles = profilesFor(shop, wanted);

@@ -123,6 +123,8 @@ export const slicing: Translation<typeof english> = {
     outOfMemory: 'Das Slicen brauchte zu viel Speicher und wurde beendet.',
     unavailable: 'Es lässt sich gerade nicht slicen. PrintRaft versucht es weiter.',
     noFile: 'Das Modell fehlt in der Bibliothek. Die Datei erneut hinzufügen.',
+    oldModel:
+      'Das Modell ist die alte Version. Das korrigierte Modell oder eine Platte in dieser Größe auf die Seite des Teils ziehen.',
     cancelled: 'Das Slicen wurde abgebrochen.',
   },
   refusals: {

@@ -114,6 +114,8 @@ export const slicing = {
     outOfMemory: 'Slicing needed too much memory and was stopped.',
     unavailable: 'It cannot be sliced at the moment. PrintRaft keeps trying.',
     noFile: 'Its model is not in the library. Add the file again.',
+    oldModel:
+      'Its model is the old design. Drop the corrected model, or a plate at this scale, on the part’s page.',
     cancelled: 'Slicing was cancelled.',
   },
   refusals: {
