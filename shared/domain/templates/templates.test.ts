@@ -129,7 +129,8 @@ describe('a product with a template', () => {
         parts: parts.map((one) => ({ ...one, quantity: 1 })),
         options,
       } as never);
-    const [SAMPLE, TEMPLATE] = [{ fileId: LID }, { part: 'T' }];
+    const SAMPLE = { fileId: LID };
+    const TEMPLATE = { part: 'T' };
 
     it('does not print its sample part, unless that is added again', () => {
       edit([SAMPLE]);
@@ -140,7 +141,7 @@ describe('a product with a template', () => {
       expect(buy({ Name: 'Ida' }, 'P').openJobs()).toHaveLength(1);
     });
 
-    it.each([
+    it.each<[{ option: string; value: string }[], string[]]>([
       [[{ option: 'Personalization', value: 'Jo' }], ['T']],
       [[], ['PT-0001', 'T']],
     ])('knows a sample by its orders, if it had no option for the text: %j', (given, parts) => {

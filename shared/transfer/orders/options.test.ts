@@ -37,7 +37,7 @@ it("keeps the buyer's text out of the line's name, and decodes it", () => {
   });
 });
 
-it.each([
+it.each<[Record<string, string>]>([
   [{ Name: 'Emma, Color:Red' }],
   [{ Personalization: 'Emma; Size: L' }],
   [{ Sign: 'Open: 9 / Closed: 5', Size: 'Large' }],

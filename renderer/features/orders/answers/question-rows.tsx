@@ -246,7 +246,8 @@ function SuggestedPart({ row: { field }, product, question: { option, value } }:
   const { t } = useTranslator();
   const library = useLibrary();
   const setValues = useSetValues();
-  const [ticks, added] = [detailField(field, 'parts'), detailField(field, 'part')];
+  const ticks = detailField(field, 'parts');
+  const added = detailField(field, 'part');
   const hasTicks = Boolean(useWatch<Partial<Values>>({ name: ticks }));
   const hasAdded = Boolean(useWatch<Partial<Values>>({ name: added }));
   const parts = useMemo(() => printableParts(library), [library]);
