@@ -7,10 +7,10 @@ import { MAX_BATCH, SingleSchema } from '#shared/domain/commands.ts';
 
 /** Maximum length of any list in a single command. */
 export const MAX_LIST_LENGTH = 1_000;
-/** Maximum length of a list within a list, such as the materials of each print in `job.cancel`. */
-export const MAX_NESTED_LENGTH = 32;
-/** Maximum depth of a list, reached by a plate's `slice.warnings` in `part.import`. */
-export const MAX_LIST_DEPTH = 4;
+/** Maximum length of a list within a list, such as the values of a product's option. */
+export const MAX_NESTED_LENGTH = 100;
+/** Maximum depth of a list, reached by the `colours` of a part that an option's value chooses. */
+export const MAX_LIST_DEPTH = 7;
 
 const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
   isJsonObject(value) && value['type'] === 'batch' && Array.isArray(value['commands']);

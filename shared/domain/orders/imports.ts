@@ -58,6 +58,8 @@ import { MadeOfInput } from './stock.ts';
 
 /** The longest lists that a command can have. */
 const MAX_ITEMS = MAX_ORDER_LINES;
+/** The bundled SKUs, or the bought parts, of one line. */
+const MAX_IN_LINE = 100;
 const MAX_JOBS = 32;
 /** Far enough below the largest exact integer for sums and products to stay exact. */
 const Amount = Count.max(1e9);
@@ -194,12 +196,12 @@ const Line = Choice.extend({
     .array(ValueInput.extend({ isText: LineValue.shape.isText }))
     .max(MAX_OPTIONS)
     .default([]),
-  contains: z.array(Sku).max(MAX_ORDER_LINES).optional(),
+  contains: z.array(Sku).max(MAX_IN_LINE).optional(),
   byHand: z.literal(true).optional(),
   part: Id.nullable(),
   boughtParts: z
     .array(z.object({ part: Id, quantity: Amount }))
-    .max(MAX_ITEMS)
+    .max(MAX_IN_LINE)
     .optional(),
 });
 

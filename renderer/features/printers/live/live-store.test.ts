@@ -127,7 +127,10 @@ it('keeps the last values as stale until that printer reports again', () => {
 
 it('suggests an available printer, and does not recompute the queue for other reports', () => {
   const file = fileRecord('a.gcode');
-  const tables = { jobs: table({ ...job, fileId: file.id, plateIndex: 1 }), files: table(file) };
+  const tables = {
+    jobs: table(aJob({ id: job.id, printer: null, fileId: file.id, plateIndex: 1 })),
+    files: table(file),
+  };
   useReplica.setState({ tables: Object.assign(shopOf({ id: 'A' }, { id: 'B' }), tables) });
   const report = (status: Partial<PrinterStatus>) => {
     applyStatuses({ statuses: [aStatus(status)], removed: [] });
