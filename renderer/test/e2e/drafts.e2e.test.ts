@@ -178,6 +178,8 @@ const INPUTS: Fields = {
   woocommercePercent: '2',
   woocommercePerOrder: '0.1',
   leadDays: '6',
+  ignoredSkus: 'GIFT-CARD',
+  ignoredOptions: 'Estimated delivery',
   expiresAt: '2031-03-18',
   staggerSeconds: '45',
   failureLimit: '4',

@@ -68,15 +68,16 @@ export class SlicingShop extends TestShop {
 
   /** Orders a model, and returns functions that follow its part. */
   orderModel(fileId: string, quantity: number, settings: Partial<SliceSettings> = {}) {
-    const part = () => {
-      const found = [...this.parts.values()].find(({ model }) => model?.fileId === fileId);
+    const atScale = (scalePercent = 100) => {
+      const found = [...this.parts.values()].find(
+        ({ model }) => model?.fileId === fileId && model.settings.scalePercent === scalePercent,
+      );
       if (!hasModel(found)) throw new Error('the model has no part');
       return found;
     };
-    this.do(
-      { type: 'part.slice', id: part().id, settings },
-      order(`O${this.orders.size}`, [{ fileId, quantity }]),
-    );
+    const part = () => atScale(settings.scalePercent);
+    this.do({ type: 'part.slice', id: atScale().id, settings });
+    this.do(order(`O${this.orders.size}`, [{ part: part().id, quantity }]));
     const state = () => slicingState(this, { part: part(), material: null }, () => true);
     const plates = () => part().plates.flatMap((entry) => withFile(this, entry) ?? []);
     /** Resolves once nothing is left to slice. */
