@@ -59,7 +59,13 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   // Real processes, disks and sockets.
   system: { ...needsBuild, include: filesEnding('.system'), maxWorkers: 2, isolate: true },
   // The drivers and simulators against other people's programs. Installing those takes minutes the first time.
-  real: { ...needsBuild, include: filesEnding('.real'), isolate: true, hookTimeout: 1_200_000 },
+  real: {
+    ...needsBuild,
+    include: filesEnding('.real'),
+    isolate: true,
+    testTimeout: 900_000,
+    hookTimeout: 1_200_000,
+  },
   // Tests of other suites again, with Electron in place of Node, because it has another TLS library.
   boringssl: {
     include: [

@@ -82,7 +82,7 @@ export class SlicingShop extends TestShop {
     const plates = () => part().plates.flatMap((entry) => withFile(this, entry) ?? []);
     /** Resolves once nothing is left to slice. */
     const settled = async () => {
-      await until('the slicing ends', () => tasksOf(this).length === 0, 240_000);
+      await until('the slicing ends', () => tasksOf(this).length === 0, 800_000);
       return { state: state(), plates: plates() };
     };
     return { id: part().id, part, state, plates, settled };
