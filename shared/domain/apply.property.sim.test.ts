@@ -7,6 +7,7 @@ import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { type Command, Commands, type InternalCommand } from './commands.ts';
+import { viewJob, viewRecord } from './jobs/figures.ts';
 import { formatPlateRef } from './jobs/files.ts';
 import { withMaterials } from './jobs/materials.ts';
 import { needsAllocation } from './jobs/schema.ts';
@@ -133,9 +134,10 @@ describe('invariants after every command', () => {
   });
 
   it('the summary fields of jobs and prints match their materials', async () => {
-    await assertInvariant(() => ({ changes }) => {
+    await assertInvariant(() => ({ changes, shop }) => {
       for (const { table, entity } of changes) {
-        if (table === 'jobs' && entity) expect(entity).toMatchObject(withMaterials(entity.materials));
+        if (table === 'jobs' && entity)
+          expect(viewJob(shop, entity)).toMatchObject(withMaterials(entity.materials));
         if (table === 'prints' && entity) expect(entity).toMatchObject(summarise(entity.materials));
       }
     });
@@ -258,13 +260,15 @@ describe('invariants after every command', () => {
         for (const { table, id, entity } of changes) {
           const known = mirror.get(`${table}/${id}`);
           const isMoved = changes.some((one) => one.table === 'parts' && one.id === known?.part);
+          const view = viewRecord(shop, table, entity ?? undefined) as Record<string, unknown>;
           if (table === 'jobs' && known && isMoved)
-            for (const name of Object.keys(known)) known[name] = (entity as Record<string, unknown>)[name];
+            for (const name of Object.keys(known)) known[name] = view[name];
         }
         for (const [key, fields] of mirror) {
           const table = key.slice(0, key.indexOf('/'));
           const id = key.slice(key.indexOf('/') + 1);
-          const entity = shop[table as 'jobs'].get(id) as Record<string, unknown> | undefined;
+          const entity = viewRecord(shop, table, shop[table as 'jobs'].get(id)) as
+            Record<string, unknown> | undefined;
           // This runs for every field after every command, so skip the slow `expect` for identical values.
           for (const [name, value] of Object.entries(fields))
             if (entity?.[name] !== value) expect([key, name, entity?.[name]]).toEqual([key, name, value]);

@@ -192,7 +192,7 @@ function hasOwnColour(draft: Draft, job: JobView): (entry: JobMaterial) => boole
 }
 
 /** Makes a variant the job's own plate. */
-export function withVariant(draft: Draft, job: JobView, variant: Variant): JobView {
+function withVariant(draft: Draft, job: JobView, variant: Variant): JobView {
   const { jobTools: _, materials, ...fields } = variant;
   const tools = jobToolsOf(variant);
   const { fileId, plateIndex } = variant;

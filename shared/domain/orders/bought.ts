@@ -37,7 +37,7 @@ export function resolveBoughtParts(
 }
 
 /** The bought parts that the lines take in all. */
-export const boughtPartsOf = (lines: readonly OrderLine[]): BoughtQuantity[] =>
+const boughtPartsOf = (lines: readonly OrderLine[]): BoughtQuantity[] =>
   totalsOf(
     lines.flatMap(({ boughtParts = [], quantity: units }) =>
       boughtParts.map(({ part, quantity }) => ({ part, quantity: quantity * units })),

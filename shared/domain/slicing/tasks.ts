@@ -198,7 +198,7 @@ export const keyOf = ({ part, profile }: Pick<Task, 'part' | 'profile'>): TaskKe
   source: sourceOf(part.model),
 });
 
-export const attemptAt = (shop: Pick<Shop, 'slicings'>, task: Pick<Task, 'part' | 'profile'>) =>
+const attemptAt = (shop: Pick<Shop, 'slicings'>, task: Pick<Task, 'part' | 'profile'>) =>
   attemptFor(shop, keyOf(task));
 
 /** What can be sliced now, the most urgent first. Tasks that have failed are left out. */

@@ -15,7 +15,7 @@ import { purposesFor } from '../../products/options/purposes.ts';
 
 export type QuestionOf<T extends Question['type']> = Extract<Question, { type: T }>;
 
-export type Choice<Answer = unknown> = Readonly<{ id: string; label: string; answer: Answer }>;
+type Choice<Answer = unknown> = Readonly<{ id: string; label: string; answer: Answer }>;
 export type Choices<Answer = unknown> = Readonly<{
   choices: readonly Choice<Answer>[];
   suggested?: string | undefined;

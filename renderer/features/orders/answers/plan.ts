@@ -31,7 +31,7 @@ import {
 import { LineEdits } from './line-edits.ts';
 
 /** The rest follow once these are saved. */
-export const MAX_SHOWN = 100;
+const MAX_SHOWN = 100;
 
 /** What can be said about an unknown SKU, besides `product/ID` and `part/ID` for a new product of that part. */
 export const LEAVE_OUT = { once: 'leaveOut', always: 'notPrinted' } as const;
