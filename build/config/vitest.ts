@@ -57,7 +57,7 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
     testTimeout: 3_600_000,
   },
   // Real processes, disks and sockets.
-  system: { ...needsBuild, include: filesEnding('.system'), maxWorkers: 3, isolate: true },
+  system: { ...needsBuild, include: filesEnding('.system'), maxWorkers: 2, isolate: true },
   // The drivers and simulators against other people's programs. Installing those takes minutes the first time.
   real: {
     ...needsBuild,

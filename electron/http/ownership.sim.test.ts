@@ -245,7 +245,8 @@ it.each(['submitter', 'viewer'] as const)(
       }
       for (const at of textPaths(
         z.toJSONSchema(COMMANDS[type].schema, { io: 'input', unrepresentable: 'any' }),
-      ))
+        // A product's id may look like a currency, which is refused for another reason than a malformed one.
+      ).filter((path) => path.at(-1) !== 'currency'))
         for (const table of ['jobs', 'orders', 'parts', 'files', 'spools', 'products', 'prints']) {
           const missing = await outcomeOf(withValue(base, at, table === 'files' ? fileId('none') : 'none'));
           // Free text is accepted, whatever it says.

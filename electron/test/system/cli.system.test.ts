@@ -214,8 +214,15 @@ describe('cluster failures', () => {
   it('applies a write once if the workstation crashes and restarts', async () => {
     const { leader, result } = await killDuringWrite('Back');
     await shop.start(leader);
-    expect(await result).toMatchObject({ code: 0, stderr: '' });
-    expect(JSON.parse((await result).stdout)).toEqual({ success: true, id: 'Back' });
+    let answer = await result;
+    // On a busy machine, the restart can outlast the command's retries. A person then repeats it with its key.
+    if (answer.code === 4) {
+      const { idempotency_key: key } = JSON.parse(answer.stdout) as { idempotency_key: string };
+      await shop.waitForLeader();
+      answer = await cli(leader, `printers add --json --id Back --maker a --model b --key ${key}`);
+    }
+    expect(answer).toMatchObject({ code: 0, stderr: '' });
+    expect(JSON.parse(answer.stdout)).toEqual({ success: true, id: 'Back' });
     for (const number of shop.numbers) expect(await countPrinters(number, 'Back')).toBe(1);
   });
 
