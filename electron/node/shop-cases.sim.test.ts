@@ -47,7 +47,7 @@ const Case = z.object({
     z.union([
       z.strictObject({ post: z.string(), body: Fields.default({}), refused: z.boolean().default(false) }),
       z.strictObject({ patch: z.string(), body: Fields }),
-      z.strictObject({ import: z.string() }),
+      z.strictObject({ import: z.string(), post: z.string().default('import/auto') }),
       z.strictObject({ queue: z.string(), body: Fields }),
       z.strictObject({ connect: z.string() }),
       z.strictObject({ get: z.string(), has: Fields }),
@@ -145,9 +145,9 @@ async function runCase(name: string): Promise<void> {
   };
 
   for (const step of steps) {
-    if ('post' in step) await write('POST', step.post, step.body, step.refused ? [409, 422] : undefined);
+    if ('import' in step) await upload(step.post, step.import);
+    else if ('post' in step) await write('POST', step.post, step.body, step.refused ? [409, 422] : undefined);
     else if ('patch' in step) await write('PATCH', step.patch, step.body);
-    else if ('import' in step) await upload('import/auto', step.import);
     else if ('connect' in step) await connect(step.connect);
     else if ('list' in step) await expectList(step.list, step.has, step.count);
     else if ('queue' in step) {
