@@ -32,7 +32,7 @@ function showIn(state: State, submitter: Id): Show {
   return (table, record) => {
     const shown = shownTo(records, submitter, table, record);
     return table === 'jobs' && shown
-      ? ({ ...shown, figures: figuresFor(state, submitter, shown as Job) } as typeof shown)
+      ? { ...shown, figures: figuresFor(state, submitter, shown as Job) }
       : shown;
   };
 }

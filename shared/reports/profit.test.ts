@@ -81,20 +81,18 @@ function tradingShop() {
   shop.printPlates('J-0001', 2).printPlates('J-0002').do(deliver('O-0001'), deliver('O-0002'));
   shop.advance(5 * DAY_MS).archiveOrders();
   read(shop, ada({ 'Fulfillment Status': 'fulfilled', 'Refunded Amount': '6.00' }));
-  shop
-    .advance(31 * DAY_MS)
-    .do(
-      order('USD', [{ sku: 'LID', quantity: 1 }], { customer: 'Charles', currency: 'USD' }),
-      deliver('USD'),
-      order('Q', [{ sku: 'BOX', quantity: 1, priceCents: 2_500 }], {
-        customer: 'ada lovelace',
-        quote: true,
-        setupCents: 500,
-        taxPercent: 19,
-      }),
-      order('Unaccepted', [{ sku: 'BOX', quantity: 9, priceCents: 2_500 }], { quote: true }),
-      { type: 'order.accept', id: 'Q' },
-    );
+  shop.advance(31 * DAY_MS).do(
+    order('USD', [{ sku: 'LID', quantity: 1 }], { customer: 'Charles', currency: 'USD' }),
+    deliver('USD'),
+    order('Q', [{ sku: 'BOX', quantity: 1, priceCents: 2_500 }], {
+      customer: 'ada lovelace',
+      quote: true,
+      setupCents: 500,
+      taxPercent: 19,
+    }),
+    order('Unaccepted', [{ sku: 'BOX', quantity: 9, priceCents: 2_500 }], { quote: true }),
+    { type: 'order.accept', id: 'Q' },
+  );
   shop.printPlates(openJob(shop)).do(deliver('Q'));
   // Later prices leave the past alone.
   return shop.do({ type: 'settings.edit', labourRateCents: 9_900, storeFees: [] });

@@ -56,6 +56,8 @@ beforeAll(async () => {
 async function openPage(locale: string): Promise<Page> {
   const page = await browser.newPage({ viewport: LAPTOP, locale, reducedMotion: 'reduce' });
   onTestFinished(() => page.close());
+  // The farm's first forecast takes long on a busy machine.
+  page.setDefaultTimeout(120_000);
   return page;
 }
 

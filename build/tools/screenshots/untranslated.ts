@@ -61,6 +61,7 @@ const USER_TEXTS = [
   'printers.csv',
   'printers of the new hall.csv',
   'Colour of the case',
+  'Emma from next door',
   'glow in the dark',
   'Replace the nozzle',
   'Tightened the X belt',

@@ -162,7 +162,9 @@ export class ClaimService<T> {
       const lane = this.#laneOf(task);
       const abort = new AbortController();
       const ended = this.#attempt(task, installed, abort)
-        .then((goesOn) => void (goesOn && setImmediate(() => this.periodicTick())), this.#pause)
+        .then((goesOn) => {
+          if (goesOn) setImmediate(() => this.periodicTick());
+        }, this.#pause)
         .finally(() => this.#running.delete(lane));
       this.#running.set(lane, { task, abort, ended });
     }

@@ -24,7 +24,7 @@ const draw = (text: string, font: string) => `text(${encode(text)}, font = ${enc
 const differing = (a: string, b: string) => `difference() { ${a} ${b} } difference() { ${b} ${a} }`;
 
 function testsOf(font: string, texts: readonly string[]): Test[] {
-  const characters = distinct([...texts.join('')]).filter((one) => !INVISIBLE.test(one));
+  const characters = distinct(Array.from(texts.join(''))).filter((one) => !INVISIBLE.test(one));
   const [family = '', ...style] = font.split(':');
   // A font that is installed comes before whichever other is named after it.
   const before = (others: string) => draw('iM', [`${family},${others}`, ...style].join(':'));

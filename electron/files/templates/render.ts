@@ -49,7 +49,7 @@ function drawnSample({ source, values }: Recipe, lettering: readonly Lettering[]
     const sample = typeof value === 'string' && choices === null ? value.trim().toLowerCase() : '';
     if (sample === '' || values.some(({ parameter }) => parameter === name)) return false;
     const isWhole = drawn.values().some((text) => text.includes(sample) && !given.includes(text));
-    return isWhole || [...sample].every((letter) => drawn.has(letter));
+    return isWhole || Array.from(sample).every((letter) => drawn.has(letter));
   });
 }
 

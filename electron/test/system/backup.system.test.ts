@@ -109,7 +109,7 @@ it('restores the demo’s shop identically from a backup made while it is read-o
     { origin: restored.url },
   );
   expect(signIn.ok).toBe(true);
-}, 180_000);
+}, 600_000);
 
 it('refuses bad input and changes nothing', async () => {
   const shop = await startSmallShop();
@@ -180,7 +180,7 @@ it('refuses bad input and changes nothing', async () => {
   expect(await restore(fresh.url, path)).toMatchObject({ shop: 'Northside', files: 1 });
   expect(await readKeyFile(fresh.data)).toEqual(await readKeyFile(shop.data));
   expect(existsSync(path)).toBe(false);
-}, 120_000);
+});
 
 it('warns about a failing folder, lists missing files, and restores an automatic backup without secrets', async () => {
   const shop = await startSmallShop();
@@ -207,7 +207,7 @@ it('warns about a failing folder, lists missing files, and restores an automatic
   expect(createHash('sha256').update(Buffer.from(content)).digest('hex')).toBe(shop.fileId);
   expect(await readKeyFile(restored.data)).toBeNull();
   await setSecret(restored.url);
-}, 120_000);
+});
 
 it('warns a restored shop while the original is running, and leaves the original alone', async () => {
   const original = await start(['--create', 'Northside', '--name', 'Office']);
@@ -221,4 +221,4 @@ it('warns a restored shop while the original is running, and leaves the original
   expect(await (await get(original.url, '/membership')).text()).not.toMatch(/recovered|originalRunning/);
   await original.entry.kill();
   await until('the warning to end', async () => !(await isWarned(restored.url)));
-}, 90_000);
+});

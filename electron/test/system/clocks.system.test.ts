@@ -34,4 +34,4 @@ it('dispatches nothing in 1970, dates records plausibly, and hands over to the o
   await shop.startAll();
   await expect.poll(async () => (await shop.leader()) ?? 1, PATIENT).not.toBe(1);
   await expect.poll(() => send('GET', '/dispatch')).not.toMatchObject({ printers: [{ code: 'clock' }] });
-}, 120_000);
+});

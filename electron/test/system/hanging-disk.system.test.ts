@@ -102,5 +102,5 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     await waitForMode(first.workstation, 'healthy', 2 * TIMEOUT_MS);
     const { members = [] } = (await first.workstation.membership()) ?? {};
     expect(members.find(({ id }) => id === follower?.id)).toMatchObject({ reachable: true, voter: false });
-  }, 240_000);
+  });
 });

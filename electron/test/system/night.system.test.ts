@@ -16,11 +16,11 @@ it('prints five copies on Klipper, whose end code forgets where the axes are', a
   await printFiveCopies('moonraker', klipper, KLIPPER_SNIPPET);
   expect(klipper.printer.machine.position).toMatchObject({ Y: 0, Z: 2 });
   expect(klipper.printer.machine.homed.size).toBe(0);
-}, 180_000);
+});
 
 it('prints five copies on Marlin, whose ejection leaves the bed on', async () => {
   await printFiveCopies('octoprint', await simulate('octoprint'), MARLIN_SNIPPET);
-}, 180_000);
+});
 
 it.each([
   ['moonraker', 'EJECT_PART', 'EJECT_PART'],

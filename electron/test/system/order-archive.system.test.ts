@@ -53,7 +53,7 @@ beforeAll(async () => {
     await run({ type: 'printer.clear', id: 'P1' });
     await run(deliver(n));
   }
-}, 120_000);
+});
 afterAll(() => served.http.close());
 
 it("a window's first load is at most 1 MB", async ({ annotate }) => {
@@ -95,4 +95,4 @@ it('lists and exports have each order once, even one that was edited or is live 
   const exported = [...exportShop(served.solo.shop)].join('');
   expect((JSON.parse(exported) as { orders: unknown[] }).orders).toHaveLength(ORDERS);
   expect(drain(withoutHistory(exported))).toContain('"shopify:#9000"');
-}, 60_000);
+});

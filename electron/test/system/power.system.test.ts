@@ -55,4 +55,4 @@ it('measures a print across a failover, and switches only its own plug while the
   await expectStatus(id, { state: 'idle', plug: { on: true } });
   await expectRecord(path, { connection: { plug: { shutdown: null } } });
   expect(plug.relays.map(({ switches }) => switches)).toEqual([[], [false, true]]);
-}, 120_000);
+});

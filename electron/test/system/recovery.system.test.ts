@@ -132,7 +132,7 @@ it('continues without a dead creator, which is told when it returns and rejoins'
   const archive = (await readdir(office)).find((name) => name.startsWith('former-')) ?? '';
   expect(await readFile(join(office, archive, 'records.json'), 'utf8')).toContain('stranded');
   await servesFile(url);
-}, 180_000);
+});
 
 it("takes another survivor's log, files and shop key, and that survivor follows", async () => {
   const shop = await createShop({ workstations: 5 });
@@ -167,7 +167,7 @@ it("takes another survivor's log, files and shop key, and that survivor follows"
     await readKeyFile(shop.directory(1)),
   );
   expect([await notices(ahead), await notices(behind)]).toEqual([[], []]);
-}, 180_000);
+});
 
 it('keeps two recoveries apart, and tells both until one rejoins', async () => {
   const shop = await createShop({ workstations: 2 });
@@ -195,7 +195,7 @@ it('keeps two recoveries apart, and tells both until one rejoins', async () => {
   await hasPrinter(second, 'side-1');
   expect(await read(first, '/v1/printers')).not.toContain('side-2');
   expect([await notices(first), await notices(second)]).toEqual([[], []]);
-}, 180_000);
+});
 
 it('keeps an entry that the survivor never saw committed', async () => {
   const shop = await createShop({ workstations: 2 });
@@ -207,7 +207,7 @@ it('keeps an entry that the survivor never saw committed', async () => {
   expect(await addPrinter(shop.url(leader), 'uncommitted')).not.toBe(201);
   await recover(shop.url(leader));
   await hasPrinter(shop.url(leader), 'uncommitted');
-}, 180_000);
+});
 
 it('recovers when the only other voter has been rolled back', async () => {
   const shop = await createShop({ workstations: 3 });
@@ -227,7 +227,7 @@ it('recovers when the only other voter has been rolled back', async () => {
   expect(await recover(shop.url(2))).toMatchObject({ source: 'Workstation 1', lost: ['Workstation 3'] });
   await addPrinterWithRetry(shop.url(1), 'after');
   await hasPrinter(shop.url(2), 'forgotten');
-}, 180_000);
+});
 
 it.runIf(canCreateNetworks)(
   'keeps a working shop writable, but starts nothing there, when the other side of a partition recovers',

@@ -44,7 +44,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = nameOfWork(item, file);
   const job = useReplica(({ tables }) =>
-    'print' in item ? tables.prints.get(item.print?.id)?.job : 'job' in item ? item.job?.id : undefined,
+    'print' in item ? tables.prints.get(item.print?.id)?.job : 'job' in item ? item.job.id : undefined,
   );
   const Icon = done ? Check : ICONS[severity];
   return (

@@ -51,14 +51,18 @@ function filtersIn(draft: Draft) {
   return (item: OrderItem) => {
     const { fileId, plateIndex, material, colour, colours, held } = item;
     const decided = colour === null || colours?.includes(null) ? held[0] && stockKey(held[0]) : '';
-    return getOrAdd(filters, `${fileId}/${plateIndex}/${material}/${colours ?? colour}/${decided}`, () => {
-      const verdicts = new Map<MadeOf, boolean>();
-      let usable: Filter | undefined;
-      return {
-        suits: (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, item))),
-        isUndecided: isUndecided(libraryOf(draft), item, draft.settings.anyColour),
-      };
-    });
+    return getOrAdd(
+      filters,
+      `${fileId}/${plateIndex}/${material}/${colours?.join() ?? colour}/${decided}`,
+      () => {
+        const verdicts = new Map<MadeOf, boolean>();
+        let usable: Filter | undefined;
+        return {
+          suits: (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, item))),
+          isUndecided: isUndecided(libraryOf(draft), item, draft.settings.anyColour),
+        };
+      },
+    );
   };
 }
 

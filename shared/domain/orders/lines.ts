@@ -175,7 +175,9 @@ function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refu
 
 const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineInput & keyof OrderLine)[]) =>
   fields.some(
-    (field) => given[field] !== undefined && !sameText(String(given[field] ?? ''), String(old[field] ?? '')),
+    (field) =>
+      given[field] !== undefined &&
+      !sameText(JSON.stringify(given[field] ?? ''), JSON.stringify(old[field] ?? '')),
   );
 
 /** Whether naming another plate of the part would ask for another material or colour. */

@@ -71,8 +71,7 @@ export const slicePart = command(
     const { scalePercent } = asked;
     if (!isSameValue(asked, named.model.settings) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
-    // A personalised part is one line's alone.
-    const isScaled = scalePercent !== scaleOf(named) && named.personal === null;
+    const isScaled = scalePercent !== scaleOf(named);
     // A personalised part has no other order, so it is scaled in place until some of it has been printed.
     if (isScaled && named.personal && isStarted(draft.find('jobs', byPart(named.id))))
       return refuse({ code: 'notShared', params: { name: named.name } });

@@ -105,7 +105,7 @@ export function valueFor({ value: own, choices, min, max }: Parameter, given: st
       choices.find(({ value, label }) => isNamed(label) || isNamed(value));
     return choice ? { value: choice.value } : { fault: 'notListed' };
   }
-  if (typeof own === 'string') return [...text].length > max ? { fault: 'tooLong' } : { value: text };
+  if (typeof own === 'string') return Array.from(text).length > max ? { fault: 'tooLong' } : { value: text };
   if (typeof own === 'boolean') {
     const value = SWITCH.get(lowerCase(text));
     return value === undefined ? { fault: 'notSwitch' } : { value };

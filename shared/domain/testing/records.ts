@@ -31,7 +31,7 @@ export function makeRecord<T extends EntityTable>(table: T, given: Given<T>): Ma
     done: status === 'Done' ? 1 : 0,
     running: status === 'Running' ? 1 : 0,
     rank: createdAt,
-    ...(table === 'prints' && { materials: [onlyMaterial(given as Partial<Print>)] }),
+    ...(table === 'prints' && { materials: [onlyMaterial(given)] }),
     ...(table === 'jobs' && withMaterials([{ weightMg, material, colour, colourRequired: true, spool }])),
   };
   const record = newRecord(viewFieldsOf(table), {

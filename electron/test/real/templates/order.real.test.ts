@@ -52,7 +52,7 @@ describe.skipIf(lacksSlicer || lacksOpenScad)(
       ]);
       const { shop, send, execute } = farm;
       const printer = await klipper.open();
-      const id = await farm.connect('moonraker', printer.url, printer.secret ?? '');
+      const id = await farm.connect('moonraker', printer.url, printer.secret);
       await farm.expectStatus(id, { state: 'idle' });
       const ejection = { selfClearing: true, clears: 'plate', ejectSnippet: 'G1 Z{max_layer_z + 1}\nG1 Y0' };
       await execute({ type: 'printer.edit', id, model: 'Box', autoDispatch: true, ...ejection });

@@ -40,11 +40,11 @@ export async function addFiles(
   const order = addToOf(target);
   const question = uploader.questionFor(uploads, target);
   const ids = recordsOf(uploads).map(({ id }) => id);
-  if (question)
-    return openDialog({ form: 'part.revise', parts: question.parts, ...(order && { order, files: ids }) });
-  if (order && ids.length > 0) return openDialog({ form: 'order.edit', id: order, files: ids });
   const incomplete = uploads.find(({ status }) => status.state === 'incomplete' || status.state === 'model');
-  if (incomplete !== undefined) askForDetails(uploader, incomplete);
+  if (question)
+    openDialog({ form: 'part.revise', parts: question.parts, ...(order && { order, files: ids }) });
+  else if (order && ids.length > 0) openDialog({ form: 'order.edit', id: order, files: ids });
+  else if (incomplete !== undefined) askForDetails(uploader, incomplete);
 }
 
 /** Hands an incomplete upload over to its form. All models go on one order. */
