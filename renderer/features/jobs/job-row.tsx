@@ -18,7 +18,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useTotals } from '../dispatch/plan-store.ts';
-import { PartThumbnail } from '../files/thumbnail.tsx';
+import { JobThumbnail } from '../files/thumbnail.tsx';
 import { formatBuyersText } from '../orders/format-order.ts';
 import { formatOwner } from '../orders/job-owner.tsx';
 import { useLineOfJob } from '../orders/line-values.tsx';
@@ -58,7 +58,7 @@ export function jobColumns(
       isRowHeader: true,
       cell: (job) => (
         <>
-          <PartThumbnail part={job.part} />
+          <JobThumbnail job={job} />
           <div>
             <a href={routeHref('jobs', job.id)}>
               <FileName file={jobView(job).name} />

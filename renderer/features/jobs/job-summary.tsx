@@ -6,12 +6,13 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { jobView } from '../../store/replica/names.ts';
-import { useRecord } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
 import { useLibrary } from '../files/parts.ts';
-import { JobThumbnail } from '../files/thumbnail.tsx';
+import { colourOfPrint, colourOfStart } from '../files/printed-colour.ts';
+import { PlateThumbnail } from '../files/thumbnail.tsx';
 
 type JobSummaryProps = Readonly<{
   job: Job;
@@ -35,10 +36,18 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   });
   const materials: readonly ShownMaterial[] =
     known.length > 0 && known.length === spools.length ? known : variant.materials;
+  const chosen = spools.map(({ tool, spool, slot }) => ({
+    tool,
+    spool: spool ?? undefined,
+    slot: slot ?? undefined,
+  }));
+  const colour = useReplica(({ tables }) =>
+    print ? colourOfPrint(tables, print) : colourOfStart(tables, variant, printerId ?? '', chosen),
+  );
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
-      <JobThumbnail job={print ?? variant} />
+      <PlateThumbnail plate={print ?? variant} colour={colour} />
       <p className="file" title={jobView(job).name}>
         <a href={routeHref('jobs', job.id)}>
           <FileName file={jobView(job).name} />

@@ -2,13 +2,13 @@ import { useShallow } from 'zustand/react/shallow';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
 import type { LineSummary } from '#shared/domain/orders/summary.ts';
-import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { LineParts } from '../buying/line-parts.tsx';
 import { partHref } from '../files/parts.ts';
+import { shadeOf } from '../files/printed-colour.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { type Catalogue, contentsOf } from './colours.ts';
 import { shownSku } from './format-order.ts';
@@ -21,8 +21,8 @@ export const useCatalogue = (): Catalogue =>
 
 /** A colour's name is drawn in the shade of the shop's filament of that name, if there is one. */
 export function NamedSwatch({ colour }: Readonly<{ colour: string }>) {
-  const filament = [...useTable('filaments').values()].find((one) => one.hex && sameText(one.colour, colour));
-  return <Swatch hex={filament?.hex} colour={colour} />;
+  const hex = useReplica(({ tables }) => shadeOf(tables, colour));
+  return <Swatch hex={hex} colour={colour} />;
 }
 
 /** The customer reads a slip, so it has no links or progress. */
@@ -42,7 +42,7 @@ export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'lin
       : `${t('jobs.copies', { done: number(goodPartsOf(item)), copies: number(item.wanted) })} · `;
   return (
     <div className="order-line-name">
-      <PartThumbnail part={first?.part} />
+      <PartThumbnail part={first?.part} colour={first?.colour} />
       <div className="file">
         <strong>{linked(line.name, isKit ? undefined : first)}</strong>
         <p className="order-line-facts">

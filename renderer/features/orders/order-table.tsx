@@ -113,9 +113,10 @@ function Customer({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
   const products = useTable('products');
   const { id, customer, items } = order;
+  const first = items.find(({ wanted }) => wanted > 0);
   return (
     <div className="order-line-name">
-      <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part} />
+      <PartThumbnail part={first?.part} colour={first?.colour} />
       <div>
         <p>
           <a href={routeHref('orders', id)}>{customer}</a>{' '}

@@ -1,10 +1,11 @@
-import { Box } from 'lucide-react';
 import { useState } from 'react';
 import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useRecord } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { EnlargeablePicture } from '../printers/camera/enlargeable-picture.tsx';
+import { Picture } from '../files/picture.tsx';
+import { colourOfPrint } from '../files/printed-colour.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 
 type Props = Readonly<{ print: Print }>;
@@ -37,18 +38,17 @@ export function PrintPhoto({ print }: Props) {
   );
 }
 
-/** The slicer's picture, from the library or else from the printer, which may have none. */
+/** The slicer's picture in the print's colour, from the library or else from the printer, which may have none. */
 export function SlicerPicture({ print }: Props) {
   const file = useRecord('files', print.fileId);
-  const [hasFailed, setHasFailed] = useState(false);
-  if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
+  const colour = useReplica(({ tables }) => colourOfPrint(tables, print));
+  // Of a file that only the printer has, it is not known how many colours it uses.
+  const hasOneSlot = useReplica(({ tables }) => tables.printers.get(print.printer)?.slots === 1);
+  if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} colour={colour} />;
   return (
-    <span className="thumbnail" aria-hidden>
-      {hasFailed || !print.outside?.file ? (
-        <Box strokeWidth={1.25} />
-      ) : (
-        <img alt="" draggable={false} src={printThumbnailPath(print.id)} onError={() => setHasFailed(true)} />
-      )}
-    </span>
+    <Picture
+      source={print.outside?.file ? printThumbnailPath(print.id) : null}
+      hex={hasOneSlot ? colour : null}
+    />
   );
 }

@@ -1,10 +1,11 @@
 import type { OwnPrint } from '#shared/contract/own-work.ts';
+import { thumbnailPath } from '#shared/contract/uploads.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { useNow } from '../../components/time.tsx';
 import { formatJobProgress } from '../../lib/format-job.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { PlatePicture } from '../files/thumbnail.tsx';
+import { Picture } from '../files/picture.tsx';
 import { Size, SlicingStatus, Warning } from '../models/model-facts.tsx';
 import { Runs } from '../today/buttons.tsx';
 
@@ -24,7 +25,7 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
   const translator = useTranslator();
   const { t, upcoming, dateAndTime } = translator;
   const now = useNow();
-  const { kind, id, name, stage, endsAt, progress, model, withdrawal } = print;
+  const { kind, id, name, stage, endsAt, progress, model, picture, withdrawal } = print;
   const hasEnded = ['onPrinter', 'ready', 'declined', 'cancelled'].includes(stage);
   const when =
     endsAt === null
@@ -34,7 +35,7 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
         : t('submitter.readyAt', { time: upcoming(endsAt, now) });
   return (
     <li aria-label={name} data-stage={stage}>
-      <PlatePicture plate={print.picture} version={print} />
+      <Picture source={picture && thumbnailPath(picture.fileId, picture.plateIndex)} version={print} />
       <div>
         <h3>{name}</h3>
         <p role="status">

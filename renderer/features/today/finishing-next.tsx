@@ -1,6 +1,7 @@
 import { nameOfPrint, runName } from '#shared/domain/prints/names.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
-import { JobThumbnail } from '../files/thumbnail.tsx';
+import { colourOfPrint } from '../files/printed-colour.ts';
+import { PlateThumbnail } from '../files/thumbnail.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -31,6 +32,7 @@ export function FinishingNext() {
           name,
           fileId: print?.fileId ?? null,
           plateIndex: print?.plateIndex ?? null,
+          colour: print && colourOfPrint(tables, print),
           endAt: entry.endAt,
         };
       })
@@ -42,7 +44,7 @@ export function FinishingNext() {
     <section className="today-next" aria-label={t('today.finishing')}>
       <h2 className="section-title">{t('today.finishing')}</h2>
       <ol className="card today-list">
-        {prints.map(({ id, name, endAt, ...plate }) => (
+        {prints.map(({ id, name, endAt, colour, ...plate }) => (
           <li key={id} className="today-row">
             <div className="today-who">
               <a className="today-name" href={routeHref('printers', id)}>
@@ -55,7 +57,7 @@ export function FinishingNext() {
               </p>
             </div>
             <div className="today-what">
-              <JobThumbnail job={plate} />
+              <PlateThumbnail plate={plate} colour={colour} />
               <FileName file={name} />
             </div>
             <p className="today-action muted">

@@ -8,7 +8,7 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
-import { PartThumbnail } from '../files/thumbnail.tsx';
+import { JobThumbnail, PartThumbnail } from '../files/thumbnail.tsx';
 import { PrintExtent } from '../prints/print-facts.tsx';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
@@ -22,7 +22,7 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
     'jobs',
     'job' in item ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
   );
-  if (job) return <PartThumbnail part={job.part} />;
+  if (job) return <JobThumbnail job={job} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
   return print && <PrintPhoto print={print} />;
 }

@@ -7,6 +7,7 @@ import type { Job } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Variant } from '#shared/domain/jobs/variants.ts';
 import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
+import { mainFilament } from '#shared/domain/parts/plates.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -20,7 +21,7 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { closeDialog, type OpenDialog, reopenAfterwards } from '../../../store/ui-store.ts';
 import { Fixes } from '../../today/cure.tsx';
 import { useNextJobs } from '../../dispatch/plan-store.ts';
-import { JobThumbnail } from '../../files/thumbnail.tsx';
+import { PlateThumbnail } from '../../files/thumbnail.tsx';
 import { useQueueShop } from '../queue-store.ts';
 import { planStart, type StartPlan } from '../start-plan.ts';
 import { PrinterOptions } from './record-options.tsx';
@@ -139,7 +140,7 @@ function PlateSummary({ variant }: Readonly<{ variant: Variant }>) {
   const { partsPerPlate: count, estimateSeconds, printerModel } = variant;
   return (
     <p className="material-note start-plate">
-      <JobThumbnail job={variant} />
+      <PlateThumbnail plate={variant} colour={mainFilament(variant.materials)?.colour} />
       {joinFacts(
         t('jobs.plateOf', { count }),
         estimateSeconds && printTime(estimateSeconds * 1_000),

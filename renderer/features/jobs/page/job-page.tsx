@@ -23,7 +23,7 @@ import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
 import { jobView } from '../../../store/replica/names.ts';
 import { bedSurfaceOf } from '#shared/domain/machines/bed-surfaces.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
-import { PartThumbnail } from '../../files/thumbnail.tsx';
+import { JobThumbnail } from '../../files/thumbnail.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-list.tsx';
 import { endedPrints } from '../../history/selectors.ts';
@@ -95,7 +95,7 @@ function Overview({ job }: JobProps) {
   const open = isOpen(job.status);
   return (
     <section className="card job-overview" aria-label={t('jobs.columns.status')}>
-      <PartThumbnail part={job.part} />
+      <JobThumbnail job={job} />
       <div>
         <p className="job-progress">
           <StatusBadge state={job.status}>

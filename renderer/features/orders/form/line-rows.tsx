@@ -138,7 +138,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   return (
     <div role="group" className="order-line" aria-label={label}>
       <div className="order-line-name">
-        <PartThumbnail part={(parts[0] ?? uncoloured[0])?.part} />
+        <PartThumbnail part={(parts[0] ?? uncoloured[0])?.part} colour={parts[0]?.colour} />
         <div>
           <p className="wrap" title={name}>
             {name}

@@ -2,7 +2,8 @@ import { Printer } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { lastPrintOn } from '../../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { JobThumbnail } from '../../files/thumbnail.tsx';
+import { colourOfStart } from '../../files/printed-colour.ts';
+import { PlateThumbnail } from '../../files/thumbnail.tsx';
 import { plateOf } from '#shared/domain/jobs/schema.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { SlicerPicture } from '../../prints/print-photo.tsx';
@@ -23,12 +24,15 @@ export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; 
     const running = prints.get(id ?? connection?.external?.print);
     return running ?? (state === NEEDS_CLEARING ? lastPrintOn(prints, printer) : undefined);
   });
+  const nextColour = useReplica(({ tables }) =>
+    next && !print ? colourOfStart(tables, next.job, printer, next.planned.chosen) : null,
+  );
   return (
     <div className="printer-picture" data-empty={!print}>
       {print && <SlicerPicture key={print.id} print={print} />}
       {!print &&
         (next?.job.figures.fileId ? (
-          <JobThumbnail job={plateOf(next.job)} />
+          <PlateThumbnail plate={plateOf(next.job)} colour={nextColour} />
         ) : (
           <Printer size={40} strokeWidth={1.25} />
         ))}

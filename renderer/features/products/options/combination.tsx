@@ -61,7 +61,7 @@ export function Combination({ parts }: Pick<Product, 'parts'>) {
           const made = requiredBy(shop, part);
           return (
             <div key={part.position} className="order-line-name">
-              <PartThumbnail part={part.part} />
+              <PartThumbnail part={part.part} colour={part.colour} />
               <div>
                 <p>{formatPart(translator, shop, part)}</p>
                 <p className="order-line-facts">
