@@ -166,6 +166,10 @@ describe('large archive', () => {
     return fixture;
   };
 
+  it.each(['Queued', 'Printing'])('is not scanned for %s jobs', async (status) => {
+    expect(await pageOf(createLargeArchive(), { status })).toMatchObject({ items: [], next: null });
+  });
+
   it('bounds the scan for a selective filter and yields the event loop', async () => {
     const fixture = createLargeArchive();
     let turns = 0;

@@ -73,19 +73,22 @@ export async function readPage(
 }
 
 type Row = Records[KindName];
+type Filters = Readonly<Record<string, string | undefined>>;
 type ListSource = Readonly<{ archive: Archive<Row> | null }> & TableScan<Row>;
 
 /**
  * Captures the table up front, so that a record archived while the page is built comes only from the table.
  */
 function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
-  const filters = query as Readonly<Record<string, string | undefined>>;
+  const filters = query as Filters;
+  const { externalId } = filters;
   const parts = {
     stages: STAGES[kind],
     rows: kind === 'activity' ? [] : Array.from<Row>(shop[kind].values()),
-    archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
+    archive: archiveFor(shop, kind, filters),
     matches: buildFilter(kind, filters, shop),
-    ...(kind === 'orders' && orderSource(shop, filters)),
+    ...(kind === 'orders' &&
+      externalId !== undefined && { rows: [findByExternalId(shop, externalId) ?? []].flat() }),
     ...(kind === 'files' && { rows: [...shop.files.values()].filter(({ id }) => !isPersonalFile(shop, id)) }),
   };
   // All parts have the same record type, which the compiler cannot infer across the union.
@@ -98,8 +101,20 @@ function isPersonalFile({ index, parts }: State, id: string): boolean {
   return owners.length > 0 && owners.every((part) => parts.get(part)?.personal);
 }
 
-/** Spares a client the empty pages of a scan that cannot find anything, or that the index can replace. */
-function orderSource(shop: State, { externalId, state }: Readonly<Record<string, string | undefined>>) {
-  if (externalId !== undefined) return { rows: [findByExternalId(shop, externalId) ?? []].flat() };
-  return state === 'quote' || state === 'open' || state === 'ready' ? {} : { archive: shop.archive.orders };
+/** Null for a scan that cannot find anything, or that an index replaces. That spares a client its empty pages. */
+function archiveFor({ archive }: State, kind: KindName, { status, outcome, state, externalId }: Filters) {
+  const allowsAny = (filter: string | undefined, ...ended: string[]) =>
+    filter === undefined || ended.includes(filter);
+  switch (kind) {
+    case 'jobs':
+      return allowsAny(status, 'Done', 'Cancelled') ? archive.jobs : null;
+    case 'prints':
+      return outcome === 'running' ? null : archive.prints;
+    case 'orders':
+      return externalId === undefined && allowsAny(state, 'delivered', 'cancelled') ? archive.orders : null;
+    case 'activity':
+      return archive.activity;
+    default:
+      return null;
+  }
 }
