@@ -237,9 +237,19 @@ function assertFits(bytes: number, { freeBytes, floorBytes }: DiskSpace): void {
   if (freeBytes - bytes < floorBytes) throw new LibraryError('diskFull');
 }
 
+let spareBlock: Buffer | undefined;
+
+/** Lends a block. A new one for each of many small files would cause a full garbage collection every few dozen files. */
+function borrowBlock(): Disposable & Readonly<{ block: Buffer }> {
+  const block = spareBlock ?? Buffer.allocUnsafe(BLOCK_BYTES);
+  spareBlock = undefined;
+  return { block, [Symbol.dispose]: () => void (spareBlock = block) };
+}
+
 /** Regroups chunks into blocks of `BLOCK_BYTES`. Each block is valid only until the next is requested. */
 async function* inBlocks(source: Chunks): AsyncGenerator<Uint8Array> {
-  const block = Buffer.allocUnsafe(BLOCK_BYTES);
+  using loan = borrowBlock();
+  const { block } = loan;
   let filled = 0;
   for await (let rest of source) {
     while (rest.length > 0) {
@@ -259,8 +269,9 @@ const openBlob = (path: string, signal?: AbortSignal): Promise<FileHandle> =>
 /** Closes the file. */
 async function hashFile(handle: FileHandle, signal?: AbortSignal): Promise<Hash> {
   const hash = createHash('sha256');
+  using loan = borrowBlock();
+  const { block } = loan;
   try {
-    const block = Buffer.allocUnsafe(BLOCK_BYTES);
     for (;;) {
       signal?.throwIfAborted();
       const { bytesRead } = await handle.read(block, 0, BLOCK_BYTES);
