@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { inEachColour } from '#shared/domain/orders/colours.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
@@ -58,6 +58,19 @@ const lampShop = () =>
     { type: 'part.count', id: 'PT-0001', colour: 'Blue', stock: 1 },
     { type: 'part.count', id: 'PT-0002', colour: 'Black', stock: 10 },
   );
+
+it('looks at no stock until a row is shown, or the list is sorted by it', () => {
+  const lamps = lampShop();
+  const readFile = vi.spyOn(lamps.files, 'get');
+  const [row] = findProducts(lamps, {
+    search: '',
+    retired: false,
+    order: { column: 'sku', descending: false },
+  });
+  expect(readFile).not.toHaveBeenCalled();
+  expect(row?.stock).toBe(5);
+  expect(readFile).toHaveBeenCalled();
+});
 
 it('counts each colour apart, and a part that they share only once in the total', () => {
   const order = { column: 'sku', descending: false } as const;

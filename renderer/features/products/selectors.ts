@@ -4,7 +4,7 @@ import type { Job, Shop } from '#shared/domain/model.ts';
 import { inColours, inEachColour } from '#shared/domain/orders/colours.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
-import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
+import { countOf, type Filter, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { asFieldName } from '../../components/forms/field-name.ts';
@@ -33,14 +33,21 @@ export function unitsInStock(
   variants: readonly Variant[],
   extra: (part: string) => Stock = () => [],
 ): number {
-  const limits = (variants[0] ?? []).map(({ part, quantity }, position) => {
-    const filters = variants.map((parts) => parts[position] && suitsChoice(shop, parts[position]));
-    const stock = [...(shop.parts.get(part)?.stock ?? []), ...extra(part)];
-    return Math.floor(countOf(stock, (made) => filters.some((suits) => suits?.(made))) / quantity);
-  });
-  const apart =
-    variants.length > 1 ? sumBy(variants, (parts) => unitsInStock(shop, [parts], extra)) : Infinity;
-  return Math.min(apart, ...limits);
+  const stocks = (variants[0] ?? []).map(({ part }) => [
+    ...(shop.parts.get(part)?.stock ?? []),
+    ...extra(part),
+  ]);
+  if (stocks.some(({ length }) => length === 0)) return 0;
+  const filters = variants.map((parts) => parts.map((choice) => suitsChoice(shop, choice)));
+  const unitsFor = (some: typeof filters) =>
+    Math.min(
+      ...(variants[0] ?? []).map(({ quantity }, position) => {
+        const suits: Filter = (made) => some.some((ofVariant) => ofVariant[position]?.(made));
+        return Math.floor(countOf(stocks[position] ?? [], suits) / quantity);
+      }),
+    );
+  const apart = variants.length > 1 ? sumBy(filters, (ofVariant) => unitsFor([ofVariant])) : Infinity;
+  return Math.min(apart, unitsFor(filters));
 }
 
 const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
@@ -57,6 +64,7 @@ const uncollectedParts = ({ prints }: Pick<Shop, 'prints'>, { id, coveredBy }: J
     (print) => (print.job === id ? jobPartsOn(print) : 0),
   );
 
+/** The figures are computed when they are first read, since a long list shows few of its rows. */
 function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product): ProductRow {
   const comingOf = (part: string): Stock =>
     (stockJobsByPart(shop.jobs).get(part) ?? []).map((job) => ({
@@ -65,15 +73,26 @@ function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product
     }));
   const unitsOf = (variants: readonly Variant[]): Units => {
     const stock = unitsInStock(shop, variants);
-    return { stock, coming: unitsInStock(shop, variants, comingOf) - stock };
+    const isComing = product.parts.some(({ part }) => stockJobsByPart(shop.jobs).has(part));
+    return { stock, coming: isComing ? unitsInStock(shop, variants, comingOf) - stock : 0 };
   };
+  let total: Units | undefined;
+  let colours: ProductRow['colours'] | undefined;
+  const getTotal = () => (total ??= unitsOf(inEachColour(shop, product)));
   return {
     product,
-    ...unitsOf(inEachColour(shop, product)),
-    colours: product.colours.map((colour) => ({
-      colour,
-      ...unitsOf([inColours(shop, product.parts, [colour])]),
-    })),
+    get stock() {
+      return getTotal().stock;
+    },
+    get coming() {
+      return getTotal().coming;
+    },
+    get colours() {
+      return (colours ??= product.colours.map((colour) => ({
+        colour,
+        ...unitsOf([inColours(shop, product.parts, [colour])]),
+      })));
+    },
   };
 }
 
