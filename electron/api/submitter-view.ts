@@ -105,6 +105,7 @@ function filterArchive<R>(archive: Archive<R>, show: (record: R | undefined) => 
     },
     has,
     get: (id) => show(archive.get(id)),
+    positionOf: (id) => (has(id) ? archive.positionOf(id) : undefined),
     find: (key) => [...archive.find(key)].filter(has),
     at: (position) => show(archive.at(position)),
   };

@@ -61,6 +61,8 @@ export type Archive<T> = Readonly<{
   length: number;
   has: (id: Id) => boolean;
   get: (id: Id) => T | undefined;
+  /** Where the latest version is. Unlike `get`, it unpacks no record. */
+  positionOf: (id: Id) => number | undefined;
   /** The records of which any version has had this key among its `archiveKeysOf`. */
   find: (key: string) => Iterable<Id>;
   /** @param position 0-based, less than `length` */

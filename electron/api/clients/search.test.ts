@@ -164,6 +164,7 @@ describe('searchJobs', () => {
     const costly = <T>(archive: Archive<T>): Archive<T> => ({
       length: archive.length,
       has: (id) => archive.has(id),
+      positionOf: (id) => archive.positionOf(id),
       find: () => [],
       get: (id) => {
         now += 1;

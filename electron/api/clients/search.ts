@@ -120,7 +120,8 @@ async function search<R extends Row>(
       end -= 1;
       const line = lines[end - first] ?? '';
       const record = mayMatch(line) && mayMatchLine(line) ? archive().at(end) : undefined;
-      if (record !== undefined && matches(record) && isNewest(archive(), record)) found.push(record);
+      if (record !== undefined && matches(record) && archive().positionOf(record.id) === end)
+        found.push(record);
       await pause();
     }
     await pause();
@@ -186,12 +187,6 @@ function buildIndirectFilter(shop: Workstation['shop'], word: string) {
 function parseCompletedAt(line: string): number | null {
   const digits = /"completedAt":(\d+)/.exec(line)?.[1];
   return digits === undefined ? null : Number(digits);
-}
-
-/** Whether this is the latest archived version of the record. */
-function isNewest(archive: Archive<Row>, record: Row): boolean {
-  const last = archive.get(record.id);
-  return last === record || JSON.stringify(last) === JSON.stringify(record);
 }
 
 function readChunk(archive: Archive<Row>, end: number): RawBlock {

@@ -33,6 +33,7 @@ function archive(...activities: readonly (readonly [string, ...Change[]])[]): Ar
     length: all.length,
     has: (id) => get(id) !== undefined,
     get,
+    positionOf: () => undefined,
     find: () => [],
     at: (position) => all[position],
   };

@@ -5,8 +5,9 @@ import type { Id } from '../text.ts';
 export function* archivedRecords<E extends Readonly<{ id: Id }>>(archive: Archive<E>): Generator<E> {
   const seen = new Set<Id>();
   for (let position = 0; position < archive.length; position++) {
-    const id = archive.at(position)?.id;
-    const record = id === undefined || seen.has(id) ? undefined : archive.get(id);
+    const first = archive.at(position);
+    if (first === undefined || seen.has(first.id)) continue;
+    const record = archive.positionOf(first.id) === position ? first : archive.get(first.id);
     if (record === undefined) continue;
     seen.add(record.id);
     yield record;

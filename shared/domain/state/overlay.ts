@@ -109,6 +109,10 @@ function overlayArchive(base: Archive<Archived[ArchiveName]>): AppendableArchive
     },
     has: (id) => added.has(id) || base.has(id),
     get: (id) => added.get(id) ?? base.get(id),
+    positionOf(id) {
+      const position = added.positionOf(id);
+      return position === undefined ? base.positionOf(id) : start + position;
+    },
     find: (key) => [...added.find(key), ...base.find(key)],
     at: (position) => (position < start ? base.at(position) : added.at(position - start)),
     add: (record) => added.add(record),

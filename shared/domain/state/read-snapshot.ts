@@ -34,6 +34,7 @@ function freezeLength<T>(archive: Archive<T>): Archive<T> {
     length,
     has: (id) => archive.has(id),
     get: (id) => archive.get(id),
+    positionOf: (id) => archive.positionOf(id),
     find: (key) => archive.find(key),
     at: (position) => (position < length ? archive.at(position) : undefined),
   };

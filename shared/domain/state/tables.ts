@@ -102,17 +102,20 @@ const memoryArchives = () => createArchives(() => new MemoryArchive()) as Append
 /** An array-backed archive, for tests and small data sets. */
 export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T> {
   readonly #records: T[] = [];
-  readonly #newest = new Map<Id, T>();
+  readonly #positions = new Map<Id, number>();
   readonly #keys = new Groups();
 
   get length(): number {
     return this.#records.length;
   }
   has(id: Id): boolean {
-    return this.#newest.has(id);
+    return this.#positions.has(id);
   }
   get(id: Id): T | undefined {
-    return this.#newest.get(id);
+    return this.#records[this.#positions.get(id) ?? -1];
+  }
+  positionOf(id: Id): number | undefined {
+    return this.#positions.get(id);
   }
   find(key: string): Iterable<Id> {
     return this.#keys.membersOf(key);
@@ -121,8 +124,8 @@ export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T>
     return this.#records[position];
   }
   add(record: T): void {
+    this.#positions.set(record.id, this.#records.length);
     this.#records.push(record);
-    this.#newest.set(record.id, record);
     for (const key of archiveKeysOf(record)) this.#keys.move(record.id, undefined, key);
   }
 }

@@ -71,11 +71,11 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   }
 
   has(id: string): boolean {
-    return this.#positionOf(id) !== undefined;
+    return this.positionOf(id) !== undefined;
   }
 
   get(id: string): Archived[A] | undefined {
-    const position = this.#positionOf(id);
+    const position = this.positionOf(id);
     return position === undefined ? undefined : this.at(position);
   }
 
@@ -87,7 +87,7 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
     return isNumbered(this.#name);
   }
 
-  #positionOf(id: string): number | undefined {
+  positionOf(id: string): number | undefined {
     if (!this.#isNumbered) return this.#positions.get(id);
     const number = Number(id);
     const isValid = Number.isInteger(number) && number >= 1 && number <= this.length && String(number) === id;

@@ -1,6 +1,6 @@
 /** Pagination guarantees under concurrent changes, tested without HTTP. */
 import * as fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
@@ -168,6 +168,13 @@ describe('large archive', () => {
 
   it.each(['Queued', 'Printing'])('is not scanned for %s jobs', async (status) => {
     expect(await pageOf(createLargeArchive(), { status })).toMatchObject({ items: [], next: null });
+  });
+
+  it('unpacks each record once', async () => {
+    const fixture = createLargeArchive();
+    const reads = (['at', 'get'] as const).map((method) => vi.spyOn(fixture.tables.archive.jobs, method));
+    await readAll(fixture, { customer: 'rare' });
+    expect(reads.map(({ mock }) => mock.calls.length)).toEqual([LENGTH, 0]);
   });
 
   it('bounds the scan for a selective filter and yields the event loop', async () => {

@@ -67,7 +67,7 @@ export async function readPage(
     const from = cursor?.in === 'archive' ? cursor : top;
     // An order that is live again has been listed from the table.
     const isListed = (record: Row) => (kind !== 'orders' || !shop.orders.has(record.id)) && matches(record);
-    next = await scanArchive(archive, from, { matches: isListed, repeats: kind !== 'activity' }, page);
+    next = await scanArchive(archive, from, isListed, page);
   }
   return page.serialise(kind, next, index);
 }
