@@ -167,6 +167,7 @@ const AFTER_12: Differences = {
     set('taxPercent', 0),
     set('leadDays', 3),
     set('ignoredOptions', []),
+    set('rackOrder', []),
     // `migrate-options.test.ts` checks this, and what becomes of aliases and of lines that wait.
     unchecked('ignoredSkus'),
     set('v1Enabled', false),

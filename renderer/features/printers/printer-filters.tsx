@@ -7,6 +7,8 @@ import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { countTones, type Ranked } from './condition.ts';
 import { groupNames } from './group-selectors.ts';
+import { usePrinterView } from './list/list-store.ts';
+import { ArrangePrinters } from './rack/arrange-printers.tsx';
 
 /** Value of the "all" option. Group values are prefixed with `=`, so they cannot collide with it. */
 const ALL = '';
@@ -15,10 +17,11 @@ type PrinterFiltersProps = Readonly<{
   /** The printers that the other filters leave. */
   ranked: readonly Ranked[];
   searchable: boolean;
+  sortable: boolean;
 }>;
 
 /** Counts the printers by state, and filters by that, by group and by text. */
-export function PrinterFilters({ ranked, searchable }: PrinterFiltersProps) {
+export function PrinterFilters({ ranked, searchable, sortable }: PrinterFiltersProps) {
   const { t, number } = useTranslator();
   const { group, tone: chosen, retired, search } = useFilters((filters) => filters.printers);
   const groups = useDeepSelector(({ tables }) => groupNames(tables.printers));
@@ -54,6 +57,7 @@ export function PrinterFilters({ ranked, searchable }: PrinterFiltersProps) {
           onChange={(checked) => setFilter('printers', { retired: checked })}
         />
       )}
+      {sortable && <TileOrder />}
       {groups.length > 1 && (
         <select
           className="choice"
@@ -79,5 +83,24 @@ export function PrinterFilters({ ranked, searchable }: PrinterFiltersProps) {
         />
       )}
     </div>
+  );
+}
+
+function TileOrder() {
+  const { t } = useTranslator();
+  const inRack = usePrinterView((view) => view.inRack);
+  return (
+    <>
+      <select
+        className="choice"
+        aria-label={t('printers.rack.order')}
+        value={inRack ? 'rack' : 'urgent'}
+        onChange={({ target }) => usePrinterView.setState({ inRack: target.value === 'rack' })}
+      >
+        <option value="urgent">{t('printers.rack.urgent')}</option>
+        <option value="rack">{t('printers.rack.rack')}</option>
+      </select>
+      {inRack && <ArrangePrinters />}
+    </>
   );
 }

@@ -20,7 +20,7 @@ import { PrinterList } from './list/printer-list.tsx';
 import { PrinterPanel } from './page/printer-panel.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
 import { FEW_PRINTERS, PrinterTiles } from './tile/printer-tiles.tsx';
-import { useRankedPrinters } from './use-condition.ts';
+import { useRankedPrinters, useTileOrder } from './use-condition.ts';
 
 const VIEW_ICONS: Readonly<Record<(typeof PRINTER_VIEWS)[number], LucideIcon>> = {
   cards: LayoutGrid,
@@ -45,11 +45,18 @@ const AllPrinters = memo(function AllPrinters() {
   const ranked = useRankedPrinters(filter);
   const view = usePrinterView((state) => state.view);
   const inUse = useReplica(({ tables }) => activePrinters(tables.printers).length);
-  const ids = ranked.filter(({ tone }) => tone === (filter.tone ?? tone)).map(({ id }) => id);
+  const found = ranked.filter(({ tone }) => tone === (filter.tone ?? tone));
+  const tiles = useTileOrder(found);
+  // The list has its own order, in which the state is the most urgent first.
+  const ids = view === 'list' ? found.map(({ id }) => id) : tiles;
   return (
     <>
       <Header />
-      <PrinterFilters ranked={ranked} searchable={inUse > FEW_PRINTERS} />
+      <PrinterFilters
+        ranked={ranked}
+        searchable={inUse > FEW_PRINTERS}
+        sortable={inUse > 1 && view !== 'list'}
+      />
       <PendingRecords subject="printer" />
       {ids.length === 0 && (inUse === 0 ? <NoPrinters /> : <NoResults />)}
       {ids.length > 0 && view === 'list' && <PrinterList ids={ids} filter={filter} />}

@@ -1,14 +1,17 @@
 import type { ItemText } from '#shared/attention/messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useRecord } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
 import { type Condition, conditionOf, formatCondition, type Ranked, rankPrinters } from './condition.ts';
 import { findPrinters, type PrinterScope } from './group-selectors.ts';
+import { usePrinterView } from './list/list-store.ts';
+import { inRackOrder } from './rack/rack-order.ts';
 
 export type ShownCondition = Condition & ItemText;
 
@@ -26,6 +29,15 @@ export function useCondition(printer: string): ShownCondition | undefined {
 export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
   const items = useAttention();
   return useLiveShop((shop) => rankPrinters(shop, findPrinters(shop.tables.printers, scope), items));
+}
+
+/** The ids of printers in the order that this browser shows tiles in. */
+export function useTileOrder(ranked: readonly Ranked[]): readonly string[] {
+  const inRack = usePrinterView((view) => view.inRack);
+  const printers = useTable('printers');
+  const placed = useReplica(({ tables }) => settingsOf(tables).rackOrder);
+  const ids = new Set(ranked.map(({ id }) => id));
+  return inRack ? inRackOrder(printers, placed).flatMap(({ id }) => (ids.has(id) ? id : [])) : [...ids];
 }
 
 /** The job that the planner gives the printer next, which is also the one that Today names. */

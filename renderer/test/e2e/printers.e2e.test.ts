@@ -50,6 +50,19 @@ const goToAddress = (page: Page, hash: string) =>
 const point = (tile: Locator, type: string) =>
   tile.evaluate((element, name) => element.dispatchEvent(new PointerEvent(name, { bubbles: true })), type);
 
+it('puts the tiles in rack order, which is arranged by keyboard and outlasts a reload', async () => {
+  const page = await fixture().ui.open(1);
+  await page.getByLabel('Sorting').selectOption('rack');
+  const dialog = await openByButton(page, 'Arrange…', 'Arrange the printers');
+  for (const key of ['End', 'Space', 'ArrowLeft', 'ArrowLeft', 'Space']) await page.keyboard.press(key);
+  await expectText(dialog, 'XL-1 is at place 1 of 3.');
+  await button(dialog, 'Save').click();
+  await waitForDetached(dialog);
+  await page.reload();
+  await printerOf(page, 'XL-1').waitFor();
+  expect(await page.locator('article h2').allInnerTexts()).toEqual(['XL-1', 'MK4S-1', 'MK4S-2']);
+});
+
 describe('printer panel', () => {
   it('is fully usable by keyboard', async () => {
     const page = await fixture().ui.open(1);
@@ -62,6 +75,7 @@ describe('printer panel', () => {
     await expectText(region('Next'), 'J-NAMED-bracket.gcode', 'J-ANY-bracket.gcode');
     await expectText(region('History'), 'J-OLD-bracket.gcode', '20 g');
     await expectText(region('About'), 'Hall 1', 'Any material');
+    expect(await region('About').innerText()).not.toContain('Build volume');
     await tabTo(page, 'Plate is clear');
     await page.keyboard.press('Enter');
     await expectText(region('Status of MK4S-1'), 'Ready to start');

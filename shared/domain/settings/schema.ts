@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { WeeklyHours } from '../dispatch/schema.ts';
-import { requiredLine } from '../text.ts';
+import { Id, requiredLine } from '../text.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
 import { Currency, Percent, Price, Watts } from '../quantities.ts';
 
@@ -88,6 +88,9 @@ export const settingsFields = {
   }),
   ignoredOptions: input(Ignored.default([]), {
     description: "Fields of a line that mean nothing for any product, such as a plugin's delivery date.",
+  }),
+  rackOrder: input(z.array(Id).max(1_000, 'must be at most 1000').default([]), {
+    description: 'The IDs of printers as they stand in the shop. The others follow, by group and name.',
   }),
   v1Enabled: input(z.boolean().default(true), {
     description:

@@ -34,6 +34,18 @@ export const printers: Translation<typeof english> = {
     nothingText: 'Kein Drucker passt zu diesen Filtern.',
     showAll: 'Alle zeigen',
   },
+  rack: {
+    order: 'Sortierung',
+    urgent: 'Dringende zuerst',
+    rack: 'Wie im Regal',
+    arrange: 'Anordnen…',
+    title: 'Drucker anordnen',
+    hint: 'In die Reihenfolge ziehen, in der sie stehen. Oder einen mit Antippen oder der Leertaste aufnehmen und mit Antippen oder den Pfeiltasten platzieren. Die Reihenfolge gilt für alle.',
+    held: '{{name}} aufgenommen, Platz {{place}} von {{all}}.',
+    placed: '{{name}} steht auf Platz {{place}} von {{all}}.',
+    reset: 'Nach Gruppe und Name sortieren',
+    save: 'Speichern',
+  },
   actions: {
     clear: 'Platte geräumt',
     finish: 'Fertig',
@@ -137,7 +149,6 @@ export const printers: Translation<typeof english> = {
     slots: 'Spulenplätze',
     tags: 'Merkmale',
     note: 'Notiz',
-    unknown: 'Nicht eingetragen',
   },
   activityPhrases: {
     'printer.retire': 'Drucker {{id}} ausgemustert',

@@ -33,6 +33,18 @@ export const printers = {
     nothingText: 'No printers match these filters.',
     showAll: 'Show all',
   },
+  rack: {
+    order: 'Sorting',
+    urgent: 'Urgent first',
+    rack: 'Rack order',
+    arrange: 'Arrange…',
+    title: 'Arrange the printers',
+    hint: 'Drag them into the order in which they stand. Or pick one up with a tap or Space, and place it with a tap or the arrow keys. The whole shop shares this order.',
+    held: 'Holding {{name}} at place {{place}} of {{all}}.',
+    placed: '{{name}} is at place {{place}} of {{all}}.',
+    reset: 'Sort by group and name',
+    save: 'Save',
+  },
   actions: {
     clear: 'Plate is clear',
     finish: 'Finish',
@@ -136,7 +148,6 @@ export const printers = {
     slots: 'Slots',
     tags: 'Tags',
     note: 'Note',
-    unknown: 'Not set',
   },
   activityPhrases: {
     'printer.retire': 'retired printer {{id}}',

@@ -6,6 +6,16 @@ import { selectSpools } from './selected.ts';
 export const SCREENS: readonly Scene[] = [
   { name: 'today', stage: 'busy', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'printers', stage: 'busy', screen: 'printers', fullPage: true },
+  {
+    name: 'printers-arrange',
+    stage: 'busy',
+    screen: 'printers',
+    async act({ page, translate, press, see }) {
+      await page.getByLabel(translate('Sorting')).selectOption('rack');
+      await press('Arrange…');
+      await see('.rack');
+    },
+  },
   { name: 'printer-page', stage: 'busy', screen: 'printers/MK4S-1', fullPage: true },
   { name: 'wall', stage: 'busy', screen: 'wall' },
   { name: 'settings', stage: 'busy', screen: 'settings', fullPage: true },

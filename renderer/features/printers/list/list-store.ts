@@ -1,4 +1,4 @@
-/** Whether printers are shown as tiles, a list or their cameras, and the list's order. The browser remembers both. */
+/** Whether printers are shown as tiles, a list or their cameras, and in which order. The browser remembers it. */
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import { toggleSort } from '../../../lib/sorting.ts';
@@ -6,12 +6,20 @@ import type { PrinterColumn, PrinterOrder } from './list-selectors.ts';
 
 export const PRINTER_VIEWS = ['cards', 'list', 'cameras'] as const;
 
-type PrinterView = Readonly<{ view: (typeof PRINTER_VIEWS)[number]; order: PrinterOrder }>;
+type PrinterView = Readonly<{
+  view: (typeof PRINTER_VIEWS)[number];
+  order: PrinterOrder;
+  /** Tiles keep their places in the rack, instead of the most urgent coming first. */
+  inRack: boolean;
+}>;
 
 export const usePrinterView = create<PrinterView>()(
-  persist((): PrinterView => ({ view: 'cards', order: { column: 'state', descending: false } }), {
-    name: 'printraft.printerView',
-  }),
+  persist(
+    (): PrinterView => ({ view: 'cards', order: { column: 'state', descending: false }, inRack: false }),
+    {
+      name: 'printraft.printerView',
+    },
+  ),
 );
 
 export function sortBy(column: PrinterColumn): void {

@@ -82,6 +82,7 @@ export function Trays({ printer }: Props) {
   );
 }
 
+/** Which computer talks to the printer. A shop of one computer has no need to be told. */
 function Owner({ printer }: Props) {
   const { t } = useTranslator();
   const status = useLiveStatus(printer);
@@ -89,7 +90,9 @@ function Owner({ printer }: Props) {
   const workstation = useReplica(
     ({ health }) => health?.members.find(({ id, reachable }) => reachable && id === status?.owner)?.name,
   );
-  if (workstation === undefined || !status || (status.stale && status.updatedAt !== null)) return null;
+  const isAlone = useReplica(({ health }) => health?.members.length === 1);
+  if (isAlone || workstation === undefined || !status || (status.stale && status.updatedAt !== null))
+    return null;
   if (status.state === 'offline' && status.plug?.on === false) return null;
   return (
     <span className="wrap">

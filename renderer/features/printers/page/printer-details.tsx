@@ -30,7 +30,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         <Detail name={t('printers.page.maker')}>{maker}</Detail>
         <Detail name={t('printers.page.model')}>{model}</Detail>
         <ConnectionDetail printer={printer} />
-        <Detail name={t('printers.page.group')}>{group === '' ? t('printers.filter.noGroup') : group}</Detail>
+        <Detail name={t('printers.page.group')}>{group}</Detail>
         <Detail name={t('printers.page.nozzles')}>{formatNozzles(translator, printer)}</Detail>
         <ReportedDetails printer={printer} />
         <Detail name={t('printers.page.plate')}>{plate}</Detail>
@@ -39,8 +39,8 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
         <Detail name={t('printers.page.materials')}>
           {materials.length === 0 ? t('printers.page.anyMaterial') : materials.join(', ')}
         </Detail>
-        {tags.length > 0 && <Detail name={t('printers.page.tags')}>{tags.join(', ')}</Detail>}
-        {note !== '' && <Detail name={t('printers.page.note')}>{note}</Detail>}
+        <Detail name={t('printers.page.tags')}>{tags.join(', ')}</Detail>
+        <Detail name={t('printers.page.note')}>{note}</Detail>
       </dl>
     </section>
   );
@@ -101,13 +101,13 @@ function ReportedDetails({
   );
 }
 
-/** An entry of a description list. An empty value reads "Not set". */
+/** An entry of a description list. It is left out if its value is empty. */
 function Detail({ name, children }: Readonly<{ name: string; children: ReactNode }>) {
-  const { t } = useTranslator();
+  if (children === '') return null;
   return (
     <div>
       <dt>{name}</dt>
-      <dd>{children === '' ? <span className="muted">{t('printers.page.unknown')}</span> : children}</dd>
+      <dd>{children}</dd>
     </div>
   );
 }

@@ -13,7 +13,7 @@ import { isForScreen } from '../../../shell/use-shortcuts.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { selectHasRecords, useReplica, useShopName } from '../../../store/replica/replica-store.ts';
-import { useRankedPrinters } from '../use-condition.ts';
+import { useRankedPrinters, useTileOrder } from '../use-condition.ts';
 import { wallLayout, wallPages } from '../wall-selectors.ts';
 import { useFullScreen } from './use-full-screen.ts';
 import { type PageRotation, usePageRotation } from './use-page-rotation.ts';
@@ -35,7 +35,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
   const tiles = useRef<HTMLDivElement>(null);
   const size = useSize(tiles);
   const ranked = useRankedPrinters({ retired: false, group, search: '' });
-  const ids = ranked.map(({ id }) => id);
+  const ids = useTileOrder(ranked);
   const layout = wallLayout(ids.length, size ?? { width: 0, height: 0 });
   const pages = wallPages(ids, layout);
   const rotation = usePageRotation(pages.length);
