@@ -11,7 +11,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { partHref } from './parts.ts';
-import { describeHolders, modelsFor, type PartRow } from './selectors.ts';
+import { describeHolders, firstThatFit, modelsFor, type PartRow } from './selectors.ts';
 import { PartThumbnail } from './thumbnail.tsx';
 
 export type RowProps = Readonly<{ row: PartRow }>;
@@ -64,9 +64,12 @@ export function Submitter({ row: { part } }: RowProps) {
   );
 }
 
+/** The characters that fit on one line of the list. */
+const MODELS_LENGTH = 22;
+
 /** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */
 export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {
-  const { t, modelName } = useTranslator();
+  const { t, number, modelName } = useTranslator();
   const printers = useTable('printers');
   const names = plates.flatMap((plate) => {
     const { printerModel } = plate.file;
@@ -75,14 +78,29 @@ export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {
     if (printerModel === null) return usable.length === models.length ? t('files.anyPrinter') : usable;
     return models.length > 0 ? usable : modelName(printerModel);
   });
-  const text =
-    distinct(names).join(', ') ||
-    (part.template !== null
-      ? t('personalised.template.title')
-      : t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter'));
+  const all = distinct(names);
+  if (all.length === 0)
+    return (
+      <span className="file-models">
+        {part.template !== null
+          ? t('personalised.template.title')
+          : t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter')}
+      </span>
+    );
+  const shown = firstThatFit(all, MODELS_LENGTH);
+  const more = all.slice(shown.length);
   return (
-    <span className="wrap" title={text}>
-      {text}
+    <span className="file-models" title={all.join(', ')}>
+      {shown.join(', ')}
+      {more.length > 0 && (
+        <>
+          {' '}
+          <span className="file-more" aria-hidden>
+            +{number(more.length)}
+          </span>
+          <span className="sr-only">{more.join(', ')}</span>
+        </>
+      )}
     </span>
   );
 }

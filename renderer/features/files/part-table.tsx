@@ -38,7 +38,7 @@ export function PartTable({ rows, order, showsFolders }: PartTableProps) {
       columns={columns}
       getKey={idOf}
       rowLabel={({ name }) => name}
-      rowHeight={36}
+      rowHeight={48}
       stackAt={44}
       stackedGrid={STACKED_GRID}
       order={order}
@@ -63,8 +63,8 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       isRowHeader: true,
       cell: (row) => <Name row={row} showsFolder={showsFolder} />,
     },
-    { ...header('printer'), width: '1fr', cell: (row) => <Models {...row} /> },
-    { ...header('filament'), width: '7.8rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
+    { ...header('printer'), width: '13.5rem', cell: (row) => <Models {...row} /> },
+    { ...header('filament'), width: '10rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
     {
       ...header('time'),
       width: '6.4rem',
@@ -75,7 +75,7 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
     { ...header('stock'), width: '5rem', align: 'end', cell: ({ stock }) => stock > 0 && number(stock) },
     {
       ...header('added'),
-      width: '6.8rem',
+      width: '8rem',
       priority: 'low',
       cell: ({ addedAt }) => <span className="muted">{day(addedAt)}</span>,
     },

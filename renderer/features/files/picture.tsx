@@ -1,6 +1,6 @@
 import { Box } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { recolour } from './recolour.ts';
+import { recolour, shadeClassOf } from './recolour.ts';
 
 type PictureProps = Readonly<{
   source: string | null;
@@ -50,7 +50,7 @@ function Repainted({ image, hex }: Readonly<{ image: HTMLImageElement | null; he
     const timer = setTimeout(() => canvas.current && paint(canvas.current, image, hex));
     return () => clearTimeout(timer);
   }, [image, hex]);
-  return <canvas ref={canvas} width={1} height={1} data-colour={hex} />;
+  return <canvas ref={canvas} width={1} height={1} data-shade={shadeClassOf(hex)} />;
 }
 
 function paint(canvas: HTMLCanvasElement, image: HTMLImageElement, hex: string): void {

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import { colourOfJob, colourOfPrint, colourOfStart, shadeOf } from './printed-colour.ts';
 
-const [LILAC, BLUE] = ['#b9a2d8', '#102080'];
+const LILAC = '#b9a2d8';
+const BLUE = '#102080';
 const job = aJob({ id: 'J-1', colour: 'lilac', spool: null });
 const shop = {
   filaments: table(

@@ -6,6 +6,17 @@ const COLOURED = 48;
 const DARKEST = 58;
 const OPAQUE = 128;
 
+const channelsOf = (hex: string) =>
+  [1, 3, 5].map((start) => Number.parseInt(hex.slice(start, start + 2), 16));
+
+/** A dark part needs a lighter ground in the dark theme, and a light one a darker ground in the light theme. */
+export function shadeClassOf(hex: string): 'dark' | 'middle' | 'light' {
+  const [red = 0, green = 0, blue = 0] = channelsOf(hex);
+  const luma = 0.3 * red + 0.59 * green + 0.11 * blue;
+  if (luma < 105) return 'dark';
+  return luma > 205 ? 'light' : 'middle';
+}
+
 /** The value that all but `share` of the counted pixels stay below, so that a glint does not count. */
 function peak(counts: Uint32Array, share: number): number {
   let left = counts.reduce((all, count) => all + count, 0) * share;
@@ -46,7 +57,7 @@ export function recolour(pixels: Uint8ClampedArray, hex: string): void {
     histogram(valueAt, (pixel) => shareAt(pixel) === 1),
     0.05,
   );
-  const wanted = [1, 3, 5].map((start) => Number.parseInt(hex.slice(start, start + 2), 16));
+  const wanted = channelsOf(hex);
   const lift = Math.max(0, DARKEST - Math.max(...wanted));
   const colour = wanted.map((channel) => channel + lift);
   // Deep shadows would make white look grey.

@@ -138,6 +138,10 @@ export function modelsFor(printers: Shop['printers'], { file, plateIndex, filame
   });
 }
 
+/** The first names whose list is at most `length` characters long, and at least one. */
+export const firstThatFit = (names: readonly string[], length: number): readonly string[] =>
+  names.filter((_, index) => index === 0 || names.slice(0, index + 1).join(', ').length <= length);
+
 /** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */
 export const foldersOf = weakMemo(
   (files: Shop['files']): ReadonlyMap<string, readonly LibraryFile[]> =>

@@ -42,7 +42,7 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
     slot: slot ?? undefined,
   }));
   const colour = useReplica(({ tables }) =>
-    print ? colourOfPrint(tables, print) : colourOfStart(tables, variant, printerId ?? '', chosen),
+    print ? colourOfPrint(tables, print) : colourOfStart(tables, variant, printerId, chosen),
   );
   const runOut = formatRunOut(translator, spools);
   return (
