@@ -1,6 +1,9 @@
 /** Collapses the activities of one batch, such as a large import, into a single row. */
+import { ENTITIES } from '#shared/domain/entities.ts';
 import type { Activity } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { formatTallies, type Step, type Tally, tally } from './batch-tallies.ts';
+import { byId } from './collections.ts';
 import { formatPartEvents, type PartEvent, partEventsOf } from './part-events.ts';
 
 /** Batches up to this size are quicker to read than to expand. */
@@ -36,52 +39,45 @@ export function mayEndMidBatch(newestFirst: readonly Activity[]): boolean {
 const isSameBatch = (a: Activity, b: Activity) =>
   a.at === b.at && a.operator === b.operator && a.workstation === b.workstation;
 
-const CREATED_TABLES = {
-  'filament.create': 'filaments',
-  'spool.create': 'spools',
-  'printer.create': 'printers',
-  'job.create': 'jobs',
-  'order.create': 'orders',
-} as const;
+/** Either one action and how often it happened, or several, with `count` changes in all. */
+export type BatchSummary = Readonly<{
+  action: string | null;
+  count: number;
+  tallies?: readonly Tally[];
+  parts?: readonly PartEvent[];
+}>;
 
-const isCreate = (action: string): action is keyof typeof CREATED_TABLES =>
-  Object.hasOwn(CREATED_TABLES, action);
+/** Returns a phrase that follows a name: `moved 40 spools`. */
+export function formatBatch(translator: Translator, summary: BatchSummary): string {
+  const { action, count, parts = [], tallies = action === null ? [] : [{ action, count }] } = summary;
+  return (
+    formatPartEvents(translator, parts) ??
+    (formatTallies(translator, tallies) ||
+      translator.t(action === 'activity.undo' ? 'activity.batch.undone' : 'activity.batch.changes', {
+        number: translator.number(count),
+        count,
+      }))
+  );
+}
 
-const CHANGE_KEYS = {
-  'spool.edit': 'edited',
-  'spool.move': 'moved',
-  'spool.retire': 'retired',
-  'spool.restore': 'restored',
-  'order.deliver': 'delivered',
-  'activity.undo': 'undone',
-} as const;
-
-/** `action` is null if the batch mixes different actions. */
-export type BatchSummary = Readonly<{ action: string | null; count: number; parts?: readonly PartEvent[] }>;
-
-/** Returns a phrase that follows a name: `moved 40 spools at once`. */
-export function formatBatch(translator: Translator, { action, count, parts = [] }: BatchSummary): string {
-  const { t, number } = translator;
-  const aboutParts = formatPartEvents(translator, parts);
-  if (aboutParts !== null) return aboutParts;
-  if (action !== null && isCreate(action))
-    return t(`activity.batch.${CREATED_TABLES[action]}`, { number: number(count) });
-  const key = Object.hasOwn(CHANGE_KEYS, action ?? '')
-    ? CHANGE_KEYS[action as keyof typeof CHANGE_KEYS]
-    : 'changes';
-  return t(`activity.batch.${key}`, { number: number(count), count });
+/** @param count how many of the steps changed something */
+export function summariseSteps(steps: readonly Step[], count: number): BatchSummary {
+  const tallies = tally(steps);
+  const [only, another] = tallies;
+  if (only === undefined) return { action: steps[0]?.action ?? null, count };
+  if (another !== undefined) return { action: null, count, tallies };
+  // A create always has an effect, and may make several records.
+  return only.action.endsWith('.create') ? only : { ...only, count: Math.min(only.count, count) };
 }
 
 export function summariseBatch(activities: readonly Activity[]): BatchSummary {
-  const [action = null, ...others] = new Set(activities.map((activity) => activity.action));
   const parts = partEventsOf(activities);
   if (parts.length > 0) return { action: null, count: activities.length, parts };
-  if (others.length > 0 || action === null) return { action: null, count: activities.length };
-  if (!isCreate(action)) return { action, count: activities.length };
-  const table = CREATED_TABLES[action];
-  // One command can create several identical spools.
-  const created = activities.flatMap(({ changes }) =>
-    changes.filter((change) => change.table === table && change.before === null),
-  );
-  return { action, count: created.length };
+  const steps = activities.toSorted(byId).map(({ action, changes }): Step => {
+    const kind = action === 'printer.addSpool' ? 'spool' : action.split('.')[0];
+    const own = changes.filter(({ table }) => ENTITIES[table].kind === kind);
+    const created = own.filter(({ before }) => before === null);
+    return { action, id: own[0]?.id, fields: own[0]?.after ?? {}, count: created.length || 1 };
+  });
+  return summariseSteps(steps, activities.length);
 }

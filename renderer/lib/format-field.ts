@@ -66,12 +66,21 @@ const isNamed = (field: string): field is keyof typeof catalogue.names =>
 const isState = (value: string): value is keyof typeof catalogue.states =>
   Object.hasOwn(catalogue.states, value);
 
+const hasMeaning = (key: string): key is keyof typeof catalogue.meanings =>
+  Object.hasOwn(catalogue.meanings, key);
+
 const hasLabel = (field: string): field is keyof typeof forms.fields => Object.hasOwn(forms.fields, field);
 
 /** A field's name within a sentence. Falls back to its form label, then to its key (a field from a newer version). */
 export function fieldName({ t }: Translator, field: string): string {
   if (isNamed(field)) return t(`fields.names.${field}`);
   return hasLabel(field) ? t(`forms.fields.${field}`) : field;
+}
+
+/** What a field's new value means, such as `auto-start is on`. Null if the name and the value say it. */
+export function formatMeaning({ t }: Translator, field: string, value: unknown): string | null {
+  const key = `${field}=${String(value)}`;
+  return hasMeaning(key) ? t(`fields.meanings.${key}`) : null;
 }
 
 /** Formats a value, such as `402 g`, `0.4, 0.6 mm` or `yes`. An empty value is `none`. */
@@ -99,7 +108,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
 }
 
 /** These fields hold enum values rather than user text. */
-const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome', 'approval', 'profile']);
+const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome', 'approval']);
 
 function formatList(translator: Translator, field: string, values: readonly unknown[]): string {
   const { t, number } = translator;

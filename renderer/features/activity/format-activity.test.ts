@@ -16,6 +16,7 @@ import {
 } from './format-activity.ts';
 import { job, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { WALKTHROUGH_LOG } from '#shared/domain/testing/walkthrough.ts';
+import { formatFieldChanges } from './format-changes.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { token, user } from '#shared/domain/testing/people.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
@@ -426,4 +427,12 @@ it('names the jobs and spools that the window knows', () => {
       .slice(-2)
       .map((one) => formatAction(ENGLISH, one)),
   ).toEqual(['started job Bracket on P-1 with PLA Red', 'edited spool PLA Red: note set to dry']);
+});
+
+it('says what a switch or a profile now means', () => {
+  const after = { profile: 'review', ejects: false };
+  const change = { table: 'files', id: 'F', before: { profile: null, ejects: true }, after } as const;
+  expect(formatFieldChanges(ENGLISH, change)).toBe(
+    'new parts are sliced like this and checked before printing, it leaves its part on the plate',
+  );
 });

@@ -1,7 +1,7 @@
 /** Formats changes to records. */
 import type { ActivityChange } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
+import { fieldName, isVisibleField, formatFieldValue, formatMeaning } from '../../lib/format-field.ts';
 
 /** The fields of jobs and prints that repeat part of `materials`. */
 const SUMMARY_FIELDS = ['weightMg', 'material', 'colour', 'spool'];
@@ -39,6 +39,8 @@ export function formatFieldChanges(translator: Translator, change: ActivityChang
     .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
     .map((field) => {
       if (field === 'bought') return formatFieldChanges(translator, boughtChange(change));
+      const meaning = formatMeaning(translator, field, after?.[field]);
+      if (meaning !== null) return meaning;
       const [was = '', is = ''] = [before, after].map((side) =>
         formatFieldValue(translator, field, side?.[field]),
       );

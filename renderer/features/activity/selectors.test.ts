@@ -143,11 +143,11 @@ it('collapses a batch of any size into one row', () => {
     created(10, { operator: 'Grace' }),
   ]);
   expect(lines.map(({ kind }) => kind)).toEqual(['one', 'together', 'one']);
-  expect(formatBatch(ENGLISH, summariseBatch(import40))).toBe('added 40 spools at once');
+  expect(formatBatch(ENGLISH, summariseBatch(import40))).toBe('added 40 spools');
   const mixed = [...import40, created(9, { action: 'spool.weigh' })];
-  expect(formatBatch(ENGLISH, summariseBatch(mixed))).toBe('made 41 changes at once');
-  expect(formatBatch(ENGLISH, { action: 'spool.move', count: 40 })).toBe('moved 40 spools at once');
-  expect(formatBatch(ENGLISH, { action: 'toString', count: 2 })).toBe('made 2 changes at once');
+  expect(formatBatch(ENGLISH, summariseBatch(mixed))).toBe('weighed 1 spool and added 40 spools');
+  expect(formatBatch(ENGLISH, { action: 'spool.move', count: 40 })).toBe('moved 40 spools');
+  expect(formatBatch(ENGLISH, { action: 'toString', count: 2 })).toBe('made 2 changes');
   // Small batches are not collapsed.
   expect(groupBatches(import40.slice(0, 3))).toHaveLength(3);
 });

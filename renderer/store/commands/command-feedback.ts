@@ -1,9 +1,8 @@
 /** Adds toasts and undo to commands. */
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { ActivityRange } from '#shared/domain/results.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
 import type { CommandClient, Outcome } from './command-client.ts';
-import type { BatchSummary } from '../../lib/activity-batches.ts';
+import { type BatchSummary, summariseSteps } from '../../lib/activity-batches.ts';
 import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from '../undo/undo-store.ts';
 import type { ActionTracker } from '../undo/action-tracker.ts';
 import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
@@ -135,12 +134,11 @@ async function describeBatch(
 function summarise(commands: readonly SingleInput[], effective: number): BatchSummary {
   const creates = commands.filter(({ type }) => type.endsWith('.create'));
   const relevant = creates.length === effective ? creates : commands;
-  const [action = null, ...others] = new Set(relevant.map(({ type }) => type));
-  if (others.length > 0) return { action: null, count: effective };
-  if (action === 'printer.addSpool') return { action: 'spool.create', count: commands.length };
-  if (action !== 'spool.create') return { action, count: effective };
-  return {
-    action,
-    count: sumBy(creates, (create) => ('count' in create ? (create.count ?? 1) : 1)),
-  };
+  const steps = relevant.map((command) => ({
+    action: command.type,
+    id: 'id' in command ? command.id : undefined,
+    fields: command,
+    count: command.type === 'spool.create' ? (command.count ?? 1) : 1,
+  }));
+  return summariseSteps(steps, effective);
 }

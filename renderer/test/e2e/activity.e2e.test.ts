@@ -39,9 +39,9 @@ describe('Activity screen', () => {
     await waitForDetached(dialog);
     await goTo(page, 'Activity');
     const line = page.getByRole('listitem', { name: /^Entries \d+ to \d+$/ });
-    await expectText(line, /added 12 spools at once/);
+    await expectText(line, /added 12 spools/);
     expect(await line.getByRole('listitem').count()).toBe(0);
-    await line.getByText('added 12 spools at once').click();
+    await line.getByText('added 12 spools').click();
     await expectText(line, /(added spool P[^]*){12}/);
   });
 
@@ -63,7 +63,7 @@ describe('Activity screen', () => {
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
     await expectText(page.getByRole('main'), /edited printer MK4S-1: note set to By the door/);
     // The filtered list renders asynchronously.
-    await waitForDetached(page.getByText('added 12 spools at once'));
+    await waitForDetached(page.getByText('added 12 spools'));
   });
 
   it('lists membership changes', async () => {

@@ -132,7 +132,7 @@ describe('bulk actions', () => {
     expect(await spoolOf(otherPage, 'S-4').innerText()).not.toContain('Shelf C7');
     await expectText(bar(page), '3 selected');
     // One click undoes the whole bulk action.
-    await button(toastOf(page, 'You moved 3 spools at once'), 'Undo').click();
+    await button(toastOf(page, 'You moved 3 spools'), 'Undo').click();
     await expectText(spoolOf(otherPage, 'S-1'), 'Shelf A1');
     for (const id of ['S-1', 'S-2', 'S-3'])
       await expect.poll(() => spoolOf(otherPage, id).innerText()).not.toContain('Shelf C7');
@@ -173,7 +173,7 @@ describe('bulk actions', () => {
     await fill(dialog, { Note: 'Dry before use' });
     await submit(dialog, 'Save');
     for (const id of ['S-1', 'S-2', 'S-3']) await expectText(spoolOf(page, id), 'Dry before use');
-    await expectText(toastsOf(page), 'You edited 3 spools at once');
+    await expectText(toastsOf(page), 'You edited 3 spools');
     await page.keyboard.press('ControlOrMeta+z');
     for (const id of ['S-1', 'S-2', 'S-3'])
       await expect.poll(() => spoolOf(page, id).innerText()).not.toContain('Dry before use');

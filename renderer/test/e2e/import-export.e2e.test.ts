@@ -114,7 +114,7 @@ describe('CSV import', () => {
     await button(dialog, 'Done').click();
     await filamentOf(page, 'F-B').waitFor();
     // The import is also undone as a whole.
-    await expectText(toastsOf(page), 'You added 2 filaments at once');
+    await expectText(toastsOf(page), 'You added 2 filaments');
     await page.keyboard.press('Control+z');
     await Promise.all([waitForDetached(filamentOf(page, 'F-A')), waitForDetached(filamentOf(page, 'F-B'))]);
   });
@@ -291,7 +291,7 @@ it('applies an interrupted import exactly once when retried', async () => {
   expect(csv.match(/,Bambu Lab,X1C,/g)).toHaveLength(300);
   // The entries span several pages but still form one row.
   await goTo(page, 'Activity');
-  await expectText(page.getByRole('main'), /added 300 printers at once/);
+  await expectText(page.getByRole('main'), /added 300 printers/);
 });
 
 it('exports records that re-import without changes', async () => {
