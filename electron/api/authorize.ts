@@ -25,7 +25,7 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable, type Workstation } from './workstation-interface.ts';
 import { BackupError, type Backups } from './backups-interface.ts';
 import type { OwnWork } from '#shared/contract/own-work.ts';
-import type { Forecast } from '#shared/dispatch/forecast.ts';
+import type { JobOutlooks } from '#shared/dispatch/order-outlook.ts';
 import { ownWork } from '#shared/dispatch/own-work.ts';
 import { ownOutlooks } from './own-outlooks.ts';
 import { submitterLibrary } from './submitter-library.ts';
@@ -53,8 +53,8 @@ export type AuthorizedWorkstation = Workstation &
     principal: Principal;
     /** The principal's id while they are a submitter, and so see only their own records. Otherwise null. */
     submitter: string | null;
-    /** The outlooks of the principal's own open jobs. */
-    ownOutlooks: () => Promise<Forecast['jobs']>;
+    /** The outlooks of the open jobs that the principal may see. Null if the forecast has failed. */
+    outlooks: () => Promise<JobOutlooks | null>;
     ownWork: () => Promise<OwnWork>;
     /** Short for the request `manage`. */
     manage: (action: MembershipAction, operator?: string) => Promise<MembershipResult>;
@@ -102,6 +102,10 @@ export function authorize(
   const ownShop = () => submitterView(workstation.shop, principalId(principal));
   const library = () => (submitter() === null ? workstation.library : submitterLibrary(workstation, ownShop));
   const outlooks = () => ownOutlooks(workstation, ownShop().index.openJobs());
+  const forecasts = (permission: Permission = 'shop.view') => {
+    demand(permission);
+    return workstation.forecasts;
+  };
   const redact = (health: Health) => {
     if (!has('shop.view')) return submitterHealth(health);
     return has('workstations.manage') ? health : withoutAdmission(health);
@@ -128,9 +132,18 @@ export function authorize(
     get submitter() {
       return submitter();
     },
-    ownOutlooks: outlooks,
+    outlooks: async () => (submitter() === null ? forecasts().forecast() : outlooks()),
+    forecasts: {
+      forecast: async () => forecasts().forecast(),
+      forecastOf: async (jobs) => forecasts().forecastOf(jobs),
+      latest: () => forecasts().latest(),
+      agenda: async () => forecasts().agenda(),
+      advice: async (order) => forecasts().advice(order),
+      estimate: async (change) => forecasts('jobs.manage').estimate(change, principal),
+    },
     async ownWork() {
-      const input = { outlooks: await outlooks(), statuses: workstation.printers.statuses() };
+      const { jobs = new Map<never, never>() } = (await outlooks()) ?? {};
+      const input = { outlooks: jobs, statuses: workstation.printers.statuses() };
       return ownWork({ ...input, shop: workstation.shop, own: ownShop() });
     },
     require: demand,

@@ -5,6 +5,7 @@ import type { Change, ArchiveAppend, LiveState } from '#shared/domain/model.ts';
 import type { Health } from '#shared/contract/health.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { ServiceParams, ServiceRequest, ServiceResult } from '#shared/contract/requests.ts';
+import type { Forecasts } from './forecasts-interface.ts';
 import type { Library } from './library-interface.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { Backups } from './backups-interface.ts';
@@ -105,6 +106,7 @@ export interface Workstation {
   ) => Promise<ServiceResult<N>>;
   readonly library: Library;
   readonly printers: Printers;
+  readonly forecasts: Forecasts;
   /** Absent if this workstation has no data directory. */
   readonly backups?: Backups;
   health(): Health;

@@ -2,16 +2,26 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { type AttentionInput, attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline } from '#shared/attention/messages.ts';
-import { type AttentionPlan, attentionPlan } from '#shared/attention/plan.ts';
+import {
+  type AttentionPlan,
+  hasDueJobs,
+  type Lateness,
+  lowStock,
+  nothingLate,
+} from '#shared/attention/plan.ts';
 import { awaitsRecord, findTrouble, OUTAGE_GRACE_MS, STOP_MEMORY_MS } from '#shared/attention/trouble.ts';
+import { agenda } from '#shared/dispatch/forecast.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Streaks } from '#shared/lib/streaks.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
+import type { Forecasts } from '../api/forecasts-interface.ts';
 import { liveInput, type LiveSource } from '../api/live-input.ts';
 import { StopWatcher } from '../api/stop-watcher.ts';
 import { sanitiseLine } from './native-text.ts';
 
 type Items = readonly AttentionItem[];
+
+export type ItemSource = LiveSource & Readonly<{ forecasts: Pick<Forecasts, 'latest' | 'forecast'> }>;
 
 /** Statuses change many times a second, so sampling them is cheaper than following them. */
 const SAMPLE_MS = 2_000;
@@ -20,6 +30,8 @@ const REPEAT_MS = 60_000;
 const MIN_PLAN_REST_MS = 10_000;
 /** Planning rests this many times as long as it took. */
 const PLAN_REST_FACTOR = 100;
+/** The tray alone is not worth keeping the planning thread for, so it makes do with a forecast of this age. */
+const LATENESS_MS = 5 * 60_000;
 const MAX_NAME_LENGTH = 24;
 
 export const formatLine = (translator: Translator, item: AttentionItem): string =>
@@ -46,15 +58,37 @@ function sample(find: () => Items, onSample: (items: Items, ms: number) => void)
   return () => clearInterval(timer);
 }
 
+async function recentLateness(
+  source: ItemSource,
+  known: Lateness | null | undefined,
+): Promise<Lateness | null> {
+  const { now } = liveInput(source);
+  const last = source.forecasts.latest() ?? known;
+  const isUsable = last && last.jobs.size > 0 && Math.abs(now - last.now) < LATENESS_MS;
+  const renewed = isUsable ? last : await source.forecasts.forecast();
+  return renewed && { jobs: renewed.jobs, late: renewed.late, now: renewed.now };
+}
+
 /** Calls `onChange` with the whole list when it changes. Returns a function that stops watching. */
-export function watchItems(source: LiveSource, onChange: (items: Items) => void): () => void {
+export function watchItems(source: ItemSource, onChange: (items: Items) => void): () => void {
   let plan: AttentionPlan = {};
   let shown = '[]';
   const stopping = new AbortController();
   const replan = async () => {
+    const { now, shop } = liveInput(source);
+    const lateness = hasDueJobs(shop) ? await recentLateness(source, plan.lateness) : nothingLate(now);
     const startedAt = performance.now();
+    const steps = function* (): Generator<undefined, AttentionPlan> {
+      const input = liveInput(source);
+      return {
+        lateness,
+        hasFailed: lateness === null,
+        agenda: yield* agenda(input),
+        stock: lowStock(input.shop),
+      };
+    };
     // The tray can do without the plan, which also fails when watching stops.
-    plan = await runInSlices(attentionPlan(liveInput(source)), stopping.signal).catch(() => ({}));
+    plan = await runInSlices(steps(), stopping.signal).catch(() => ({}));
     const restMs = Math.max(MIN_PLAN_REST_MS, (performance.now() - startedAt) * PLAN_REST_FACTOR);
     if (!stopping.signal.aborted) timer = setTimeout(() => void replan(), restMs);
   };

@@ -14,11 +14,31 @@ import {
   type DiscoveredShop,
 } from '#shared/contract/membership.ts';
 import { membershipMessage } from '#shared/contract/membership-messages.ts';
+import type { Forecasts } from '../api/forecasts-interface.ts';
 import { serveRequests, Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 import { operatingSystem } from '../platform/operating-system.ts';
 
 const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
+
+const NOTHING = { id: '', now: 0, timelines: new Map(), plates: new Map(), jobs: new Map(), late: [] };
+/** Without a shop there is nothing to plan. */
+const NO_FORECASTS: Forecasts = {
+  forecast: () => Promise.resolve(NOTHING),
+  forecastOf: () => Promise.resolve(NOTHING),
+  latest: () => null,
+  agenda: () =>
+    Promise.resolve({
+      spoolChanges: [],
+      starts: [],
+      stalls: new Map(),
+      next: new Map(),
+      unfit: [],
+      held: new Map(),
+    }),
+  advice: () => Promise.resolve(null),
+  estimate: () => Promise.reject(new Unavailable(NO_SHOP_MESSAGE)),
+};
 
 export type UnjoinedPorts = Readonly<{
   name: string;
@@ -127,6 +147,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       { manage: ({ action }) => manage(action), temperatures: () => ({ samples: [] }) },
       refuse,
     ),
+    forecasts: NO_FORECASTS,
     shop,
     appliedIndex: 0,
     health,

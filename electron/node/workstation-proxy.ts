@@ -65,6 +65,9 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
         return () => statusListeners.delete(listener);
       },
     },
+    get forecasts() {
+      return inner.forecasts;
+    },
     get shop() {
       return inner.shop;
     },

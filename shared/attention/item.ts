@@ -326,6 +326,12 @@ export const ITEM_SCHEMAS = [
   item('late', ['openJobs'], 'Jobs without an order that are late, or are expected to be.', {
     jobs: z.array(Named),
   }),
+  item(
+    'noForecast',
+    ['wait'],
+    'The forecast has failed, so what is late is not known. It is tried again.',
+    {},
+  ),
   item('unfit', ['openJobs'], 'Jobs that fit no printer.', { jobs: z.array(Named) }),
   item('readyOrders', ['openOrders'], 'Orders that are ready to deliver.', { orders: z.array(Named) }),
   item('staffedHours', ['setHours'], 'The forecast assumes that someone is always there.', {}),

@@ -12,7 +12,7 @@ import { ENGLISH } from '../i18n/translator.ts';
 import { ITEM_SCHEMAS } from './item.ts';
 import { type AttentionInput, attentionItems } from './items.ts';
 import { formatHeadline, formatItem } from './messages.ts';
-import { attentionPlan } from './plan.ts';
+import { attentionPlan } from './testing/plan.ts';
 
 const RUNAWAY = { kind: 'temperature', code: '', text: 'Heater extruder not heating' } as const;
 const RUNOUT = { kind: 'runout', code: '', text: '' } as const;

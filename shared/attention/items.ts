@@ -26,7 +26,7 @@ export type AttentionInput = Readonly<{
   health: Health | null;
   /** Epoch milliseconds. */
   now: number;
-  /** The result of `attentionPlan`. No item that depends on it is `trouble`, so alarms do not need it. */
+  /** The results of planning. No item that depends on it is `trouble`, so alarms do not need it. */
   plan?: AttentionPlan;
   /** Whether the reader has a permission. If omitted, the reader has all of them. */
   allows?: (permission: Permission) => boolean;

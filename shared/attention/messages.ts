@@ -160,6 +160,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'identity':
     case 'controlOff':
     case 'dispatchPaused':
+    case 'noForecast':
     case 'staffedHours':
       return [t(`attention.titles.${item.kind}`), t(`attention.details.${item.kind}`)];
     case 'workstationDown':

@@ -11,7 +11,7 @@ import { ENGLISH } from '../i18n/translator.ts';
 import { attentionItems } from './items.ts';
 import { formatHeadline } from './messages.ts';
 import { modelItems } from './models.ts';
-import { attentionPlan } from './plan.ts';
+import { attentionPlan } from './testing/plan.ts';
 
 const unknown = (id: string, maker: string, kind: 'moonraker' | 'prusalink' = 'moonraker') => [
   printer(id, { maker, model: 'Unknown' }),

@@ -1,5 +1,5 @@
 /** The slow part of what needs a person. It changes seldom, so callers keep it between calls of `attentionItems`. */
-import { type Agenda, agenda, type Forecast, forecast } from '../dispatch/forecast.ts';
+import type { Agenda, Forecast } from '../dispatch/forecast.ts';
 import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
@@ -19,6 +19,8 @@ export type AttentionPlan = Readonly<{
   agenda?: Agenda | null | undefined;
   lateness?: Lateness | null | undefined;
   stock?: LowStock | null | undefined;
+  /** Whether a result is missing because planning has failed. */
+  hasFailed?: boolean;
 }>;
 
 export function lowStock(shop: PlanInput['shop']): LowStock {
@@ -40,22 +42,5 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
 export const hasDueJobs = ({ jobs }: Pick<PlanInput['shop'], 'jobs'>): boolean =>
   [...jobs.values()].some(({ dueAt, completedAt }) => dueAt !== null && completedAt === null);
 
-/** Runs the forecast to find what is late. This takes most of `attentionPlan`'s time. */
-export function* findLateness(input: PlanInput): Generator<undefined, Lateness> {
-  const { now } = input;
-  if (!hasDueJobs(input.shop)) return { jobs: new Map(), late: [], now };
-  const { jobs, late } = yield* forecast(input);
-  return { jobs, late, now };
-}
-
-/**
- * Computes the plan. It yields often, so that the caller can run it in time slices.
- * @param lateness a recent result of `findLateness`
- */
-export function* attentionPlan(input: PlanInput, lateness?: Lateness): Generator<undefined, AttentionPlan> {
-  return {
-    lateness: lateness ?? (yield* findLateness(input)),
-    agenda: yield* agenda(input),
-    stock: lowStock(input.shop),
-  };
-}
+/** Stands in for the forecast unless `hasDueJobs`. */
+export const nothingLate = (now: number): Lateness => ({ jobs: new Map(), late: [], now });

@@ -45,6 +45,7 @@ export function queueItems(
       'task',
       plan.lateness?.late.map(({ job }) => job).filter((id) => shop.jobs.get(id)?.order === null),
     ),
+    ...(plan.hasFailed ? [{ ...about('noForecast', 'task', SHOP), action: 'wait' } as const] : []),
     ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit.filter((id) => !awaitingModel.has(id)) : []),
     ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) =>
       ending.has(job) ? [] : heldItem(shop, printer, job),

@@ -10,7 +10,7 @@ import { job, printer, type ShopFixture, spool } from '../domain/testing/shop-fi
 import { ENGLISH } from '../i18n/translator.ts';
 import { attentionItems } from './items.ts';
 import { formatItem } from './messages.ts';
-import { attentionPlan } from './plan.ts';
+import { attentionPlan } from './testing/plan.ts';
 import { findStops } from './trouble.ts';
 
 type Report = Partial<PrinterStatus>;

@@ -20,7 +20,7 @@ const outlook = {
     .nullable()
     .meta({
       description:
-        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `toFill`, `toSlice`, `toReview`, `noPrintTime`, or a job's obstacle in `/forecast`.",
+        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `toFill`, `toSlice`, `toReview`, `noPrintTime`, `noForecast` if that has failed, or a job's obstacle in `/forecast`.",
     }),
 };
 

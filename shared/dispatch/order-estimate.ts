@@ -9,6 +9,7 @@ import type { Shop, State } from '../domain/model.ts';
 import { goodPartsOf, type Order } from '../domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
+import { liveOrArchived } from '../domain/state/archives.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
@@ -71,7 +72,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   // An estimate is for the slices that wait for a person's approval.
   for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
     if (toSlice) run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
-  const order = shop.orders.get(answer.id);
+  const order = liveOrArchived(shop, 'orders', answer.id);
   if (order === undefined) throw new TypeError('an accepted order is missing');
 
   const saved = yield* scenarioOf(shop, input);

@@ -3,6 +3,8 @@ import { NO_SHOP, type Health, type Member } from '#shared/contract/health.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import type { Change, Job, JobView, Spool } from '#shared/domain/model.ts';
+import { Forecaster } from '../../api/forecast/forecaster.ts';
+import { planInThisThread } from '../../api/forecast/testing/in-thread.ts';
 import type { Library } from '../../api/library-interface.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
@@ -11,6 +13,7 @@ export class FakeWorkstation {
   shop = new Tables();
   readonly statuses = new Map<string, PrinterStatus>();
   readonly printers = { statuses: () => this.statuses };
+  readonly forecasts: Forecaster = new Forecaster(this, () => undefined, planInThisThread);
   readonly library: Pick<Library, 'openThumbnail'> = {
     openThumbnail: () => Promise.reject(new Error('There is no library.')),
   };

@@ -6,8 +6,7 @@ import { trayView } from './model.ts';
 import type { TrayHandle } from './tray.ts';
 import type { Allows } from '#shared/contract/requirements.ts';
 import type { AttentionItem } from '#shared/attention/item.ts';
-import type { LiveSource } from '../../api/live-input.ts';
-import { watchItems } from '../attention.ts';
+import { type ItemSource, watchItems } from '../attention.ts';
 
 /** Under load the counts change faster than the menu needs updating. */
 const THROTTLE_MS = 200;
@@ -15,7 +14,7 @@ const THROTTLE_MS = 200;
 /** Updates the tray now and after changes. Returns a function that stops the updates. */
 export function syncTray(
   translator: Translator,
-  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & LiveSource,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & ItemSource,
   tray: Pick<TrayHandle, 'show'>,
   allows: Allows,
   isAwake = false,

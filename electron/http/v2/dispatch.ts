@@ -1,7 +1,6 @@
 /** `GET /api/v2/dispatch` says why printers and jobs do not start automatically, and `/forecast` when jobs end. */
 import type { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
 import { toReason } from '#shared/contract/preflight.ts';
-import { forecast } from '#shared/dispatch/forecast.ts';
 import { formatObstacle, formatWait } from '#shared/dispatch/messages.ts';
 import { type Plan, planDispatch } from '#shared/dispatch/planner.ts';
 import { nearestOf } from '#shared/dispatch/waits.ts';
@@ -11,16 +10,13 @@ import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
-import { translatorFor } from './errors.ts';
+import { throwNoForecast, translatorFor } from './errors.ts';
 
 export async function readForecast(workstation: AuthorizedWorkstation): Promise<JobForecasts> {
-  const input = liveInput(workstation);
-  const queue = [...input.shop.jobs.values()].sort(inQueueOrder);
-  const jobs =
-    workstation.submitter === null
-      ? (await runInSlices(forecast(input))).jobs
-      : await workstation.ownOutlooks();
-  const translator = translatorFor(input.shop);
+  const { jobs } = (await workstation.outlooks()) ?? throwNoForecast();
+  const { shop } = workstation;
+  const queue = [...shop.jobs.values()].sort(inQueueOrder);
+  const translator = translatorFor(shop);
   const items = queue.flatMap(({ id, dueAt }) => {
     const outlook = jobs.get(id);
     if (outlook === undefined) return [];

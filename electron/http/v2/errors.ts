@@ -61,6 +61,10 @@ function statusOf(refusal: Refusal): number {
   return refusal.code === 'inBatch' ? statusOf(refusal.params.refusal) : (STATUS[refusal.code] ?? 422);
 }
 
+export function throwNoForecast(): never {
+  throw new HttpError(503, ENGLISH.t('attention.titles.noForecast'), { 'retry-after': '10' }, 'noForecast');
+}
+
 const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> = {
   notConnected: 409,
   notPrinting: 409,

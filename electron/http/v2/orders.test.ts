@@ -1,5 +1,5 @@
 /** An order's figures and estimate in the API. The rules are tested in `shared/dispatch`. */
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { EstimateResponse } from '#shared/contract/orders.ts';
 import { Order } from '#shared/contract/v2.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
@@ -98,4 +98,57 @@ it('refuses what saving would refuse', async () => {
     call(served, 'GET', '/api/v2/orders/O-9'),
   ]);
   expect(answers.map(({ status }) => status)).toEqual([400, 400, 404, 404, 404]);
+});
+
+it('takes a forecast only for a read that shows an open order', async () => {
+  for (const externalId of ['open', 'closed'])
+    await write(served, 'POST', '/orders', { customer: 'Ada', externalId, lines: hooks(1) });
+  await write(served, 'POST', '/orders/O-0002/cancel', {});
+  const forecast = vi.spyOn(served.solo.forecasts, 'forecast');
+  for (const query of ['state=cancelled', 'externalId=closed'])
+    expect(await get(`/orders?${query}`)).toMatchObject({ items: [{ id: 'O-0002', wantedParts: 1 }] });
+  expect(await get('/orders/O-0002')).toMatchObject({ state: 'cancelled' });
+  expect(forecast).not.toHaveBeenCalled();
+  expect(await get('/orders')).toMatchObject({ items: [{ wantedParts: 1 }, { wantedParts: 1 }] });
+  expect(forecast).toHaveBeenCalledOnce();
+});
+
+it('reads an order whose job ends while the forecast is awaited', async () => {
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  const { forecast } = served.solo.forecasts;
+  vi.spyOn(served.solo.forecasts, 'forecast').mockImplementation(async () => {
+    await served.solo.execute({ type: 'order.cancel', id: 'O-0001' });
+    return forecast();
+  });
+  expect(await get('/orders/O-0001')).toMatchObject({ state: 'open', obstacle: null });
+});
+
+it('goes on taking and listing orders if the forecast fails, and says so', async () => {
+  vi.spyOn(served.solo.forecasts, 'forecast').mockResolvedValue(null);
+  vi.spyOn(served.solo.forecasts, 'estimate').mockResolvedValue(null);
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1), dueAt: Date.now() + HOUR_MS });
+  const failed = { wantedParts: 1, expectedAt: null, obstacle: { code: 'noForecast' } };
+  expect([await get('/orders'), await get('/orders/O-0001')]).toMatchObject([{ items: [failed] }, failed]);
+  expect(await get('/forecast')).toMatchObject({ status: 503, code: 'noForecast' });
+  expect((await estimate('/orders', { lines: hooks(1) })).status).toBe(503);
+  expect(await get('/attention')).toMatchObject({
+    items: expect.arrayContaining([expect.objectContaining({ kind: 'noForecast' })]) as unknown,
+  });
+});
+
+it('estimates an order that has been archived as saving would treat it', async () => {
+  for (let n = 0; n < 102; n++) {
+    await served.solo.execute({
+      type: 'order.create',
+      customer: 'Ada',
+      externalId: `e${n}`,
+      lines: hooks(1),
+    });
+    await served.solo.execute({ type: 'order.cancel', id: `O-${String(n + 1).padStart(4, '0')}` });
+  }
+  expect(served.solo.shop.orders.has('O-0001')).toBe(false);
+  expect((await estimate('/orders', { externalId: 'e0', lines: hooks(3) })).body).toMatchObject({
+    wantedParts: 1,
+  });
+  expect((await estimate('/orders/O-0001', { note: 'Gift' })).status).toBe(200);
 });

@@ -4,37 +4,36 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod';
 import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts';
 import { toReason } from '#shared/contract/preflight.ts';
-import { type Forecast, forecast } from '#shared/dispatch/forecast.ts';
 import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
-import { missingPlates, needsAdvice } from '#shared/dispatch/missing-plates.ts';
-import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
-import { type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { needsAdvice } from '#shared/dispatch/missing-plates.ts';
+import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
+import {
+  awaitedJobs,
+  type JobOutlooks,
+  type OrderOutlook,
+  orderOutlook,
+} from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
-import type { Translator } from '#shared/i18n/translator.ts';
+import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
-import { runInSlices } from '../../api/clients/time-slices.ts';
-import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ListQueue } from '../list-queue.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { sendJson } from '../responses.ts';
-import { refusalToHttpError, translatorFor } from './errors.ts';
+import { refusalToHttpError, throwNoForecast, translatorFor } from './errors.ts';
 import { type ListQuery, readPage } from './pagination/list.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
 import { parseDueAt } from './writes.ts';
 
-type Input = Omit<ReturnType<typeof liveInput>, 'shop'> & Readonly<{ shop: State }>;
-
-/** The forecast takes a while, and must be of the same records as the orders. */
-async function withSnapshot<T>(workstation: Workstation, read: (input: Input) => Promise<T>): Promise<T> {
-  const { statuses, ...input } = liveInput(workstation);
-  const shop = input.shop.readSnapshot();
+/** The forecast takes a while, during which the records change. */
+async function withSnapshot<T>(workstation: Workstation, read: (shop: State) => Promise<T>): Promise<T> {
+  const shop = workstation.shop.readSnapshot();
   try {
-    return await read({ ...input, shop, statuses: new Map(statuses) });
+    return await read(shop);
   } finally {
     shop.end();
   }
@@ -54,10 +53,28 @@ const toOutlook = (translator: Translator, { finishAt, lateMs, obstacle, ...rest
   },
 });
 
-function toFigures(translator: Translator, outlook: OrderOutlook, summary: OrderSummary): OrderFigures {
+const NO_OUTLOOK = {
+  expectedAt: null,
+  approximate: false,
+  late: false,
+  lateSeconds: null,
+  obstacle: {
+    code: 'noForecast',
+    message: ENGLISH.t('attention.titles.noForecast'),
+    job: null,
+    blockers: [],
+  },
+};
+
+/** @param outlook null if the forecast has failed */
+function toFigures(
+  translator: Translator,
+  outlook: OrderOutlook | null,
+  summary: OrderSummary,
+): OrderFigures {
   const { unknownSkus, cost, expectedCost, price, suggestedPrice, margin } = summary;
   return {
-    ...toOutlook(translator, outlook),
+    ...(outlook ? toOutlook(translator, outlook) : NO_OUTLOOK),
     wantedParts: summary.wanted,
     goodParts: summary.good,
     missingParts: summary.missing,
@@ -70,66 +87,68 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
   };
 }
 
-/** @param planned may be null if the order is not open */
-function present(
-  { shop, now }: Input,
-  planned: Pick<Forecast, 'jobs'> | null,
-  order: Order,
-): Order & OrderFigures {
-  const outlook = orderOutlook(shop, order, planned && { jobs: planned.jobs, now });
-  if (outlook === null) throw new TypeError('the forecast lacks an open job');
-  return { ...order, ...toFigures(translatorFor(shop), outlook, summariseOrder(shop, order)) };
+/** @param planned at least as new as `shop`, so a job that it lacks has ended since */
+function outlookOf(shop: State, order: Order, planned: JobOutlooks | null): OrderOutlook | null {
+  if (planned === null) return orderOutlook(shop, order, null);
+  const { now } = planned;
+  const ended = { finishAt: now, approximate: false, late: false, lateMs: null, next: null, obstacle: null };
+  const jobs = new Map(awaitedJobs(shop, order).map(({ id }) => [id, planned.jobs.get(id) ?? ended]));
+  return orderOutlook(shop, order, { jobs, now });
 }
+
+const present = (shop: State, order: Order, outlook: OrderOutlook | null): Order & OrderFigures => ({
+  ...order,
+  ...toFigures(translatorFor(shop), outlook, summariseOrder(shop, order)),
+});
 
 /** Resolves with JSON, or rejects with a 404. */
 export const readOrder = (workstation: AuthorizedWorkstation, id: string): Promise<string> =>
-  withSnapshot(workstation, async (input) => {
-    const order = liveOrArchived(input.shop, 'orders', id);
+  withSnapshot(workstation, async (shop) => {
+    const order = liveOrArchived(shop, 'orders', id);
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
-    if (workstation.submitter !== null) {
-      const own = present(input, { jobs: await workstation.ownOutlooks() }, order);
-      return JSON.stringify({ ...own, missingPlates: null });
-    }
-    const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
-    const shown = present(input, planned, order);
-    const isWanted = planned && needsAdvice(orderOutlook(input.shop, order, { ...planned, now: input.now }));
-    const missing = isWanted ? await runInSlices(missingPlates(input, order, planned)) : null;
-    return JSON.stringify({ ...shown, missingPlates: missing });
+    const isOpen = order.state === 'open';
+    const outlook = outlookOf(shop, order, isOpen ? await workstation.outlooks() : null);
+    const isWanted = isOpen && workstation.submitter === null && needsAdvice(outlook);
+    const missingPlates = isWanted ? await workstation.forecasts.advice(id) : null;
+    return JSON.stringify({ ...present(shop, order, outlook), missingPlates });
   });
 
-/** Resolves with a page as JSON. */
+/** Resolves with a page as JSON. Only a page with an open order takes a forecast. */
 export const readOrders = (workstation: AuthorizedWorkstation, query: ListQuery): Promise<string> =>
-  withSnapshot(workstation, async (input) => {
+  withSnapshot(workstation, async (shop) => {
     const index = workstation.appliedIndex;
-    const hasOpen = [...input.shop.orders.values()].some(({ state }) => state === 'open');
-    const plan = async () =>
-      workstation.submitter === null
-        ? runInSlices(forecast(input))
-        : { jobs: await workstation.ownOutlooks() };
-    const planned = hasOpen ? await plan() : null;
-    return readPage(input.shop, index, 'orders', query, (order) => present(input, planned, order as Order));
+    const read = (toItem: (order: Order) => object) =>
+      readPage(shop, index, 'orders', query, (order) => toItem(order as Order));
+    const seen = { hasOpen: false };
+    const closed = await read((order) => {
+      seen.hasOpen ||= order.state === 'open';
+      return seen.hasOpen ? {} : present(shop, order, outlookOf(shop, order, null));
+    });
+    if (!seen.hasOpen) return closed;
+    const planned = await workstation.outlooks();
+    return read((order) => present(shop, order, outlookOf(shop, order, planned)));
   });
 
-const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChange) =>
-  withSnapshot(workstation, async (input): Promise<EstimateResponse> => {
-    const estimate = await runInSlices(estimateOrder({ ...input, principal: caller.principal }, change));
-    const translator = translatorFor(input.shop);
-    if (!estimate.ok) throw refusalToHttpError(estimate.refusal, translator);
-    const { outlook, summary, toBuy, onceSupplied, makesLate } = estimate;
-    return {
-      ...toFigures(translator, outlook, summary),
-      toBuy,
-      missingPlates: estimate.missingPlates,
-      onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
-      makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
-        kind,
-        id,
-        dueAt,
-        expectedAt: finishAt,
-        lateSeconds: toSeconds(lateMs),
-      })),
-    };
-  });
+async function readEstimate({ workstation }: FastifyRequest, change: OrderChange): Promise<EstimateResponse> {
+  const { estimated } =
+    (await workstation.forecasts.estimate(change, workstation.principal)) ?? throwNoForecast();
+  const translator = translatorFor(workstation.shop);
+  if (!estimated.ok) throw refusalToHttpError(estimated.refusal, translator);
+  const { outlook, summary, toBuy, onceSupplied, missingPlates, makesLate } = estimated;
+  return {
+    ...toFigures(translator, outlook, summary),
+    toBuy,
+    missingPlates,
+    onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
+    makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
+      kind,
+      id,
+      dueAt,
+      expectedAt: finishAt,
+      lateSeconds: toSeconds(lateMs),
+    })),
+  };
+}
 
 export function registerEstimates(app: ZodApp, enqueue: ListQueue): void {
   const send = async (

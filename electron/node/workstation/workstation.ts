@@ -10,6 +10,7 @@ import { checkLiveStart } from '../../printers/dispatch/live-preflight.ts';
 import type { PrinterService } from '../../printers/service.ts';
 import { restoreOrBootstrap } from '../data-dir/bootstrap-log.ts';
 import { RollingRestart } from '../../cluster/service/rolling-restart.ts';
+import { Forecaster } from '../../api/forecast/forecaster.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import {
   type RequestHandlers,
@@ -61,6 +62,16 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     outbox,
     health,
   );
+  const source = {
+    get shop() {
+      return replica.shop;
+    },
+    printers,
+    health,
+  };
+  const forecasts = services.add(
+    new Forecaster(source, (err) => options.log.error({ err }, 'Could not compute the forecast.')),
+  );
   const restart = services.add(createRollingRestart(options.node, core, printers, health));
 
   const { removals, sync, knownBoots } = options;
@@ -106,6 +117,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         : (checkLiveStart(replica.shop, printers.statuses(), command) ?? core.submit(command, meta)),
     library,
     printers,
+    forecasts,
     // `runNode` answers `lan`, which also works without a shop.
     request: serveRequests({ ...handlers, manage } satisfies Omit<RequestHandlers, 'lan'>),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),

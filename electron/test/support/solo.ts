@@ -6,6 +6,8 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createFakePrinters, type FakePrinters } from './fake-printers.ts';
+import { Forecaster } from '../../api/forecast/forecaster.ts';
+import { planInThisThread } from '../../api/forecast/testing/in-thread.ts';
 import type { Library } from '../../api/library-interface.ts';
 import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import { keyIdOf } from '../../cluster/secrets/key-files.ts';
@@ -181,6 +183,9 @@ export function createSolo(): Solo {
       run({ type: 'folder.watch', workstation: self.id, path, includeExisting }, undefined, author),
   };
 
+  const printers = createFakePrinters();
+  const source = { shop: tables, printers, health: currentHealth };
+
   const solo: Solo = {
     execute: (command, options) =>
       new Promise((resolve) => {
@@ -193,7 +198,8 @@ export function createSolo(): Solo {
       openGeometry: async (...args) => (await getLibrary()).openGeometry(...args),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
-    printers: createFakePrinters(),
+    printers,
+    forecasts: new Forecaster(source, () => undefined, planInThisThread),
     request: (name, params, author) =>
       serveRequests({ ...handlers, ...solo.printers.handlers })(name, params, author),
     report: (command, operator) => run(command, undefined, { operator }),

@@ -1,13 +1,13 @@
 import type { PlanInput } from '#shared/dispatch/model.ts';
+import { type KeyedStatus, statusKey } from '#shared/dispatch/status-key.ts';
 import { isHeld, printerBlock } from '#shared/domain/preflight/automatic.ts';
 import { isAutomatic, newConfirmation } from '#shared/domain/machines/confirmation.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { asIfOn, isOnStandby, type PlugStatus } from '#shared/domain/machines/power.ts';
+import { asIfOn, isOnStandby } from '#shared/domain/machines/power.ts';
 import { statusBlockers } from '#shared/domain/preflight/availability.ts';
 import { needsConsent } from '#shared/domain/preflight/blockers.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
-import { emptyToolsOf, type MachineStatus, reportedMachine } from '#shared/domain/machines/status.ts';
-import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { canClearPlate, type LivePrinter, type LiveShop } from '../../store/live/live-state.ts';
@@ -24,15 +24,7 @@ export const availabilityKey = ({ tables, statuses }: LiveShop): string =>
     .join();
 
 const printerKeys = weakMemo((printer: Printer) =>
-  weakMemo((status: MachineStatus & PlugStatus & Pick<PrinterStatus, 'stalled'>) =>
-    JSON.stringify([
-      statusBlockers(printer, status),
-      reportedMachine(status),
-      emptyToolsOf(status),
-      status.stalled,
-      isOnStandby(printer, status),
-    ]),
-  ),
+  weakMemo((status: KeyedStatus) => statusKey(printer, status)),
 );
 
 /** The planner's input, with all the tables. */

@@ -174,6 +174,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
       return <CompleteButton task={item.task} />;
     case 'dispatchPaused':
       return <PauseDispatch />;
+    case 'noForecast':
+      return null;
     case 'staffedHours':
       return (
         <>

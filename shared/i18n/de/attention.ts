@@ -40,6 +40,7 @@ export const attention: Translation<typeof english> = {
     joinRequest: 'Möchte beitreten',
     controlOff: 'Druckersteuerung ist aus',
     dispatchPaused: 'Automatik pausiert',
+    noForecast: 'Endzeiten konnten nicht berechnet werden',
     staffedHours: 'Öffnungszeiten festlegen',
   },
   waits: {
@@ -119,6 +120,7 @@ export const attention: Translation<typeof english> = {
     identity: 'Er hat vielleicht die Adresse mit einem anderen Drucker getauscht.',
     controlOff: 'Drucker werden nur überwacht.',
     dispatchPaused: 'Nichts startet automatisch.',
+    noForecast: 'Es wird weiter gedruckt, und PrintRaft versucht es erneut. Der Grund steht im Protokoll.',
     staffedHours: 'Die Endzeiten setzen voraus, dass auch nachts Platten geräumt werden.',
   },
   faults: {

@@ -38,6 +38,7 @@ export const attention = {
     joinRequest: 'Wants to join',
     controlOff: 'Printer control is off',
     dispatchPaused: 'Auto-start is paused',
+    noForecast: 'Finish times could not be worked out',
     staffedHours: 'Set your opening hours',
   },
   /** Titles by the cause of a wait. */
@@ -119,6 +120,7 @@ export const attention = {
     identity: 'It may have swapped addresses with another printer.',
     controlOff: 'Printers are only monitored.',
     dispatchPaused: 'Nothing starts automatically.',
+    noForecast: 'Printing goes on, and PrintRaft keeps trying. The log has the reason.',
     staffedHours: 'Finish times assume that plates are cleared all night.',
   },
   faults: {

@@ -1,0 +1,75 @@
+/** What a plan is made from, and whether that has changed in a way that matters. */
+import type { Records } from '#shared/dispatch/model.ts';
+import { statusKey } from '#shared/dispatch/status-key.ts';
+import { PUBLIC_TABLES, type PublicTable } from '#shared/domain/entities.ts';
+import type { Change, Table } from '#shared/domain/model.ts';
+import { liveInput, type LiveSource } from '../live-input.ts';
+import type { Surroundings } from './shop-copy.ts';
+
+/** The progress of prints and the passing of time renew a plan only after this long. It shows times to the minute. */
+export const MAX_AGE_MS = 30_000;
+
+const PLANNED_TABLES = Object.keys({
+  settings: true,
+  printers: true,
+  jobs: true,
+  prints: true,
+  spools: true,
+  filaments: true,
+  files: true,
+  parts: true,
+  slicings: true,
+  slicers: true,
+} satisfies Record<keyof Records, true>) as readonly (keyof Records)[];
+
+/** Copies that never change. A table keeps its identity from one basis to the next unless one of its records has changed. */
+export type TableCopies = Readonly<Record<PublicTable, Table<object>>>;
+
+export type Basis = Readonly<{
+  tables: TableCopies;
+  around: Surroundings;
+  /** What matters of `around`, apart from the time. */
+  key: string;
+}>;
+
+export function basisOf(source: LiveSource, previous: Basis | undefined): Basis {
+  const { shop, statuses, now, halt, isOnline } = liveInput(source);
+  const copies = PUBLIC_TABLES.map((name) => {
+    const known = previous?.tables[name];
+    return [name, known && hasSameRecords(known, shop[name]) ? known : new Map<string, object>(shop[name])];
+  });
+  const offline = [...shop.slicers.keys()].filter((id) => !isOnline(id));
+  const printers = [...shop.printers.values()].map((printer) => {
+    const status = statuses.get(printer.id);
+    return status && [statusKey(printer, status), status.state, status.remainingSeconds === null];
+  });
+  return {
+    tables: Object.fromEntries(copies) as TableCopies,
+    around: { statuses: new Map(statuses), now, halt, offline },
+    key: JSON.stringify([halt, offline, printers]),
+  };
+}
+
+function hasSameRecords(copy: Table<object>, table: Table<object>): boolean {
+  if (copy.size !== table.size) return false;
+  for (const [id, record] of table) if (copy.get(id) !== record) return false;
+  return true;
+}
+
+export const isRecent = (old: Basis, now: number): boolean => Math.abs(now - old.around.now) < MAX_AGE_MS;
+
+/** Whether a plan that was made from `old` still stands. */
+export const stillHolds = (old: Basis, { tables, key, around }: Basis): boolean =>
+  isRecent(old, around.now) &&
+  old.key === key &&
+  PLANNED_TABLES.every((name) => old.tables[name] === tables[name]);
+
+export function* changesBetween(from: TableCopies | undefined, to: TableCopies): Generator<Change> {
+  for (const table of PUBLIC_TABLES) {
+    const old = from?.[table];
+    if (old === to[table]) continue;
+    for (const id of old?.keys() ?? []) if (!to[table].has(id)) yield { table, id, entity: null };
+    // The entity matches its table, which TypeScript cannot correlate across the union.
+    for (const [id, entity] of to[table]) if (old?.get(id) !== entity) yield { table, id, entity } as Change;
+  }
+}

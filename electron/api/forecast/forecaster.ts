@@ -1,0 +1,190 @@
+/**
+ * The workstation's one forecast, which every reader shares. Nothing is computed until somebody asks. One computation runs
+ * at a time, and those who need a newer one share the next, which starts from the records as they are by then.
+ */
+import { randomUUID } from 'node:crypto';
+import type { TimedForecast } from '#shared/dispatch/answers.ts';
+import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
+import type { Principal } from '#shared/domain/access/permissions.ts';
+import type { ArchiveAppend, State } from '#shared/domain/model.ts';
+import { findByExternalId } from '#shared/domain/orders/lookup.ts';
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
+import type { Id } from '#shared/domain/text.ts';
+import { getOrAdd } from '#shared/lib/maps.ts';
+import { exclusiveTurn } from '../clients/turn-queue.ts';
+import type { Forecasts, SharedForecast } from '../forecasts-interface.ts';
+import { liveInput, type LiveSource } from '../live-input.ts';
+import { type Basis, basisOf, changesBetween, isRecent, stillHolds, type TableCopies } from './basis.ts';
+import type { Answers, Question } from './shop-copy.ts';
+import { type PlanningThread, startThread } from './thread.ts';
+
+/** Without a reader for this long, the thread ends and its memory is freed. An open window asks every minute. */
+const IDLE_MS = 90_000;
+/** A failure stands for this long whatever changes, so that readers neither wait for it again nor keep starting threads. */
+const RETRY_MS = 10_000;
+/** Records sent to the thread in one turn of the event loop: a few milliseconds. */
+const SLICE_SIZE = 200;
+
+type Plans = Readonly<{ forecast: SharedForecast; agenda: Answers['agenda'] }>;
+/** `retryAt` is set once it has failed, by `performance.now()`. */
+type Known<T> = Readonly<{ basis: Basis; result: Promise<T | null>; retryAt?: number }>;
+/** `known` is finished or under way, and `next` has yet to start. */
+type Slot<T> = { known?: Known<T> | undefined; next?: Promise<T | null> | undefined };
+
+export class Forecaster implements Forecasts {
+  readonly #source: LiveSource;
+  readonly #onError: (cause: unknown) => void;
+  readonly #startThread: typeof startThread;
+  readonly #slots: { readonly [K in keyof Plans]: Slot<Plans[K]> } = { forecast: {}, agenda: {} };
+  readonly #advice = new WeakMap<TimedForecast, Map<Id, Promise<Answers['advice']>>>();
+  #queue: Promise<unknown> = Promise.resolve();
+  #basis: Basis | undefined;
+  #thread: PlanningThread | undefined;
+  /** The records that the thread has. */
+  #sent: TableCopies | undefined;
+  #latest: SharedForecast | null = null;
+  #idle: NodeJS.Timeout | undefined;
+  #isStopped = false;
+
+  constructor(source: LiveSource, onError: (cause: unknown) => void, start = startThread) {
+    this.#source = source;
+    this.#onError = onError;
+    this.#startThread = start;
+  }
+
+  latest = () => this.#latest;
+  forecast = () => this.#shared('forecast');
+  agenda = () => this.#shared('agenda');
+
+  forecastOf: Forecasts['forecastOf'] = (jobs) => {
+    const { known } = this.#slots.forecast;
+    const { shop, now } = liveInput(this.#source);
+    const hasSeen = (id: Id) => known?.basis.tables.jobs.get(id) === shop.jobs.get(id);
+    return known && isRecent(known.basis, now) && jobs.every(hasSeen) ? known.result : this.forecast();
+  };
+
+  advice: Forecasts['advice'] = async (order) => {
+    const forecast = await this.forecast();
+    if (forecast === null) return null;
+    const known = this.#advice.get(forecast) ?? new Map<Id, Promise<Answers['advice']>>();
+    this.#advice.set(forecast, known);
+    return getOrAdd(known, order, async () => {
+      const compared = await this.#compare(() => ({ ask: 'advice', order }));
+      return compared?.answer ?? null;
+    });
+  };
+
+  estimate = async (change: OrderChange, principal: Principal) => {
+    const compared = await this.#compare(() => {
+      return { ask: 'estimate', change, principal, archived: archivedFor(this.#source.shop, change) };
+    });
+    return compared && { estimated: compared.answer, now: compared.now };
+  };
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#release();
+  }
+
+  #shared<K extends keyof Plans>(kind: K): Promise<Plans[K] | null> {
+    const slot = this.#slots[kind];
+    if (slot.next) return slot.next;
+    if (slot.known && stands(slot.known, this.#look())) return slot.known.result;
+    return (slot.next = this.#inTurn(() => {
+      slot.next = undefined;
+      return this.#renew(kind, this.#look());
+    }));
+  }
+
+  /** Call it only in a turn. */
+  #renew<K extends keyof Plans>(kind: K, basis: Basis): Promise<Plans[K] | null> {
+    const slot = this.#slots[kind];
+    if (slot.known && stands(slot.known, basis)) return slot.known.result;
+    const result = this.#ask(basis, { ask: kind, around: basis.around }).then((answer) => {
+      if (answer === null) slot.known = { basis, result, retryAt: performance.now() + RETRY_MS };
+      if (kind === 'agenda') return answer;
+      return (this.#latest = answer === null ? null : { ...(answer as TimedForecast), id: randomUUID() });
+    }) as Promise<Plans[K] | null>;
+    slot.known = { basis, result };
+    return result;
+  }
+
+  /** Asks a question that takes a second forecast, once the first is up to date. */
+  #compare<A extends 'advice' | 'estimate'>(question: () => Question & Readonly<{ ask: A }>) {
+    return this.#inTurn(async () => {
+      const basis = this.#look();
+      const asked = question();
+      const forecast = await this.#renew('forecast', basis);
+      if (forecast === null) return null;
+      const answer = await this.#ask(basis, asked);
+      return answer === null ? null : { answer: answer as Answers[A], now: forecast.now };
+    });
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(work);
+    this.#queue = done.then(noop, noop);
+    return done;
+  }
+
+  #look(): Basis {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#release(), IDLE_MS).unref();
+    return (this.#basis = basisOf(this.#source, this.#basis));
+  }
+
+  /** Brings the thread's records up to date first. Resolves with null if planning fails. */
+  async #ask({ tables }: Basis, question: Question): Promise<unknown> {
+    try {
+      const thread = (this.#thread ??= await this.#startThread());
+      if (this.#isStopped) throw new Error('The workstation has stopped.');
+      const changes = [...changesBetween(this.#sent, tables)];
+      for (let start = 0; start < changes.length; start += SLICE_SIZE) {
+        if (start > 0) await exclusiveTurn();
+        thread.update(changes.slice(start, start + SLICE_SIZE));
+      }
+      this.#sent = tables;
+      return await thread.answer(question);
+    } catch (cause) {
+      if (!this.#isStopped) this.#onError(cause);
+      this.#endThread();
+      return null;
+    }
+  }
+
+  #endThread(): void {
+    this.#thread?.stop();
+    this.#thread = this.#sent = undefined;
+    // The next thread lacks this forecast, and so could not compare with it.
+    if (this.#slots.forecast.known?.retryAt === undefined) this.#slots.forecast.known = undefined;
+  }
+
+  #release(): void {
+    clearTimeout(this.#idle);
+    this.#endThread();
+    this.#basis = this.#slots.forecast.known = this.#slots.agenda.known = undefined;
+    this.#latest = null;
+  }
+}
+
+const noop = () => undefined;
+
+const stands = ({ basis, retryAt }: Known<unknown>, current: Basis) =>
+  retryAt === undefined ? stillHolds(basis, current) : performance.now() < retryAt;
+
+/** What saving the change would read from the archives: the order that it names, and that order's jobs. */
+function archivedFor(shop: State, change: OrderChange): ArchiveAppend[] {
+  const orders = [
+    change.id === undefined ? undefined : liveOrArchived(shop, 'orders', change.id),
+    change.type === 'order.create' ? findByExternalId(shop, change.externalId ?? null) : undefined,
+  ].filter((order) => order !== undefined);
+  const jobs = orders.flatMap(({ items }) => items.flatMap((item) => item.jobs));
+  return [
+    ...orders
+      .filter(({ id }) => !shop.orders.has(id))
+      .map((entity) => ({ archive: 'orders', entity }) as const),
+    ...jobs
+      .flatMap((id) => shop.archive.jobs.get(id) ?? [])
+      .map((entity) => ({ archive: 'jobs', entity }) as const),
+  ];
+}

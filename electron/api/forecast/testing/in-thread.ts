@@ -1,0 +1,13 @@
+import { runInSlices } from '../../clients/time-slices.ts';
+import { ShopCopy } from '../shop-copy.ts';
+import type { PlanningThread } from '../thread.ts';
+
+/** Stands in for the thread, which is slow to start from the sources. Answers are copied as the real one's are. */
+export function planInThisThread(): Promise<PlanningThread> {
+  const copy = new ShopCopy();
+  return Promise.resolve({
+    update: (changes) => copy.update(changes),
+    answer: async (question) => structuredClone(await runInSlices(copy.answer(structuredClone(question)))),
+    stop: () => undefined,
+  });
+}

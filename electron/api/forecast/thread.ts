@@ -1,0 +1,41 @@
+/** Keeps a `ShopCopy` in a thread of its own, so that planning never delays Raft. */
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import type { Change } from '#shared/domain/model.ts';
+import type { Question } from './shop-copy.ts';
+import type { Message } from './worker.ts';
+
+const TIMEOUT_MS = 60_000;
+/** Planning makes much short-lived garbage. Past the second limit, only the thread ends. */
+const resourceLimits = { maxYoungGenerationSizeMb: 24, maxOldGenerationSizeMb: 1_024 };
+
+export type PlanningThread = Readonly<{
+  update: (changes: readonly Change[]) => void;
+  /** Takes one question at a time. Once it has rejected, the thread is of no more use. */
+  answer: (question: Question) => Promise<unknown>;
+  stop: () => void;
+}>;
+
+export async function startThread(): Promise<PlanningThread> {
+  // The script is large, and a workstation that nobody reads never needs it.
+  const { WORKER_SCRIPT } = await import('./worker-script.ts');
+  const worker = new Worker(WORKER_SCRIPT, { eval: true, execArgv: [], resourceLimits });
+  const ended = new AbortController();
+  worker.on('error', (error) => ended.abort(error)).on('exit', () => ended.abort());
+  const post = (message: Message) => worker.postMessage(message);
+  return {
+    update: (changes) => post({ changes }),
+    async answer(question) {
+      post(question);
+      const timer = setTimeout(() => ended.abort(new Error('Planning takes too long.')), TIMEOUT_MS).unref();
+      try {
+        const reply = once(worker, 'message', { signal: ended.signal });
+        return ((await reply) as [unknown])[0];
+      } finally {
+        clearTimeout(timer);
+        worker.unref();
+      }
+    },
+    stop: () => void worker.terminate(),
+  };
+}

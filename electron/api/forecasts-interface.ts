@@ -1,0 +1,25 @@
+/** The workstation's planning, as its readers use it. A result is null if planning has failed. */
+import type { MissingPlates } from '#shared/contract/orders.ts';
+import type { TimedEstimate, TimedForecast } from '#shared/dispatch/answers.ts';
+import type { Agenda } from '#shared/dispatch/forecast.ts';
+import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
+import type { Principal } from '#shared/domain/access/permissions.ts';
+import type { Id } from '#shared/domain/text.ts';
+
+/** No two forecasts have the same `id`. */
+export type SharedForecast = TimedForecast & Readonly<{ id: string }>;
+
+export type Forecasts = Readonly<{
+  /** Includes every change that was applied before the call, and maybe later ones. */
+  forecast: () => Promise<SharedForecast | null>;
+  /** For a reader who sees only these jobs. It includes every change to them, and may lack the last 30 s of the others'. */
+  forecastOf: (jobs: readonly Id[]) => Promise<SharedForecast | null>;
+  /** The last forecast that anybody asked for, if it is still kept. Computes nothing. */
+  latest: () => SharedForecast | null;
+  /** As up to date as `forecast`. */
+  agenda: () => Promise<Agenda | null>;
+  /** The plates that would make an open order finish sooner. Also null if there are none. */
+  advice: (order: Id) => Promise<MissingPlates | null>;
+  /** @param principal who would save the order */
+  estimate: (change: OrderChange, principal: Principal) => Promise<TimedEstimate | null>;
+}>;
