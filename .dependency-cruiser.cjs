@@ -225,7 +225,7 @@ const rules = [
   layer('shared/i18n', []),
   layer('shared/sample', ['shared/domain']),
   layer('shared/drivers', ['shared/domain', 'shared/i18n']),
-  layer('shared/contract', ['shared/domain', 'shared/drivers', 'shared/i18n']),
+  layer('shared/contract', ['shared/domain', 'shared/drivers', 'shared/i18n', 'shared/dispatch/answers']),
   layer('shared/dispatch', ['shared/domain', 'shared/i18n', 'shared/contract']),
   layer('shared/attention', ['shared/domain', 'shared/i18n', 'shared/contract', 'shared/dispatch']),
   layer('shared/reports', ['shared/domain', 'shared/i18n', 'shared/contract']),

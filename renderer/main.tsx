@@ -30,6 +30,7 @@ import { withCommandFeedback } from './store/commands/command-feedback.ts';
 import { reportOrphanedCommands } from './store/commands/report-orphaned.ts';
 import { unconfirmedCommands } from './store/commands/unconfirmed-commands.ts';
 import { initTrans } from './lib/init-trans.ts';
+import { connectForecast } from './features/dispatch/forecast-store.ts';
 import { trackTrends } from './features/shop/trends-store.ts';
 import { trackSlowCommands } from './store/commands/slow-commands-store.ts';
 import { applyTheme, useTheme } from './store/preferences/theme-store.ts';
@@ -108,6 +109,9 @@ const uploader = createUploader({
   },
 });
 
+const requests = createRequestClient(transport);
+connectForecast(requests);
+
 const clients: Clients = {
   commandClient,
   membershipClient,
@@ -116,7 +120,7 @@ const clients: Clients = {
   library,
   uploader,
   desktop,
-  ...createRequestClient(transport),
+  ...requests,
   printers: createPrinterClient(transport),
   backups: createBackupClient(transport, bridge !== null),
   access: createAccessClient(transport, bridge !== null),

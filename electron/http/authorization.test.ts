@@ -161,6 +161,11 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   ]);
   check('profit', 'viewer', [...(await both('profit', {})), await rest('GET', '/api/v2/reports/profit')]);
   check('report', 'viewer', [...(await both('report', {})), await rest('GET', '/api/v2/reports')]);
+  check('forecast', 'viewer', [
+    ...(await both('forecast', {})),
+    ...(await both('plateAdvice', { id: 'missing' })),
+  ]);
+  check('estimate', 'operator', await both('estimate', { command: { type: 'order.edit', id: 'missing' } }));
   check('supplies', 'viewer', [
     ...(await both('recentUse', {})),
     await rest('GET', '/api/v2/to-buy'),

@@ -9,6 +9,7 @@ import { openOverlay } from './overlay-store.ts';
 import { useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Navigation } from './navigation.tsx';
 import { type Screen, settingsHref } from './route.ts';
+import { useForecastStatus } from '../features/dispatch/forecast-store.ts';
 import { PersonMenu } from '../features/access/person-menu.tsx';
 
 /** Shop name, navigation, health status and who works here. */
@@ -65,15 +66,16 @@ function HealthLink() {
   );
 }
 
-/** Shows commands and exports that are taking noticeably long. */
+/** Shows commands, exports and forecasts that are taking noticeably long. */
 function PendingIndicator() {
   const translator = useTranslator();
   const commands = useSlowCommands((slow) => slow.commands);
   const { files, members } = useSlowTasks();
+  const forecast = useForecastStatus();
   const { message, subject } = formatPending(translator, commands);
   return (
     // Screen readers only announce a live region that existed before its content.
-    <div role="status" className="pending-note">
+    <div role="status" className="pending-note" data-planning={forecast.isAwaited}>
       {commands.length > 0 && (
         <p>
           <LoaderCircle size={14} className="spin" />
@@ -86,6 +88,12 @@ function PendingIndicator() {
         <p>
           <LoaderCircle size={14} className="spin" />
           {translator.t('shell.pending.saving', { count: members })}
+        </p>
+      )}
+      {forecast.isSlow && (
+        <p>
+          <LoaderCircle size={14} className="spin" />
+          {translator.t('shell.pending.forecast')}
         </p>
       )}
       {files > 0 && (

@@ -14,7 +14,9 @@ export const MAX_CHANGE_BYTES = 600 * 1024;
 export function maxRequestLength(request: string): number {
   if (request === 'plan' || request === 'save') return MAX_CHUNKED_LENGTH;
   // A non-ASCII character is escaped to six characters (`chunking.ts`) and takes at least two bytes.
-  return request === 'execute' ? 3 * MAX_CHANGE_BYTES + MAX_MESSAGE_LENGTH : MAX_MESSAGE_LENGTH;
+  return request === 'execute' || request === 'estimate'
+    ? 3 * MAX_CHANGE_BYTES + MAX_MESSAGE_LENGTH
+    : MAX_MESSAGE_LENGTH;
 }
 
 /**

@@ -8,6 +8,7 @@
  * Long requests (files, batches) are split up by `chunking.ts`.
  */
 import { z } from 'zod';
+import type { PackedForecast, TimedEstimate } from '../dispatch/answers.ts';
 import type { Permission } from '../domain/access/permissions.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import {
@@ -38,6 +39,7 @@ import type { RecentUse } from '../domain/buying/recent-use.ts';
 import type { PrinterJournal, SpoolLedger } from './journal.ts';
 import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
+import type { MissingPlates } from './orders.ts';
 import type { OwnWork } from './own-work.ts';
 import type { PrinterStatus } from './printer-status.ts';
 import { ProfitQuery, type ProfitReport } from './profit.ts';
@@ -129,6 +131,28 @@ export const CONNECTION_REQUESTS = {
     result: returns<OwnWork>(),
     permission: 'own.view',
     isLarge: true,
+  }),
+  /**
+   * Returns the forecast, with every change that has been pushed, or null if it has failed. `packed` is null if `known` is
+   * its id. It is not pushed, so refetch on `changes`.
+   */
+  forecast: connectionRequest({
+    params: z.object({ known: z.string().max(64).optional() }),
+    result: returns<Readonly<{ id: string; packed: PackedForecast | null }> | null>(),
+    permission: 'shop.view',
+  }),
+  /** Estimates an `order.create` or `order.edit` without saving it. Null if the forecast has failed. */
+  estimate: connectionRequest({
+    params: z.object({ command: CommandSchema }),
+    result: returns<TimedEstimate | null>(),
+    permission: 'jobs.manage',
+    isLarge: true,
+  }),
+  /** Returns the plates that would make an open order finish sooner, if any would. */
+  plateAdvice: connectionRequest({
+    params: z.object({ id: Id }),
+    result: returns<MissingPlates | null>(),
+    permission: 'shop.view',
   }),
   /**
    * Pages through an archive, newest first, from just before position `before` (null for the end). Archive

@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type CommandInput, CommandSchema } from '../domain/commands.ts';
 import { summariseOrder } from '../domain/orders/summary.ts';
-import { indexed } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
@@ -28,14 +27,8 @@ const jobOf = (id: string, item = 0) => saved(id).items[item]!.jobs[0]!;
 const outlook = (id: string) => orderOutlook(shop, saved(id), { ...drain(forecast(input())), now })!;
 const obstacle = (id: string) => formatOrderObstacle(ENGLISH, outlook(id).obstacle!);
 
-/** As in a window, whose tables have no indexes. */
 const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
-  drain(
-    estimateOrder(
-      { ...input(), shop: drain(indexed(shop)), baseline },
-      CommandSchema.parse(command) as OrderChange,
-    ),
-  );
+  drain(estimateOrder({ ...input(), shop, baseline }, CommandSchema.parse(command) as OrderChange));
 
 /** Estimates the command, then runs it and checks that the saved order shows the same. */
 function estimateAndSave(command: CommandInput) {

@@ -2,14 +2,13 @@
 import { forecast } from '#shared/dispatch/forecast.ts';
 import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { CommandSchema } from '#shared/domain/commands.ts';
-import { indexed } from '#shared/domain/state/tables.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { Farm } from '../farm/farm.ts';
 import { planInput } from '../farm/planner.ts';
 import { createWorkload, OPENS } from '../farm/workload.ts';
 
-/** Does what a window does. A colour that the shop lacks takes a second forecast. */
+/** Does what a workstation does. A colour that the shop lacks takes a second forecast. */
 export function estimate(): Promise<Record<string, number>> {
   const { setup, orders } = createWorkload(1, { scale: 2, jobs: 500 });
   const farm = new Farm();
@@ -41,10 +40,7 @@ export function estimate(): Promise<Record<string, number>> {
       lines,
     });
     const result = measure(name, function* () {
-      return yield* estimateOrder(
-        { ...input, shop: yield* indexed(farm.shop), baseline },
-        order as OrderChange,
-      );
+      return yield* estimateOrder({ ...input, shop: farm.shop, baseline }, order as OrderChange);
     });
     if (!result.ok) throw new Error(`The order was refused: ${result.refusal.code}.`);
   }

@@ -80,6 +80,7 @@ export async function play(page: Page, shop: RunningShop, scene: Scene, translat
   await page.goto(`${shop.urls[0] ?? ''}/#/${scene.screen}`);
   if (!scene.before) await waitUntilReady(page, scene, translate);
   await scene.act?.(createPageDriver(page, translate));
+  await page.locator('[data-planning=true]').waitFor({ state: 'detached' });
 }
 
 async function waitUntilReady(page: Page, { stage, screen }: Scene, translate: Translate): Promise<void> {

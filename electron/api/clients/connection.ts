@@ -9,6 +9,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import type { Permission } from '#shared/domain/access/permissions.ts';
 import type { ClientSession } from '../client-session.ts';
 import type { AuthorizedWorkstation } from '../authorize.ts';
+import type { SharedForecast } from '../forecasts-interface.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
 import {
@@ -25,6 +26,7 @@ import {
 } from '#shared/contract/protocol.ts';
 import type { SERVICE_REQUESTS } from '#shared/contract/requests.ts';
 import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
+import { type PackedForecast, packForecast } from '#shared/dispatch/answers.ts';
 import { commandBytes } from '#shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
@@ -76,9 +78,7 @@ type Handlers = {
 };
 
 /** Oversized commands are truncated first, so that rejecting them is cheap. */
-const BoundedExecute = Requests.execute.params.extend({
-  command: z.preprocess(truncateCommand, CommandSchema),
-});
+const BOUNDED = { command: z.preprocess(truncateCommand, CommandSchema) };
 
 const withOperator = (params: z.ZodType) =>
   params instanceof z.ZodObject ? params.extend(OperatorParams.shape) : params.and(OperatorParams);
@@ -86,7 +86,8 @@ const withOperator = (params: z.ZodType) =>
 /** The schemas of the parameters as they are sent. */
 const SCHEMAS = Object.fromEntries(
   Object.entries(Requests).map(([name, row]): [string, z.ZodType] => {
-    if (name === 'execute') return [name, BoundedExecute];
+    if (name === 'execute' || name === 'estimate')
+      return [name, z.object({ ...Requests[name].params.shape, ...BOUNDED })];
     return [name, 'takesOperator' in row ? withOperator(row.params) : row.params];
   }),
 ) as Record<RequestName, z.ZodType>;
@@ -166,6 +167,19 @@ export function createClientConnection(
         : (workstation) => workstation.execute(command, { key, operator }),
     read: (params) => (workstation) => readRecord(workstation, params),
     ownWork: () => (workstation) => workstation.ownWork(),
+    // Only the reply waits in line, so that a slow forecast holds up no other read.
+    forecast: (params) => async (workstation) => {
+      const forecast = await workstation.forecasts.forecast();
+      return enqueueRead(() => {
+        workstation.require('shop.view');
+        return Promise.resolve(forecast && toReply(forecast, params.known));
+      });
+    },
+    estimate: ({ command }) =>
+      command.type === 'order.create' || command.type === 'order.edit'
+        ? (workstation) => workstation.forecasts.estimate(command, workstation.principal)
+        : badRequest('params.command: must create or edit an order'),
+    plateAdvice: (params) => (workstation) => workstation.forecasts.advice(params.id),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),
     searchOrders: (params) => (workstation) => searchOrders(workstation, params),
@@ -258,6 +272,16 @@ export function createClientConnection(
       subscription.end();
     },
   };
+}
+
+/** Every window gets the same forecast, so it is packed once. */
+const packed = new WeakMap<SharedForecast, PackedForecast>();
+
+function toReply(forecast: SharedForecast, known: string | undefined): Results['forecast'] {
+  const { id } = forecast;
+  if (id === known) return { id, packed: null };
+  if (!packed.has(forecast)) packed.set(forecast, packForecast(forecast));
+  return { id, packed: packed.get(forecast) ?? null };
 }
 
 /** The work for a request that a service answers. */

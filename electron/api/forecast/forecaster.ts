@@ -65,7 +65,7 @@ export class Forecaster implements Forecasts {
 
   advice: Forecasts['advice'] = async (order) => {
     const forecast = await this.forecast();
-    if (forecast === null) return null;
+    if (forecast === null || !this.#source.shop.orders.has(order)) return null;
     const known = this.#advice.get(forecast) ?? new Map<Id, Promise<Answers['advice']>>();
     this.#advice.set(forecast, known);
     return getOrAdd(known, order, async () => {

@@ -1,9 +1,8 @@
-/** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
+/** What the shop will do: the next steps, planned on this window's records, and the forecast. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
 import { onlineIn } from '#shared/attention/parts.ts';
-import { dispatchHalt } from '#shared/contract/health-messages.ts';
-import { type Agenda, agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { type Agenda, agenda } from '#shared/dispatch/forecast.ts';
 import { planDispatch, shopWait } from '#shared/dispatch/planner.ts';
 import { previewStarts } from '#shared/dispatch/preview.ts';
 import type { Job } from '#shared/domain/model.ts';
@@ -12,33 +11,12 @@ import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
-import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
+import { getLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { totalsOf } from '../jobs/totals.ts';
+import { forecastStore } from './forecast-store.ts';
 import { availabilityKey, countAutomatic, type ShopInput, toPlanInput } from './selectors.ts';
-
-const getHalt = () => dispatchHalt(useReplica.getState().health);
-
-/** Printers report every second, so mere progress waits for a tick. */
-function watchShop(listener: () => void): () => void {
-  let before = getLiveShop();
-  let halt = getHalt();
-  const timer = setInterval(listener, TICK_MS);
-  const unsubscribe = subscribeToLiveShop(() => {
-    const after = getLiveShop();
-    const hasChanged =
-      after.tables !== before.tables ||
-      halt !== getHalt() ||
-      availabilityKey(after) !== availabilityKey(before);
-    before = after;
-    halt = getHalt();
-    if (hasChanged) listener();
-  });
-  return () => {
-    clearInterval(timer);
-    unsubscribe();
-  };
-}
+import { getHalt, watchShop } from './watch-shop.ts';
 
 /** The plan shows times to the minute, so the passing of time alone renews it on every third tick. */
 const MAX_AGE_MS = 2.5 * TICK_MS;
@@ -49,25 +27,25 @@ const MAX_AGE_MS = 2.5 * TICK_MS;
  */
 export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T>) {
   let last: Readonly<{ inputs: readonly unknown[]; at: number; value: T }> | undefined;
-  return createSlicedStore(function* () {
-    if (useReplica.getState().index === null) return null;
-    const shop = getLiveShop();
-    const halt = getHalt();
-    const at = Date.now();
-    const states = [...shop.statuses.values()].map(({ state }) => state).join();
-    const isOnline = onlineIn(useReplica.getState().health);
-    const slicers = [...shop.tables.slicers.keys()].filter(isOnline).join();
-    const inputs = [shop.tables, halt, availabilityKey(shop), states, slicers];
-    if (!last || !shallow(last.inputs, inputs) || Math.abs(at - last.at) > MAX_AGE_MS)
-      last = { inputs, at, value: yield* compute({ ...toPlanInput(shop, at), halt, isOnline }) };
-    return last.value;
-  }, watchShop);
+  return createSlicedStore(
+    function* () {
+      if (useReplica.getState().index === null) return null;
+      const shop = getLiveShop();
+      const halt = getHalt();
+      const at = Date.now();
+      const states = [...shop.statuses.values()].map(({ state }) => state).join();
+      const isOnline = onlineIn(useReplica.getState().health);
+      const slicers = [...shop.tables.slicers.keys()].filter(isOnline).join();
+      const inputs = [shop.tables, halt, availabilityKey(shop), states, slicers];
+      if (!last || !shallow(last.inputs, inputs) || Math.abs(at - last.at) > MAX_AGE_MS)
+        last = { inputs, at, value: yield* compute({ ...toPlanInput(shop, at), halt, isOnline }) };
+      return last.value;
+    },
+    (listener) => watchShop(listener, TICK_MS),
+  );
 }
 
 export const agendaStore = storeOf(agenda);
-export const forecastStore = storeOf(function* (input) {
-  return { ...(yield* forecast(input)), now: input.now, input };
-});
 const planStore = storeOf(function* (input) {
   if (countAutomatic(input.shop.printers) === 0) return null;
   const plan = yield* planDispatch(input);
@@ -100,9 +78,9 @@ export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStor
 /** A job's expected finish and lateness. Null until the forecast knows it, and once it has ended. */
 export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }) => jobs.get(job) ?? null);
 
-/** A job's plates, weight and print time. They are from the records that the forecast saw, so that no print counts twice. */
+/** A job's plates, weight and print time. They are from records that the forecast saw, so that no print counts twice. */
 export const useTotals = (job: Job) =>
-  useSelection(forecastStore, ({ input: { shop }, plates }) =>
+  useSelection(forecastStore, ({ shop, plates }) =>
     totalsOf(viewJob(shop, shop.jobs.get(job.id) ?? job), shop.prints, plates),
   );
 

@@ -17,7 +17,7 @@ import type { EstimateState } from './use-estimate.ts';
 
 const MAX_DELAYS = 5;
 
-export function DeliveryEstimate({ result, isStale }: EstimateState) {
+export function DeliveryEstimate({ result, isStale, hasFailed }: EstimateState) {
   const translator = useTranslator();
   return (
     <section
@@ -27,7 +27,9 @@ export function DeliveryEstimate({ result, isStale }: EstimateState) {
       aria-busy={isStale}
     >
       {result === null ? (
-        <p className="muted">{translator.t('estimate.working')}</p>
+        <p className="muted">
+          {translator.t(hasFailed ? 'attention.titles.noForecast' : 'estimate.working')}
+        </p>
       ) : result.estimated.ok ? (
         <>
           <Figures estimate={result.estimated} now={result.now} />

@@ -2,14 +2,16 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
-import { missingPlates, needsAdvice } from '#shared/dispatch/missing-plates.ts';
+import { needsAdvice } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
-import { createSlicedStore } from '../../lib/sliced-store.ts';
+import { createAskedStore } from '../../lib/asked-store.ts';
+import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { forecastStore } from '../dispatch/plan-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { forecastStore } from '../dispatch/forecast-store.ts';
 import { useLibrary } from '../files/parts.ts';
 import { PlateBlockers } from '../files/plate-details.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
@@ -38,21 +40,20 @@ export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates;
   );
 }
 
-function* adviceFor(id: string) {
-  const forecast = forecastStore.get();
-  const order = forecast?.input.shop.orders.get(id);
-  if (
-    !forecast ||
-    order?.state !== 'open' ||
-    !needsAdvice(orderOutlook(forecast.input.shop, order, forecast))
-  )
-    return null;
-  const missing = yield* missingPlates(forecast.input, order, forecast);
-  return missing && { missing, now: forecast.now };
-}
-
 export function OrderAdvice({ order }: Readonly<{ order: string }>) {
-  const store = useMemo(() => createSlicedStore(() => adviceFor(order), forecastStore.subscribe), [order]);
+  const { request } = useClients();
+  const store = useMemo(
+    () =>
+      createAskedStore(async () => {
+        const forecast = forecastStore.get();
+        const record = useReplica.getState().tables.orders.get(order);
+        if (!forecast || record?.state !== 'open') return null;
+        if (!needsAdvice(orderOutlook(forecast.shop, record, forecast))) return null;
+        const missing = await request('plateAdvice', { id: order });
+        return missing && { missing, now: forecast.now };
+      }, forecastStore.subscribe),
+    [request, order],
+  );
   const advice = useSyncExternalStore(store.subscribe, store.get);
   return advice && <PlateAdvice {...advice} />;
 }

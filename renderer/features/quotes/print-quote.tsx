@@ -34,7 +34,7 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
   const usualDays = useShopSetting('leadDays');
   const state = useQuoteEstimate(order);
   const estimate = state?.result?.estimated.ok ? state.result.estimated : undefined;
-  const isWorking = state !== null && state.result === null;
+  const isWorking = state !== null && state.result === null && !state.hasFailed;
   const offer = estimate ? offerOf(order, estimate, state?.result?.now ?? 0, usualDays) : order;
   const print = async () => {
     if (lacksPrices(order) || offer.leadDays !== order.leadDays) {

@@ -13,7 +13,9 @@ import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useAuth } from '../../store/access/auth-store.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { forecastStore, storeOf, agendaStore } from '../dispatch/plan-store.ts';
+import { useForecastStatus } from '../dispatch/forecast-store.ts';
+import { storeOf, agendaStore } from '../dispatch/plan-store.ts';
+import { latenessStore } from './lateness-store.ts';
 
 type Items = readonly AttentionItem[];
 
@@ -42,7 +44,12 @@ function update(): void {
   const { tables: shop, statuses } = getLiveShop();
   const { health: lastHealth, connection } = useReplica.getState();
   const health = connection === 'connected' ? lastHealth : null;
-  const plan = { agenda: agendaStore.get(), lateness: forecastStore.get(), stock: stockStore.get() };
+  const plan = {
+    agenda: agendaStore.get(),
+    lateness: latenessStore.get(),
+    stock: stockStore.get(),
+    hasFailed: useForecastStatus.getState().hasFailed,
+  };
   const identity = useAuth.getState().session?.identity ?? null;
   const now = Date.now();
   const states = [...statuses.values()].map(statusKey).join();
@@ -82,7 +89,7 @@ function subscribe(listener: () => void): () => void {
       subscribeToLiveShop,
       useAuth.subscribe,
       agendaStore.subscribe,
-      forecastStore.subscribe,
+      latenessStore.subscribe,
       stockStore.subscribe,
     ];
     const subscriptions = sources.map((watch) => watch(invalidate));
@@ -107,7 +114,7 @@ const useIsComputed = (store: SlicedStore<unknown>) =>
 
 /** Whether every item is known. Until then, only trouble can be counted. */
 export const useIsAttentionComplete = (): boolean =>
-  [useIsComputed(agendaStore), useIsComputed(forecastStore), useIsComputed(stockStore)].every(Boolean);
+  [useIsComputed(agendaStore), useIsComputed(latenessStore), useIsComputed(stockStore)].every(Boolean);
 
 /** The number of Today's rows of each severity. */
 export function useRowCounts() {

@@ -10,12 +10,10 @@ import type {
   Entities,
   ArchiveAppend,
   Indexes,
-  Shop,
   State,
   Table,
   TableName,
 } from '../model.ts';
-import { TABLES } from '../entities.ts';
 import { ReadSnapshot } from './read-snapshot.ts';
 import { tableClass } from './table-class.ts';
 import type { Id } from '../text.ts';
@@ -83,18 +81,6 @@ export class Tables extends ShopTables implements State {
     }
     return live;
   }
-}
-
-/** Copies a client's tables into a state that commands can be tried on. Its archives are empty. */
-export function* indexed(shop: Shop): Generator<undefined, State> {
-  const state = new Tables();
-  for (const table of TABLES)
-    for (const [id, entity] of shop[table]) {
-      // The entity matches its table, which TypeScript cannot correlate across the union.
-      state.commit([{ table, id, entity } as Change]);
-      yield;
-    }
-  return state;
 }
 
 const memoryArchives = () => createArchives(() => new MemoryArchive()) as AppendableArchives;

@@ -63,6 +63,7 @@ export const shell: Translation<typeof english> = {
   },
   pending: {
     file: 'Datei wird geschrieben …',
+    forecast: 'Zeiten werden neu berechnet …',
     saving_one: '1 Änderung wird gespeichert …',
     saving_other: '{{count}} Änderungen werden gespeichert …',
     left: 'Das Fenster wurde geschlossen, bevor dies bestätigt war: {{subject}}. Ob es gespeichert wurde, ist nicht bekannt.',

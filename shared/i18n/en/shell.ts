@@ -63,6 +63,7 @@ export const shell = {
   },
   pending: {
     file: 'Saving file…',
+    forecast: 'Updating times…',
     saving_one: 'Saving 1 change…',
     saving_other: 'Saving {{count}} changes…',
     left: 'The window was closed before this change was confirmed: {{subject}}. It may not have been saved.',
