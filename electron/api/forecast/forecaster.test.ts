@@ -144,7 +144,8 @@ it('keeps nothing once nobody reads', async () => {
 
 it('gives the same answers from a real thread, and they survive JSON', { timeout: 120_000 }, async () => {
   useFakeClock();
-  const [real, local] = [await setUp(startThread), await setUp()];
+  const real = await setUp(startThread);
+  const local = await setUp();
   const answers = async ({ forecaster, solo }: typeof real) => ({
     forecast: { ...(await forecaster.forecast()), id: '' },
     agenda: await forecaster.agenda(),

@@ -14,7 +14,7 @@ beforeEach(() => {
     request(_, params) {
       const reply = Promise.withResolvers<Results['forecast']>();
       asked.push({ ...reply, params });
-      return reply.promise as never;
+      return reply.promise;
     },
   });
   useReplica.setState({ index: 1 });
