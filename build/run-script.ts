@@ -11,6 +11,7 @@ const SCRIPTS: Record<string, Record<string, Program>> = {
   },
   bench: {
     default: () => import('./tools/bench/main.ts'),
+    features: () => import('./tools/bench/features/main.ts'),
     footprint: () => import('./tools/bench/footprint.ts'),
     launch: () => import('./tools/bench/launch.ts'),
     screens: () => import('./tools/bench/screens.ts'),

@@ -48,7 +48,7 @@ const protocol: Protocol = {
 };
 
 /** The arguments with which Node runs a workstation of `checkout`. */
-async function headlessProgram(checkout: string): Promise<string[]> {
+export async function headlessProgram(checkout: string): Promise<string[]> {
   const entry = join(checkout, 'dist/node/headless.js');
   if (!existsSync(entry)) throw new Error(`${checkout} is not built. Run "npm run build" there first.`);
   // Measure the checkout as its users run it, with any V8 flags in its `node` script.

@@ -4,7 +4,7 @@ import type { Measurements } from './benchmarks.ts';
 
 export type Result = Readonly<{ name: string; rounds: readonly Measurements[] }>;
 
-const number = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
+export const number = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
 
 function summarise(values: readonly number[]): string {
   const range = `${number.format(Math.min(...values))}–${number.format(Math.max(...values))}`;
@@ -27,6 +27,10 @@ export function formatResults([own, ...others]: readonly Result[]): string {
       .flatMap((theirs) => [theirs, ours.map((value, round) => value / (theirs[round] ?? NaN))]);
     return [label, ...[ours, ...comparisons].map(summarise)];
   });
+  return formatTable(header, rows);
+}
+
+export function formatTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = header.map((title, n) => Math.max(title.length, ...rows.map((row) => row[n]?.length ?? 0)));
   return [header, widths.map((width) => '-'.repeat(width)), ...rows]
     .map((row) => `| ${row.map((cell, n) => cell.padEnd(widths[n] ?? 0)).join(' | ')} |`)

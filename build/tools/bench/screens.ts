@@ -10,6 +10,7 @@ import { SECTIONS } from '#renderer/shell/route.ts';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import type { Measurements } from './benchmarks.ts';
 import { formatResults } from './report.ts';
+import { threadClock } from './thread-clock.ts';
 
 const OPENING_ROUNDS = 5;
 const FARM_MS = 600_000;
@@ -38,13 +39,7 @@ const resting: Measure = async (open, cpuMs) => {
 /** Each round has a new page, so that a screen opens for the first time, with code that is not compiled yet. */
 async function measureRound(browser: Browser, url: string, measure: Measure): Promise<Measurements> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale: 'en-GB' });
-  const session = await page.context().newCDPSession(page);
-  // Unlike elapsed time, thread time leaves out the time spent waiting for a busy machine.
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const cpuMs = async () => {
-    const { metrics } = await session.send('Performance.getMetrics');
-    return (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN) * 1_000;
-  };
+  const cpuMs = await threadClock(page);
   const follow = (link: string) => async () => {
     // Playwright's own click would run its checks on the measured thread.
     await page.evaluate((selector) => {
