@@ -9,7 +9,7 @@ const OPAQUE = 128;
 const channelsOf = (hex: string) =>
   [1, 3, 5].map((start) => Number.parseInt(hex.slice(start, start + 2), 16));
 
-/** A dark part needs a lighter ground in the dark theme, and a light one a darker ground in the light theme. */
+/** A dark part needs a lighter ground in the dark theme, and a light one an outline in the light theme. */
 export function shadeClassOf(hex: string): 'dark' | 'middle' | 'light' {
   const [red = 0, green = 0, blue = 0] = channelsOf(hex);
   const luma = 0.3 * red + 0.59 * green + 0.11 * blue;

@@ -1,10 +1,11 @@
+import { useShallow } from 'zustand/react/shallow';
 import type { ItemText } from '#shared/attention/messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useRecord, useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
@@ -34,10 +35,16 @@ export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
 /** The ids of printers in the order that this browser shows tiles in. */
 export function useTileOrder(ranked: readonly Ranked[]): readonly string[] {
   const inRack = usePrinterView((view) => view.inRack);
-  const printers = useTable('printers');
-  const placed = useReplica(({ tables }) => settingsOf(tables).rackOrder);
   const ids = new Set(ranked.map(({ id }) => id));
-  return inRack ? inRackOrder(printers, placed).flatMap(({ id }) => (ids.has(id) ? id : [])) : [...ids];
+  return useReplica(
+    useShallow(({ tables }) =>
+      inRack
+        ? inRackOrder(tables.printers, settingsOf(tables).rackOrder).flatMap(({ id }) =>
+            ids.has(id) ? id : [],
+          )
+        : [...ids],
+    ),
+  );
 }
 
 /** The job that the planner gives the printer next, which is also the one that Today names. */

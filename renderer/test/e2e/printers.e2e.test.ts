@@ -61,6 +61,8 @@ it('puts the tiles in rack order, which is arranged by keyboard and outlasts a r
   await page.reload();
   await printerOf(page, 'XL-1').waitFor();
   expect(await page.locator('article h2').allInnerTexts()).toEqual(['XL-1', 'MK4S-1', 'MK4S-2']);
+  await page.getByLabel('Sorting').selectOption('urgent');
+  await expectText(page.getByRole('article').first(), 'MK4S-1');
 });
 
 describe('printer panel', () => {
