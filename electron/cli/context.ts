@@ -27,6 +27,7 @@ export type CliContext = Readonly<{
   warn: (message: string) => void;
   /** Shows the progress of a transfer on stderr. */
   progress: (label: string, totalBytes: number) => Progress;
+  isJson: () => boolean;
   /** Prints `json` with --json, and `text` otherwise. `text` must already be escaped. */
   print: (json: unknown, text: string) => void;
   /** Prints the rows, as a table unless --json is given. @param plural what the rows are, such as `spools` */

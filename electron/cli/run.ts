@@ -134,6 +134,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption, programs }: Cl
     openInBrowser: async (createLink) => !globals().json && openInBrowser(createLink, env),
     warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),
     progress: (label, totalBytes) => startProgress(stderr, label, totalBytes),
+    isJson: () => globals().json === true,
     print: (json, text) => write(globals().json ? `${toSafeJson(json)}\n` : text),
     printList: (plural, rows, columns) => context.print(rows, formatList(plural, rows, columns)),
     printSuccess: (message, details) =>

@@ -64,7 +64,7 @@ export function addJobCommands(program: Command, context: CliContext): void {
     description: 'Show the queue: where each job can start, or why it is waiting.',
     run: async () => {
       const shop = reader();
-      const rows = await shop.list('queue', WaitingJob);
+      const rows = await shop.list('queue', WaitingJob, { printers: context.isJson() ? undefined : 'best' });
       const printerName = printerNames(await shop.table('printers', Printer));
       const names = new Map((await shop.jobs()).map(({ id, name }) => [id, name]));
       printList('queued jobs', rows, {

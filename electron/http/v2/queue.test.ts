@@ -30,6 +30,13 @@ const SHOP: readonly CommandInput[] = [
 ];
 
 describe('GET /api/v2/queue', () => {
+  it('lists only the best printer on request', async () => {
+    await execute(...SHOP, { type: 'printer.create', id: 'P2', maker: 'a', model: 'b' });
+    await execute({ type: 'spool.move', id: 'S1', printer: 'P2' });
+    expect((await queue()).items).toMatchObject([{ printers: [{ printer: 'P2' }, { printer: 'P1' }] }]);
+    expect((await queue('?printers=best')).items).toMatchObject([{ printers: [{ printer: 'P2' }] }]);
+  });
+
   it('lists suitable printers and spools for each job', async () => {
     await execute(...SHOP);
     const { items, index } = await queue();

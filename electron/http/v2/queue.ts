@@ -8,7 +8,7 @@ import type { Shop } from '#shared/domain/model.ts';
 import { type JobSuggestions, waitingJobs } from '#shared/domain/preflight/suggest.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
-import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';
+import { DEFAULT_PAGE_SIZE, type ListQuery, PAGING } from './pagination/list.ts';
 import { queue as order } from './pagination/order.ts';
 import { translatorFor } from './errors.ts';
 import { Shortfall } from './stock.ts';
@@ -61,7 +61,13 @@ function toWaitingJob(
   return { job, held, waits: explain(reasons.length > 0 ? reasons : unknown), shortfalls, printers };
 }
 
-type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
+export const QueueQuery = z.strictObject({
+  ...PAGING,
+  printers: z.enum(['all', 'best']).optional().meta({
+    description: '`best` lists only the first printer of each job, which is much faster in a large shop.',
+  }),
+});
+type PageQuery = ListQuery & Pick<z.output<typeof QueueQuery>, 'printers'>;
 
 /**
  * Returns one page as JSON, consistent even if building it takes several turns.
@@ -77,7 +83,7 @@ export const readQueue = (
 function* queueSteps(
   shop: Shop,
   index: number,
-  { limit, cursor }: PageQuery,
+  { limit, cursor, printers }: PageQuery,
   statuses?: Statuses,
 ): Generator<undefined, string> {
   const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
@@ -88,10 +94,10 @@ function* queueSteps(
   const translator = translatorFor(shop);
   let lastKey: unknown;
   // The iterator captures its state on the first step, so later changes do not affect it.
-  for (const waiting of waitingJobs(shop, statuses)) {
+  for (const waiting of waitingJobs(shop, statuses, { includes: follows, isBestOnly: printers === 'best' })) {
     yield;
     const job = jobs.get(waiting.job);
-    if (job === undefined || !follows(job)) continue;
+    if (job === undefined) continue;
     if (page.remaining === 0)
       return page.serialise(LIST, { in: 'table', stage: order.name, after: lastKey }, index);
     page.add(toWaitingJob(translator, waiting));

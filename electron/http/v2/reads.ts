@@ -20,10 +20,10 @@ import { readAttention } from './attention.ts';
 import { KIND_OF, findRecord } from './collections.ts';
 import { readDispatch, readForecast } from './dispatch.ts';
 import { readOrder, readOrders, registerEstimates } from './orders.ts';
-import { listQuery, PAGING, readPage } from './pagination/list.ts';
+import { listQuery, readPage } from './pagination/list.ts';
 import { PickListQuery, PickListResponse, readPickList } from './pick-list.ts';
 import { readPreflight } from './preflight.ts';
-import { readQueue, WaitingJob } from './queue.ts';
+import { QueueQuery, readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
 import { Shortage, Stock, StockQuery, readShortages, readStock } from './stock.ts';
@@ -164,7 +164,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       summary: 'List jobs with copies left to print, in queue order.',
       description:
         'Each entry names the printers that suit the job and anything that keeps it from starting.',
-      querystring: z.strictObject(PAGING),
+      querystring: QueueQuery,
       response: pageResponses(WaitingJob),
     },
     handler: ({ workstation, query }, reply) =>

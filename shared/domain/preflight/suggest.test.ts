@@ -162,6 +162,18 @@ describe('suggestions for a job', () => {
   });
 });
 
+it('the search for only the best printer finds the first of all places', async () => {
+  await fc.assert(
+    fc.property(commandLogs, (log) => {
+      const fixture = new ShopFixture();
+      for (const command of log) fixture.try(command);
+      const firsts = [...waitingJobs(fixture)].map((one) => ({ ...one, places: one.places.slice(0, 1) }));
+      expect([...waitingJobs(fixture, undefined, { isBestOnly: true })]).toEqual(firsts);
+    }),
+    { numRuns: fuzzRuns(300, 60) },
+  );
+});
+
 it('a suggested placement can start if and only if it has no obstacles', async () => {
   const runs = fuzzRuns(600, 150);
   let started = 0;

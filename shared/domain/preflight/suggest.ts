@@ -8,6 +8,7 @@ import type { Shortfall } from '../jobs/allocation.ts';
 import type { Job, Printer, Shop } from '../model.ts';
 import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
+import { recordBlockers } from './availability.ts';
 import { lacksModel, severityOf } from './blockers.ts';
 import { suggestModel } from '../machines/suggested-model.ts';
 import type { Blocker } from './schema.ts';
@@ -42,14 +43,25 @@ export type JobSuggestions = Readonly<{
   shortfalls: readonly Shortfall[];
 }>;
 
+type Selection = Readonly<{
+  includes?: (job: Job) => boolean;
+  /** Leaves out all places but the first, which is much faster among many printers. */
+  isBestOnly?: boolean;
+}>;
+
 /**
  * Yields suggestions for each job with waiting copies, in queue order.
  * @param shop read once, on the first iteration
  */
-export function* waitingJobs(shop: Shop, statuses?: Statuses): Generator<JobSuggestions> {
+export function* waitingJobs(
+  shop: Shop,
+  statuses?: Statuses,
+  { includes = () => true, isBestOnly = false }: Selection = {},
+): Generator<JobSuggestions> {
   const matcher = new Matcher(shop, statuses);
   const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
-  for (const job of jobs.sort(inQueueOrder)) yield matcher.suggest(job);
+  for (const job of jobs.filter(includes).sort(inQueueOrder))
+    yield isBestOnly ? matcher.suggestBest(job) : matcher.suggest(job);
 }
 
 /** Returns the suggestions for one job. */
@@ -57,11 +69,12 @@ export function waitingJob(shop: Shop, job: Job): JobSuggestions {
   return new Matcher(shop).suggest(job);
 }
 
-type ScoredPlacement = Readonly<{
-  placement: Placement;
+type Score<P = Pick<Placement, 'printer' | 'changes' | 'otherColours'>> = Readonly<{
+  placement: P;
   weight: number;
   idleSince: number;
 }>;
+type ScoredPlacement = Score<Placement>;
 
 /** How a job would print on a printer, with spools from the shelf where necessary. */
 export function placementOf(
@@ -113,6 +126,8 @@ export class Matcher {
   readonly #facts: ShopFacts;
   readonly #printers: readonly Printer[];
   readonly #idleSince = new Map<Id, number>();
+  /** The best score that any job could have on each printer, best first. */
+  #bounds: readonly (Score & Readonly<{ printer: Printer }>)[] | undefined;
 
   constructor(shop: Shop, statuses?: Statuses) {
     const filaments = new Map(shop.filaments);
@@ -130,14 +145,44 @@ export class Matcher {
 
   /** @param only the printers to find placements on */
   suggest(job: Job, only: (printer: Printer) => boolean = () => true): JobSuggestions {
+    return this.#suggest(job, (compatible) =>
+      compatible
+        .filter(only)
+        .map((candidate) => this.#score(job, candidate))
+        .sort(compareByScore),
+    );
+  }
+
+  /** Like `suggest`, with only the first place. It stops at the printers that cannot be better. */
+  suggestBest(job: Job): JobSuggestions {
+    this.#bounds ??= this.#printers.map((printer) => this.#boundOf(printer)).sort(compareByScore);
+    const bounds = this.#bounds;
+    return this.#suggest(job, (compatible) => {
+      const fitting = new Set(compatible);
+      let best: ScoredPlacement | undefined;
+      for (const bound of bounds) {
+        if (best && compareByScore(best, bound) < 0) break;
+        const scored = fitting.has(bound.printer) && this.#score(job, bound.printer);
+        if (scored && (!best || compareByScore(scored, best) < 0)) best = scored;
+      }
+      return best ? [best] : [];
+    });
+  }
+
+  #boundOf(printer: Printer) {
+    return {
+      printer,
+      placement: { printer: printer.id, changes: 0, otherColours: 0 },
+      weight: weightOf(recordBlockers(printer).filter((one) => severityOf(one) !== 'manual')),
+      idleSince: this.#idleSince.get(printer.id) ?? 0,
+    };
+  }
+
+  #suggest(job: Job, rank: (compatible: readonly Printer[]) => readonly ScoredPlacement[]): JobSuggestions {
     if (awaitsApproval(job))
       return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
     const { compatible, nearest } = compatibilityAmong(this.#facts, job, this.#printers);
-    const places = compatible
-      .filter(only)
-      .map((candidate) => this.#score(job, candidate))
-      .sort(compareByScore)
-      .map(({ placement }) => placement);
+    const places = rank(compatible).map(({ placement }) => placement);
     const { allocation } = this.#facts;
     const shortfalls = allocation.shortfalls(job);
     const reasons = places[0]?.obstacles ?? [
@@ -169,7 +214,7 @@ export class Matcher {
   }
 }
 
-function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): number {
+function compareByScore(candidate: Score, other: Score): number {
   return (
     candidate.weight - other.weight ||
     candidate.placement.changes - other.placement.changes ||
