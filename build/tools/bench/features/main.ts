@@ -49,7 +49,8 @@ async function run(words: readonly string[], { against, shops, folders, profiles
     const results = new Map<string, Figures>();
     const record = (feature: string, figures: Figures) => {
       results.set(feature, figures);
-      console.error(`${shop}, ${name}: ${feature}, ${Object.values(figures).map(Math.round).join(' / ')} ms`);
+      const times = [figures.cpuMs, figures.stallMs, figures.taskMs ?? []].flat().map(Math.round);
+      console.error(`${shop}, ${name}: ${feature}, ${times.join(' / ')} ms`);
     };
     const settings = {
       checkout,

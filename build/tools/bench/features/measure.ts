@@ -1,7 +1,7 @@
 /** Measures an action, with the work that it leaves behind. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Window } from './window.ts';
-import type { Workstation } from './workstation.ts';
+import { TooSlow, type Workstation } from './workstation.ts';
 
 const POLL_MS = 200;
 /** The most CPU time between two polls that counts as rest. */
@@ -11,7 +11,7 @@ const QUIET_POLLS = { workstation: 2, window: 5 };
 const MAX_POLLS = 900;
 
 /** `cpuMs` is that of the workstation, the command line and the page together. `taskMs` is the page's longest task. */
-export type Figures = Readonly<{ cpuMs: number; stallMs: number; taskMs?: number }>;
+export type Figures = Readonly<{ cpuMs: number; stallMs: number; taskMs?: number; isCutShort?: true }>;
 
 /** Waits for rest. Returns the CPU time up to its beginning, and the longest stall since the previous call. */
 export async function settle(workstation: Workstation, window?: Window): Promise<Figures> {
@@ -41,7 +41,18 @@ export async function measure(
 ): Promise<Figures> {
   await window?.startTrace();
   const before = (await workstation.read()).cpuMs + workstation.cliMs() + ((await window?.cpuMs()) ?? 0);
-  await act();
+  const isCutShort = await act().then(
+    () => false,
+    (error: unknown) => {
+      if (error instanceof TooSlow) return true;
+      throw error;
+    },
+  );
   const { cpuMs, stallMs } = await settle(workstation, window);
-  return { cpuMs: cpuMs - before, stallMs, ...(window && { taskMs: await window.stopTrace() }) };
+  return {
+    cpuMs: cpuMs - before,
+    stallMs,
+    ...(window && { taskMs: await window.stopTrace() }),
+    ...(isCutShort && { isCutShort }),
+  };
 }

@@ -30,6 +30,7 @@ async function repeat(measureOnce: () => Promise<Figures>, limit: number): Promi
   const rounds: Figures[] = [];
   while (rounds.length < limit && sumBy(rounds, 'cpuMs') < ENOUGH_MS) rounds.push(await measureOnce());
   return {
+    ...rounds.at(-1),
     cpuMs: median(rounds.map(({ cpuMs }) => cpuMs)),
     stallMs: Math.max(...rounds.map(({ stallMs }) => stallMs)),
   };

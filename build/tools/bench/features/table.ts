@@ -18,8 +18,11 @@ export function formatShop(shop: string, own: Results, other?: Results, usual?: 
     ...(usual ? ['CPU / usual'] : []),
     ...(other ? ['Other CPU', 'Other stall', 'Other task', 'CPU / other'] : []),
   ];
-  const cells = (figures: Figures | undefined) =>
-    [figures?.cpuMs, figures?.stallMs, figures?.taskMs].map(cell);
+  const cells = (figures: Figures | undefined) => [
+    (figures?.isCutShort ? 'over ' : '') + cell(figures?.cpuMs),
+    cell(figures?.stallMs),
+    cell(figures?.taskMs),
+  ];
   const rows = [...own].map(([name, figures]) => [
     name,
     ...cells(figures),

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { RunningProcess } from '#electron/test/support/running-process.ts';
 import { until } from '#electron/test/support/until.ts';
@@ -12,6 +13,11 @@ const PROBE = ['--import', new URL('probe.mjs', import.meta.url).href];
 /** Loading extra CA certificates would add to every start. */
 const env = { NODE_EXTRA_CA_CERTS: undefined };
 const PATIENCE_MS = 600_000;
+/** Some lists take an earlier checkout hours. */
+const MAX_CLI_MS = 25_000;
+
+/** A command was stopped, because it had cost the workstation `MAX_CLI_MS`. */
+export class TooSlow extends Error {}
 
 /** `cpuMs` counts all threads since the start, and `stallMs` is the longest since the previous reading. */
 export type Reading = Readonly<{ cpuMs: number; stallMs: number }>;
@@ -50,15 +56,22 @@ export async function startWorkstation(checkout: string, directory: string): Pro
   await until('the first answer', () => api.get('/printers?limit=1').catch(() => undefined), PATIENCE_MS);
   let readings = 0;
   let cliMs = 0;
-  const ask = (...words: string[]) => {
+  let stallMs = 0;
+  const ask = async (...words: string[]) => {
     const id = String(++readings);
     child.send([id, ...words].join(' '));
-    return readProbe(child, id);
+    const reading = await readProbe(child, id);
+    stallMs = Math.max(stallMs, reading.stallMs);
+    return reading;
   };
   return {
     url,
     api,
-    read: () => ask(),
+    async read() {
+      const reading = { cpuMs: (await ask()).cpuMs, stallMs };
+      stallMs = 0;
+      return reading;
+    },
     async profile(path) {
       await ask(path);
       return () => ask(path);
@@ -68,6 +81,12 @@ export async function startWorkstation(checkout: string, directory: string): Pro
       const cli = new RunningProcess(process.execPath, [...PROBE, entry, '--data', directory, ...args], {
         env,
       });
+      const limitMs = (await ask()).cpuMs + MAX_CLI_MS;
+      while (!(await Promise.race([cli.ended, sleep(1_000)])))
+        if ((await ask()).cpuMs > limitMs) {
+          await cli.kill();
+          throw new TooSlow();
+        }
       if ((await cli.ended).code !== 0) throw new Error(`printraft ${args.join(' ')} failed: ${cli.stderr}`);
       cliMs += (await readProbe(cli, 'exit')).cpuMs;
     },
