@@ -8,9 +8,18 @@ import { inQueueOrder } from '../jobs/queue.ts';
 import { releaseWaiting } from '../jobs/reservations.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
-import { libraryOf } from '../parts/plates.ts';
+import { entryOf, getPart, isInDoubt, libraryOf } from '../parts/plates.ts';
 import type { MadeOf } from '../parts/schema.ts';
-import { type Filter, madeOf, stockKey, suiting, withEntries } from '../parts/stock.ts';
+import {
+  countOf,
+  type Filter,
+  madeOf,
+  negated,
+  type Stock,
+  stockKey,
+  suiting,
+  withEntries,
+} from '../parts/stock.ts';
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import { replan } from '../prints/rejects.ts';
 import { viewIn } from '../jobs/figures.ts';
@@ -112,6 +121,22 @@ function plateOf({ print, job }: Started, owner: Claim | undefined): Plate {
   };
 }
 
+/** Whether a print is of a plate that has replaced another, and so cannot be the old design. */
+const isCorrected = (draft: Draft, part: Id, print: Print) =>
+  entryOf(getPart(draft, part), print)?.mayBeNewVersion === true;
+
+/** The stock that may be an old design: all of it, except what this command has cleared from a corrected plate. */
+function doubtfulStock(draft: Draft, part: Id): Stock {
+  const stock = stockOf(draft, part);
+  const before = draft.original('parts', part)?.stock ?? [];
+  const prints = draft
+    .touched()
+    .flatMap(({ table, id }) => (table === 'prints' ? (draft.get(table, id) ?? []) : []))
+    .filter((print) => findOwnedJob(draft, print.job)?.part === part);
+  const isNew = prints.length > 0 && prints.every((print) => isCorrected(draft, part, print));
+  return isNew ? withEntries(stock, negated(withEntries(stock, negated(before)))) : stock;
+}
+
 /** @param hasFallen whether the command has taken some of the part's stock already */
 export function coverPart(
   draft: Draft,
@@ -125,14 +150,22 @@ export function coverPart(
   let jobs = liveOnes().sort(inQueueOrder);
   const { claims, byJob } = itemClaims(draft, part, jobs, started);
   const minimums = new Map<string | null, Claim>();
-  for (const [key, { choice, quantity }] of minimumsIn(draft, part))
-    minimums.set(key, { lacks: quantity, suits: usableIn(draft, choice), takes: 'minimum' });
+  const hasDoubt = isInDoubt(libraryOf(draft), getPart(draft, part));
+  const kept = hasDoubt ? doubtfulStock(draft, part) : [];
+  const shelf = hasDoubt ? withEntries(stockOf(draft, part), negated(kept)) : stockOf(draft, part);
+  for (const [key, { choice, quantity }] of minimumsIn(draft, part)) {
+    const suits = usableIn(draft, choice);
+    minimums.set(key, { lacks: quantity - countOf(kept, suits), suits, takes: 'minimum' });
+  }
   // A plate for stock has no owner, since orders come first.
-  const plates = started.map((one) => plateOf(one, byJob.get(one.job.id)));
-  const { covers, stock } = allocate([...claims, ...minimums.values()], stockOf(draft, part), plates);
+  const plates = started.map((one) => ({
+    ...plateOf(one, byJob.get(one.job.id)),
+    ...(hasDoubt && !isCorrected(draft, part, one.print) && { isShared: false }),
+  }));
+  const { covers, stock } = allocate([...claims, ...minimums.values()], shelf, plates);
 
-  const isTaken = stock !== stockOf(draft, part);
-  if (isTaken) edit(draft, 'parts', part, { stock });
+  const isTaken = stock !== shelf;
+  if (isTaken) edit(draft, 'parts', part, { stock: hasDoubt ? withEntries(stock, kept) : stock });
   if ((isTaken || hasFallen) && minimums.size > 0) {
     restock(draft, part, meta);
     jobs = liveOnes();

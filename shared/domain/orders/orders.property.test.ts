@@ -10,7 +10,7 @@ import { SHAPES } from '../entities.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Order, Part, Print } from '../model.ts';
-import { findPart, latestVersion } from '../parts/plates.ts';
+import { findPart, isInDoubt, latestVersion } from '../parts/plates.ts';
 import type { MadeOf, StockEntry } from '../parts/schema.ts';
 import { countOf, covering } from '../parts/stock.ts';
 import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs.ts';
@@ -62,7 +62,8 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
     isUndecided(shop, item, false) ? lacks : 0,
     usableBy(shop, item, false, shop.products.values()),
   );
-  if (job.askedColours.length === 0) expect(findPart(shop, item.part)?.stock.filter(usable)).toEqual([]);
+  const part = findPart(shop, item.part);
+  if (job.askedColours.length === 0 && !isInDoubt(shop, part)) expect(part?.stock.filter(usable)).toEqual([]);
 }
 
 function checkOrders(shop: OrderShop): void {
@@ -89,6 +90,7 @@ function checkPlates(shop: OrderShop): void {
   expect(promised).toBeLessThanOrEqual(sumBy(started, partsOn));
   for (const print of started.filter((one) => !one.substitute && one.booked === null)) {
     const { part } = shop.job(print.job ?? '');
+    if (isInDoubt(shop, findPart(shop, part))) continue;
     const suits = (item: OrderItem) =>
       item.part === part &&
       print.madeOf !== null &&

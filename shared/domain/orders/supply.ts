@@ -2,7 +2,7 @@
 import { needsApproval } from '../access/actor.ts';
 import { isResult, refuse } from '../handler.ts';
 import { resolveCopies } from '../jobs/parts.ts';
-import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
+import { awaitsSlicing, getPart, isInDoubt, libraryOf } from '../parts/plates.ts';
 import { covering, withEntries } from '../parts/stock.ts';
 import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -41,6 +41,7 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
 
 /** No job that is waiting could use these parts, or they would not be on the shelf. */
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
+  if (isInDoubt(libraryOf(draft), getPart(draft, item.part))) return item;
   const count = neededParts(order, item);
   const atLeast = isUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
   const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));

@@ -159,6 +159,11 @@ export function platesOf(library: Library, part: Part | undefined): LibraryPlate
     : plates.map((one) => ({ ...one, file: fileAsSentBy(one.file, submittedBy) }));
 }
 
+/** Whether a person has yet to say if the parts made so far are still good. No order gets one until then. */
+export const isInDoubt = (library: Library, part: Part | undefined): boolean =>
+  part?.plates.some((one) => one.mayBeNewVersion) === true &&
+  platesOf(library, part).some((one) => one.mayBeNewVersion);
+
 /** The plate itself, unless a revision has replaced it. */
 export function latestRevision<T extends PlateRef>(part: Part | undefined, plate: T): T | FilePlate {
   const revision = entryOf(part, plate)?.replacedBy;

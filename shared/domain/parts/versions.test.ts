@@ -154,7 +154,27 @@ describe('a plate that replaces another', () => {
     const shop = lidShop().do(count(4), replace, lids('O', 4), revise(false));
     expect([doubts(shop), shop.stock(OLD), waiting(shop)]).toEqual([[], 4, [['PT-0004', 4]]]);
     expect(printable(shop, 'PT-0004')).toEqual([FIXED]);
-    expect(shop.undo().order('O').state).toBe('ready');
+    expect([waiting(shop.undo()), doubts(shop).length]).toEqual([[[OLD, 4]], 1]);
+  });
+
+  it('keeps the old parts from orders until a person has answered', () => {
+    const shop = lidShop().do(count(4), replace, lids('O', 4));
+    expect([shop.order('O').good, shop.stock(OLD), waiting(shop)]).toEqual([0, 4, [[OLD, 4]]]);
+    shop.do({ type: 'part.setPlate', id: OLD, fileId: FIXED, sameShape: true });
+    expect([shop.order('O').state, shop.stock(OLD), waiting(shop)]).toEqual(['ready', 0, []]);
+  });
+
+  it('is shared between orders meanwhile', () => {
+    const shop = lidShop().do(count(4), replace, lids('A', 1), lids('B', 2), lids('C', 3));
+    shop.printPlates(shop.openJobs()[0]?.id ?? '');
+    expect([shop.order('B').state, shop.stock(OLD), waiting(shop)]).toEqual(['ready', 4, [[OLD, 2]]]);
+  });
+
+  it('leaves the spares of an old plate that is running to no other order', () => {
+    const shop = lidShop().do(lids('A', 1), lids('B', 2));
+    const { id = '' } = shop.openJobs()[0] ?? {};
+    expect(waiting(shop.start(id).do(replace))).toEqual([[OLD, 2]]);
+    expect(shop.finish(id).order('B').good).toBe(0);
   });
 });
 
