@@ -46,8 +46,7 @@ describe.each(['job', 'outside'] as const)('a run-out (%s)', (origin) => {
         ['S', old],
         ['NEW', rest],
       ]);
-      expect(farm.shop.spool('S')).toMatchObject({ retired: true, reservedMg: 0 });
-      expect(farm.grams[0]).toEqual(old);
+      expect(farm.shop.spool('S')).toMatchObject({ retired: true, reservedMg: 0, remainingMg: 0 });
       expect(farm.questions).toEqual([]);
     },
   );

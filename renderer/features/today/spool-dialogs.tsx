@@ -185,7 +185,14 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
             filament: { material, colour },
           } as const;
           return retire === 'yes' && from !== null
-            ? { type: 'batch', commands: [state, { type: 'spool.retire', id: from }] }
+            ? {
+                type: 'batch',
+                commands: [
+                  state,
+                  { type: 'spool.weigh', id: from, remainingMg: 0 },
+                  { type: 'spool.retire', id: from },
+                ],
+              }
             : state;
         }
         // Nobody changes a spool that is feeding, so this one has been there all along.

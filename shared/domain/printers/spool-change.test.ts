@@ -15,10 +15,11 @@ const start = (overrides: object = {}) =>
 
 it('swaps an idle printer’s spool in one step, which can be undone', () => {
   expect(shop.do(CHANGE).printer('M').loaded).toEqual(['NEW']);
-  expect(shop.spool('OLD').retired).toBe(true);
+  expect(shop.spool('OLD')).toMatchObject({ retired: true, remainingMg: 0 });
   shop.do(undo());
-  expect(shop.spool('OLD')).toMatchObject({ retired: false, printer: 'M' });
+  expect(shop.spool('OLD')).toMatchObject({ retired: false, printer: 'M', remainingMg: 1_000_000 });
   expect(shop.spool('NEW')).toMatchObject({ printer: null, location: 'Shelf' });
+  expect(shop.do(undo()).spool('OLD')).toMatchObject({ retired: true, remainingMg: 0 });
 });
 
 it.each([true, false])('is done once, whichever spool the second person picks (retire: %s)', (retire) => {
@@ -26,7 +27,11 @@ it.each([true, false])('is done once, whichever spool the second person picks (r
   for (const id of ['NEW', 'X'])
     expect(shop.refusal({ ...CHANGE, spool: id })).toMatchObject({ code: 'alreadyDone' });
   shop.do({ type: 'job.finish', id: 'J' });
-  expect(shop.spool('OLD')).toMatchObject({ retired: retire, remainingMg: 960_000, reservedMg: 0 });
+  expect(shop.spool('OLD')).toMatchObject({
+    retired: retire,
+    remainingMg: retire ? 0 : 960_000,
+    reservedMg: 0,
+  });
   expect(shop.spool('NEW')).toMatchObject({ retired: false, remainingMg: 940_000, printer: 'M' });
 });
 

@@ -4,10 +4,12 @@ import { sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
 import { unassignSpools } from '../jobs/handlers.ts';
 import { releaseWaiting, reserveWaiting, waitingReservations } from '../jobs/reservations.ts';
+import { currentActivity } from '../journal/rows.ts';
 import type { Print, Printer, PrintMaterial } from '../model.ts';
 import { continueMaterial, MAX_SPOOL_CHANGES } from './continue-print.ts';
 import { spoolsInTurn } from '../prints/schema.ts';
 import { split } from '../prints/usage.ts';
+import { recordWeighing } from '../prints/weighing.ts';
 import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
@@ -23,7 +25,10 @@ const Change = ById.extend({
     description: 'The spool that is taken out, or null if none is known. Refused if another has replaced it.',
   }),
   spool: Id.meta({ description: 'The spool that is put in. It is `from` if that was only fed in again.' }),
-  retire: z.boolean().default(false).meta({ description: '`from` is empty. Jobs that name it get another.' }),
+  retire: z
+    .boolean()
+    .default(false)
+    .meta({ description: '`from` is empty, and is weighed as that. Jobs that name it get another.' }),
   print: Id.optional().meta({ description: 'Refused unless this print is still running.' }),
   usedMg: Mg.optional().meta({
     description:
@@ -79,6 +84,7 @@ export const replaceSpool = command(
       releaseFromJobs(draft, from);
       const result = retireSpool.handle(draft, { id: from }, meta);
       if (!result.ok) return result;
+      recordWeighing(draft, from, 0, currentActivity(draft));
     }
     return accept(id);
   },

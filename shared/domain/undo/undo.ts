@@ -119,7 +119,10 @@ export const undoActivity = command(
     if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
     // A job also ends when it is declined, its copies are reduced or its creation is undone.
     if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
-    return revertAll(draft, activity, action, meta) ?? accept(id);
+    const refusal = revertAll(draft, activity, action, meta);
+    // It has weighed a spool that it retired as empty.
+    if (refusal === null && action === 'printer.changeSpool') undoRows(draft, activity);
+    return refusal ?? accept(id);
   },
 );
 
