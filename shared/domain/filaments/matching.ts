@@ -6,6 +6,7 @@ import { difference, toOklab, type Oklab } from './colour-space.ts';
 import type { Filament } from './schema.ts';
 import {
   BASIC_COLOURS,
+  BLENDS,
   GRADES,
   HUES,
   IMPLIED_POLYMERS,
@@ -137,10 +138,17 @@ const parseHex = memoize((hex) => {
   return { value, nearest, product };
 });
 
+/** Blau-Rot is a list of colours, whereas Blue-Green and Navy-Blue are one each. */
+export function isHyphenatedList(name: string): boolean {
+  const words = name.split('-').map((one) => colourWords(one).join(' '));
+  const isOwn = (word: string) => BASIC_COLOURS.has(word) && !['grey', 'clear', 'natural'].includes(word);
+  return distinct(words).length > 1 && words.every(isOwn) && !BLENDS.has(keyOf(words));
+}
+
 /** Red/Blue and Schwarz-Weiß are two colours, but Blue Grey is one. */
 function namesTwoTones(name: string, words: readonly string[]): boolean {
   const isList = /[/&+]| [au]nd /i.test(name) && distinct(words.filter((word) => byKey.has(word))).length > 1;
-  return isList || (words.includes('black') && words.includes('white'));
+  return isList || isHyphenatedList(name) || (words.includes('black') && words.includes('white'));
 }
 
 const parseName = memoize((name) => {

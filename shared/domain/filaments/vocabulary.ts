@@ -143,6 +143,13 @@ export const SHADES = spellings({
   pale: '',
 });
 
+/** The pairs of basic colours, in alphabetical order, that name a shade between them. So does any with grey. */
+export const BLENDS: ReadonlySet<string> = new Set(
+  'blue green,blue purple,brown gold,brown orange,brown red,brown yellow,gold pink,gold yellow,green yellow,orange red,orange yellow,pink red,purple red'.split(
+    ',',
+  ),
+);
+
 /** Typical values of the names that describe a hex value. The first one is the swatch. */
 export const PALETTE = {
   Black: '#1a1a1a #000000 #2b2b2b',
@@ -223,7 +230,7 @@ export const PRODUCT_COLOURS = {
   Cyan: '#0086d6',
   'Dark Green': '#68724d',
   'Dark Red': '#bb3d43',
-  Gold: '#f4a925 #b28b33 #e4bd68 #d4af37',
+  Gold: '#f4a925 #b28b33 #e4bd68 #d4af37 #ffd700',
   Green: '#becf00',
   Grey: '#c6c6c6',
   Ivory: '#fffff0',

@@ -5,6 +5,7 @@ import { fileId, file, plate } from '../testing/files.ts';
 import { BOX, colouredFile, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { partOfFiles } from '../testing/parts.ts';
 import { printer, spool } from '../testing/shop-fixture.ts';
+import { parseColours } from './colours.ts';
 
 const BLACK = '#000000';
 const RED = '#ff0000';
@@ -99,7 +100,7 @@ describe("a line's colours", () => {
 
   it.each([{ fileId: BOX }, { sku: 'LID' }])('are refused as Blue/Red for one filament: %j', (line) => {
     shop.do(product());
-    for (const colour of ['Blue/Red', 'Blue & Red'])
+    for (const colour of ['Blue/Red', 'Blue & Red', 'Blau-Rot'])
       expect(shop.refusal(order('O', [{ ...line, quantity: 1, colour }]))).toMatchObject({
         code: 'tooManyColours',
         params: { filaments: 1 },
@@ -272,3 +273,14 @@ describe('an item in any colour', () => {
     expect(required()).toEqual([['Black']]);
   });
 });
+
+it.each([
+  ['Blau-Rot', ['Blau', 'Rot']],
+  ['Schwarz-Weiß', ['Schwarz', 'Weiß']],
+  ['Blue-Grey', ['Blue-Grey']],
+  ['Gelb-Grün', ['Gelb-Grün']],
+  ['Navy-Blue', ['Navy-Blue']],
+  ['Rose-Gold', ['Rose-Gold']],
+])('reads a hyphen between two colours, unless they name a shade: %s', (text, colours) =>
+  expect(parseColours(text)).toEqual(colours),
+);

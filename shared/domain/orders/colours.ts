@@ -5,6 +5,7 @@ import {
   colourMatches,
   colourName,
   isHex,
+  isHyphenatedList,
   normalizeColour,
   sharedColour,
 } from '../filaments/matching.ts';
@@ -72,7 +73,7 @@ export function withColours<T extends PartChoice>(choice: T, colours: Colours): 
 
 /** Reads `Blue/Red` and `/Red`. Other separators count only between colours, since Salt & Pepper is one. */
 export function parseColours(text: string): Colours {
-  const listed = text.split(/[&+,]| [au]nd /i);
+  const listed = text.split(isHyphenatedList(text) ? '-' : /[&+,]| [au]nd /i);
   const isList = !text.includes('/') && listed.every((one) => colourHex(one.trim()) !== null);
   return (isList ? listed : text.split('/')).map((one) => one.trim() || null);
 }
