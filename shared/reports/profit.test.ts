@@ -180,3 +180,10 @@ describe('what is missing', () => {
     });
   });
 });
+
+it('takes the estimate for a print that was recorded as started and finished within seconds', () => {
+  const shop = new OrderShop().do(order('A', [{ fileId: BOX, quantity: 1, priceCents: 1_200 }]));
+  shop.do({ type: 'job.start', id: 'J-0001', printer: 'P1', spool: 'S1', anyway: true }).advance(5_000);
+  const { total } = report(shop.finish('J-0001').do(deliver('A')), 'month');
+  expect([total.printSeconds, total.profitPerHour.cents]).toEqual([3_600, total.profit.cents]);
+});

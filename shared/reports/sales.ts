@@ -7,10 +7,12 @@ import { goodPartsOf, type OrderItem, type OrderLine } from '../domain/orders/sc
 import { type Amount, costOfOrder, costsOfLine } from '../domain/orders/summary.ts';
 import { findPart } from '../domain/parts/plates.ts';
 import { printingSpan } from '../domain/prints/cost.ts';
+import { estimateOf } from '../domain/prints/duration.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { getOrAdd } from '../lib/maps.ts';
+import { MINUTE_MS } from '../lib/time.ts';
 import { allOrders, allPrints } from './history.ts';
 import type { Span } from './period.ts';
 import { jobOf } from './report.ts';
@@ -82,7 +84,11 @@ function* printsUntil(shop: State, end: number) {
     const job = jobOf(shop, print);
     const span = printingSpan(print, job, endedAt);
     const part = findPart(shop, job?.part)?.id;
-    prints.push({ endedAt, part, ms: span.end - span.start, good: goodPartsOn(print) });
+    const good = goodPartsOn(print);
+    // No plate is finished within a minute, so this one was recorded afterwards.
+    const isUntimed = good > 0 && span.end - span.start < MINUTE_MS;
+    const ms = isUntimed ? (estimateOf(print, job) ?? 0) * 1_000 : span.end - span.start;
+    prints.push({ endedAt, part, ms, good });
   }
   return prints.sort((a, b) => b.endedAt - a.endedAt);
 }
