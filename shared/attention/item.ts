@@ -357,7 +357,7 @@ export const ITEM_SCHEMAS = [
     parts: z.array(Named).meta({ description: 'Bought parts that are low, and not on order.' }),
     filaments: z.array(Named).meta({ description: 'Below their reorder level.' }),
     shortages: z
-      .array(Content.extend({ shortMg: z.number() }))
+      .array(Content.extend({ shortMg: z.number(), isOnOrder: z.boolean() }))
       .meta({ description: 'What waiting jobs lack.' }),
   }),
   item('usage', ['checkPrint'], "A printer's ended prints have open questions.", {

@@ -70,7 +70,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
   return [
     ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item) && !awaitsModel(item)),
     ...models,
-    ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id)))),
+    ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id))), now),
     ...folderItems(shop, health),
     ...storeItems(shop, now),
     ...orderItems(shop, plan),

@@ -305,9 +305,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [
         t(item.shortages.length > 0 ? 'attention.titles.shortage' : 'attention.titles.stock'),
         formatNames(translator, [
-          ...item.shortages.map(
-            (one) => `${formatMaterial(translator, one)} (${translator.roundedWeight(one.shortMg)})`,
-          ),
+          ...item.shortages.map((one) => {
+            const amount = translator.roundedWeight(one.shortMg);
+            return `${formatMaterial(translator, one)} (${one.isOnOrder ? t('buying.ordered', { amount }) : amount})`;
+          }),
           ...namesOf([...item.filaments, ...item.parts]),
         ]),
       ];

@@ -3,7 +3,7 @@ import type { Agenda, Forecast } from '../dispatch/forecast.ts';
 import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
-import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
+import { isOnOrder, spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { shortagesOf, stockOf } from '../domain/spools/stock.ts';
 import { colourItems } from './colours.ts';
 import type { ItemOf } from './item.ts';
@@ -34,7 +34,12 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
       .map(({ filament }) => ({ id: filament.id, name: productName(filament) })),
     shortages: shortagesOf(shop)
       .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => asked.has(id)))
-      .map(({ material, colour, shortMg }) => ({ material, colour, shortMg })),
+      .map(({ material, colour, shortMg, filament }) => ({
+        material,
+        colour,
+        shortMg,
+        isOnOrder: isOnOrder(shop, shop.filaments.get(filament), shortMg),
+      })),
   };
 }
 

@@ -1,5 +1,5 @@
 /** What the queue and its settings need. Jobs with the same problem share an item, so that they bury nothing. */
-import { NO_USE } from '../domain/buying/recent-use.ts';
+import { latestUse } from '../domain/buying/recent-use.ts';
 import { partsToBuy } from '../domain/buying/to-buy.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { awaitsApproval, isOnHold } from '../domain/jobs/schema.ts';
@@ -17,6 +17,7 @@ export function queueItems(
   shop: Shop,
   plan: AttentionPlan,
   awaitingModel: ReadonlySet<string>,
+  now: number,
 ): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
   const group = (kind: 'late' | 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
@@ -53,7 +54,7 @@ export function queueItems(
     // The count is that of the filter on Jobs, so it includes the jobs with an item of their own.
     ...group('held', 'notice', held.some(({ id }) => !wanted.has(id)) ? held.map(({ id }) => id) : []),
     ...(plan.stock?.colours ?? []),
-    ...stockItems(shop, plan),
+    ...stockItems(shop, plan, now),
     ...(hasPrinters ? settingsItems(shop) : []),
   ];
 }
@@ -72,10 +73,16 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   };
 }
 
-function stockItems(shop: Shop, { stock }: AttentionPlan): AttentionItem[] {
+/** A bought part that lasts longer is only on the list of things to buy. */
+const URGENT_WEEKS = 3 / 7;
+
+function stockItems(shop: Shop, { stock }: AttentionPlan, now: number): AttentionItem[] {
   if (!stock) return [];
   const { filaments, shortages } = stock;
-  const low = partsToBuy(shop, NO_USE).filter(({ packsToOrder }) => packsToOrder > 0);
+  const low = partsToBuy(shop, latestUse(shop, now)).filter(
+    ({ free, onOrder, reorderBelow, perWeek }) =>
+      free + onOrder < Math.max(reorderBelow, perWeek * URGENT_WEEKS),
+  );
   const parts = low.map(({ part: { id, name } }) => ({ id, name }));
   if (filaments.length + shortages.length + parts.length === 0) return [];
   const severity = shortages.length > 0 || low.some(({ free }) => free < 0) ? 'task' : 'notice';

@@ -21,7 +21,7 @@ it('says who sent each sliced file, with its weight and time', () => {
   shop
     .as({ kind: 'user', id: 'U-0005' })
     .do(file('b.gcode'), { type: 'job.create', fileId: fileId('b.gcode'), copies: 3 });
-  expect(rows(queueItems(shop, {}, new Set()))).toEqual([
+  expect(rows(queueItems(shop, {}, new Set(), shop.now))).toEqual([
     'Awaiting approval: Submitted by Sam · 100 g · 1 h 00 min',
     'Awaiting approval: Submitted by Tia · 3 parts · 300 g · 3 h 00 min',
   ]);
@@ -39,5 +39,5 @@ it('says who sent a model, and has its weight and time once it is sliced', () =>
     'Awaiting approval: Submitted by Sam · 5 parts · 50 g · 1 h 00 min',
   ]);
   shop.do({ type: 'part.approve', id: CLIP_PART, orders: ['O'] });
-  expect([partItems(shop), queueItems(shop, {}, new Set())]).toEqual([[], []]);
+  expect([partItems(shop), queueItems(shop, {}, new Set(), shop.now)]).toEqual([[], []]);
 });

@@ -13,6 +13,7 @@ import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { PurchaseActions } from './purchase-actions.tsx';
+import { inKnownOrder } from './steady-order.ts';
 
 const REFRESH_MS = 60_000;
 /** Keeps the rest of the screen in view. */
@@ -53,6 +54,11 @@ export function ToBuyList() {
   const use = useRecentUse();
   const purchases = useMemo(() => toBuy(shop, use), [shop, use]);
   const [showsAll, showAll] = useState(false);
+  // Once a person works through the list, a row that they have marked must not make way for the next.
+  const [known, setKnown] = useState<readonly string[]>([]);
+  const byKey = new Map(purchases.map((one) => [keyOf(one), one]));
+  const keys = inKnownOrder(known, [...byKey.keys()]);
+  const hold = () => setKnown(keys);
   if (purchases.length === 0) return null;
   return (
     <section className="to-buy" aria-label={t('buying.title')}>
@@ -70,9 +76,9 @@ export function ToBuyList() {
           </button>
         )}
       </h2>
-      <ul>
-        {purchases.slice(0, showsAll ? undefined : FIRST_ROWS).map((purchase) => (
-          <Row key={keyOf(purchase)} purchase={purchase} />
+      <ul onPointerDownCapture={hold} onFocusCapture={hold}>
+        {keys.slice(0, showsAll ? undefined : FIRST_ROWS).map((key) => (
+          <Row key={key} purchase={byKey.get(key) as Purchase} />
         ))}
       </ul>
     </section>

@@ -2,7 +2,9 @@
 import { addTo } from '../../lib/maps.ts';
 import { clamp } from '../../lib/numbers.ts';
 import { DAY_MS } from '../../lib/time.ts';
-import type { Archive, State } from '../model.ts';
+import type { Archive, Shop, State } from '../model.ts';
+import { isClosed } from '../orders/schema.ts';
+import { RECENT_ORDERS } from '../state/archive-append.ts';
 import type { Id } from '../text.ts';
 
 const WEEK_MS = 7 * DAY_MS;
@@ -79,4 +81,16 @@ export function* recentUse(shop: State, now: number): Generator<undefined, Recen
       parts.add(part, quantity, Math.min(deliveredAt, shop.parts.get(part)?.createdAt ?? now));
   }
   return { filaments: filaments.rates(now), parts: parts.rates(now) };
+}
+
+/** The bought parts of the last week's deliveries, without the archive. In a busy shop, the live orders cover only some days. */
+export function latestUse({ orders }: Pick<Shop, 'orders'>, now: number): RecentUse {
+  const closed = [...orders.values().filter(isClosed)];
+  const oldest = closed.reduce((at, { deliveredAt }) => Math.min(at, deliveredAt ?? at), now);
+  const spanMs = closed.length < RECENT_ORDERS ? WEEK_MS : clamp(now - oldest, DAY_MS, WEEK_MS);
+  const used = new Map<Id, number>();
+  for (const { deliveredAt, deliveredParts } of closed)
+    if (deliveredAt !== null && deliveredAt >= now - spanMs)
+      for (const { part, quantity } of deliveredParts) addTo(used, part, (quantity * WEEK_MS) / spanMs);
+  return { filaments: [], parts: [...used] };
 }

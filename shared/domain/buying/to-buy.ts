@@ -55,6 +55,11 @@ export const spoolsOnOrder = ({ spools }: Pick<Shop, 'spools'>, { id, ordered }:
   return Math.max(0, ordered.spools - arrived.length);
 };
 
+/** Whether the spools that are on their way have this much. */
+export function isOnOrder(shop: Pick<Shop, 'spools'>, filament: Filament | undefined, mg: number): boolean {
+  return filament !== undefined && spoolsOnOrder(shop, filament) * (filament.netMg ?? USUAL_SPOOL_MG) >= mg;
+}
+
 type Inventory = Pick<Shop, 'filaments' | 'spools' | 'jobs' | 'printers'>;
 
 function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {

@@ -39,6 +39,7 @@ export const buying: Translation<typeof english> = {
   spools_other: 'Spulen',
   markOrdered: 'Als bestellt markieren',
   onOrder: '{{number}} nachbestellt',
+  ordered: '{{amount}}, nachbestellt',
   arrived: 'Eingetroffen',
   notOrdered: '{{name}} ist nicht mehr nachbestellt',
   refusals: {

@@ -37,6 +37,7 @@ export const buying = {
   spools_other: 'spools',
   markOrdered: 'Mark as ordered',
   onOrder: '{{number}} on order',
+  ordered: '{{amount}}, on order',
   arrived: 'Arrived',
   notOrdered: '{{name}} is no longer on order',
   refusals: {
