@@ -10,7 +10,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
-import { partHref } from './parts.ts';
+import { partHref, whyNoPlates } from './parts.ts';
 import { describeHolders, firstThatFit, modelsFor, type PartRow } from './selectors.ts';
 import { PartThumbnail } from './thumbnail.tsx';
 
@@ -84,7 +84,7 @@ export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {
       <span className="file-models">
         {part.template !== null
           ? t('personalised.template.title')
-          : t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter')}
+          : t(part.model && plates.length === 0 ? whyNoPlates(part) : 'files.noPrinter')}
       </span>
     );
   const shown = firstThatFit(all, MODELS_LENGTH);

@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Shop } from '#shared/domain/model.ts';
 import { entryOf, findPart, latestVersion } from '#shared/domain/parts/plates.ts';
-import { fileIdsIn, isScaled, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
+import { awaitsReview, fileIdsIn, isScaled, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { routeHref, useRoute } from '../../shell/route.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -59,3 +59,7 @@ export function useShownPart(): Part | undefined {
     return latestVersion(tables, findPart(tables, item)?.id ?? partsOfFile(tables.parts, item)[0]?.id);
   });
 }
+
+/** The text for a model that has no plate to print. */
+export const whyNoPlates = (part: Part) =>
+  part.plates.some((plate) => awaitsReview(part, plate)) ? 'slicing.toReview' : 'slicing.notSliced';

@@ -6,6 +6,7 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { byName } from '../../lib/collections.ts';
+import { whyNoPlates } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { rowOf } from '../files/selectors.ts';
 
@@ -43,7 +44,7 @@ export function partOption({ t, modelName }: Translator, library: Library, id: s
     value: id,
     title: part?.name ?? t('jobFiles.deleted'),
     detail: joinFacts(
-      files.length === 0 && part?.model && t('slicing.notSliced'),
+      files.length === 0 && part?.model && t(whyNoPlates(part)),
       part?.template && t('personalised.template.title'),
       ...distinct(files.map(({ printerModel }) => printerModel && modelName(printerModel))),
     ),

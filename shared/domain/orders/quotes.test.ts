@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { DAY_MS } from '../../lib/time.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
+import { CLIP, CLIP_PART, ModelShop } from '../testing/slicing.ts';
 
 const ACCEPT = { type: 'order.accept', id: 'Q' } as const;
 const quote = (fields: object = {}) => order('Q', [{ sku: 'LID', quantity: 6 }], { quote: true, ...fields });
@@ -91,4 +92,12 @@ it.each([
   const shop = sentBy(SUBMITTER, new OrderShop().do(...PEOPLE)).as(SUBMITTER);
   const command = order('Q', [{ fileId: LID, quantity: 1 }], { id: undefined, ...fields });
   expect(shop.refusal(command)).toMatchObject({ code: 'forbidden' });
+});
+
+it('has an expected cost once it is accepted, while its slices await approval', () => {
+  const shop = new ModelShop().addProfile('review');
+  shop.do(order('Q', [{ fileId: CLIP, quantity: 5 }], { quote: true }), ACCEPT).sliceAll();
+  const { expectedCost, openJobs } = shop.order('Q');
+  expect([expectedCost.cents, openJobs]).toEqual([100, []]);
+  expect(shop.do({ type: 'part.approve', id: CLIP_PART }).order('Q').expectedCost).toEqual(expectedCost);
 });

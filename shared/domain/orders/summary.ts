@@ -1,13 +1,16 @@
 /** An order's progress, cost and price, as every screen, export and API shows them. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { waitingCopies } from '../jobs/schema.ts';
-import { estimateCost } from '../prints/job-cost.ts';
+import { costOfPlates, estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { viewJob } from '../jobs/figures.ts';
-import { findPart } from '../parts/plates.ts';
+import { isComplete, materialsOf } from '../jobs/variants.ts';
+import { defaultPlate, findPart } from '../parts/plates.ts';
+import { visibleFilaments } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { feeOf, isForeign, labourOf, priceOf } from './charges.ts';
+import { wantedBy } from './colours.ts';
 import { costOfBoughtParts, costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
 import {
   goodPartsOf,
@@ -124,13 +127,32 @@ export const costOfOrder = (shop: Prices, order: Order): Amount =>
 const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
 
+/** What parts that wait for the approval of their slice will cost. Unknown for any others. */
+function costOnceApproved(shop: Records, item: OrderItem, count: number): Amount {
+  const part = item.toSlice ? findPart(shop, item.part) : undefined;
+  if (!part?.model) return UNKNOWN;
+  const approved = { ...part, model: { ...part.model, reviewed: true } };
+  const library = { files: shop.files, parts: { get: () => approved } };
+  const found = defaultPlate(library, item);
+  const stated = materialsOf(found?.filaments ?? []);
+  if (found === undefined || !stated.every(isComplete)) return UNKNOWN;
+  const wanted = wantedBy(library, item, settingsOf(shop).anyColour);
+  const visible = visibleFilaments(stated);
+  const materials = stated.map((entry) => {
+    const { colour, colourRequired } = wanted[visible.indexOf(entry)] ?? entry;
+    return { ...entry, colour, colourRequired };
+  });
+  const { estimateSeconds } = found.plate;
+  return costOfPlates(shop, { materials, estimateSeconds, copies: count / found.quantity }).totalCost;
+}
+
 function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] {
   const needed = neededParts(order, item);
   const [job] = openJobsOf(shop, item);
   // Only an estimate knows what a quote would take.
   if (order.state === 'quote') return [UNKNOWN];
   if (needed <= 0) return [costSoFar(shop, item)];
-  if (job === undefined) return [costSoFar(shop, item), UNKNOWN];
+  if (job === undefined) return [costSoFar(shop, item), costOnceApproved(shop, item, needed)];
   const { printed = 0, printCost = NO_COST } = findPart(shop, item.part) ?? {};
   // A plate that has ended is in the part's totals already, and one that is shared is much like the job's own.
   const copies = Math.max(job.running + waitingCopies(job), Number(printed === 0));

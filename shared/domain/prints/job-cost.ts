@@ -43,9 +43,17 @@ function total(amounts: readonly (number | null)[]) {
  */
 export function estimateCost(shop: Records, job: Job, printer?: string) {
   const copies = job.completedAt === null ? job.running + waitingCopies(job) : 0;
-  const rates = ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop));
-  const hours = times(viewJob(shop, job).estimateSeconds, copies / 3_600);
-  const materials = job.materials.map((entry) =>
+  const { estimateSeconds } = viewJob(shop, job);
+  return costOfPlates(shop, { materials: job.materials, estimateSeconds, copies }, job.printer ?? printer);
+}
+
+type Plates = Pick<Job, 'materials' | 'copies'> & Readonly<{ estimateSeconds: number | null }>;
+
+export function costOfPlates(shop: Records, plates: Plates, printer?: string) {
+  const { copies } = plates;
+  const rates = ratesOf(shop.printers.get(printer), settingsOf(shop));
+  const hours = times(plates.estimateSeconds, copies / 3_600);
+  const materials = plates.materials.map((entry) =>
     times((copies * entry.weightMg) / MG_PER_KG, meanCentsPerKg(shop, entry)),
   );
   const machine = times(hours, rates.hourlyRateCents);
