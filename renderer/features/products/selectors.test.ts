@@ -99,3 +99,23 @@ it('offers to count each colour that is sold or in stock, once', () => {
   ]);
   expect(counts.filter(({ field }) => field.includes('.'))).toEqual([]);
 });
+
+it('counts the products that can be made in any size, with a part that they share once', () => {
+  const values = ['Small', 'Large'].map((value, position) => ({ value, parts: [position] }));
+  const pots = new ShopFixture().do(
+    ...['small', 'large', 'saucer'].map((name) => file(name)),
+    {
+      type: 'product.create',
+      sku: 'POT',
+      name: 'Pot',
+      parts: [part('small', 1), part('large', 1), part('saucer', 1)],
+      options: [{ name: 'Size', kind: 'parts', values }],
+    },
+    { type: 'part.count', id: 'PT-0001', stock: 5 },
+    { type: 'part.count', id: 'PT-0003', stock: 7 },
+  );
+  const filter = { search: '', retired: false, order: { column: 'sku', descending: false } } as const;
+  expect(findProducts(pots, filter)).toMatchObject([{ stock: 5 }]);
+  pots.do({ type: 'part.count', id: 'PT-0002', stock: 4 });
+  expect(findProducts(pots, filter)).toMatchObject([{ stock: 7 }]);
+});

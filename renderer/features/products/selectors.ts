@@ -2,10 +2,12 @@
 import { jobPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { inColours, inEachColour } from '#shared/domain/orders/colours.ts';
+import { alternativesOf } from '#shared/domain/orders/configure.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
-import { countOf, type Filter, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
+import { countOf, madeOf, type Stock, stockKey, take, withEntries } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
+import { getOrAdd } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { asFieldName } from '../../components/forms/field-name.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
@@ -21,7 +23,7 @@ type Units = Readonly<{ stock: number; coming: number }>;
 export type ProductRow = Units &
   Readonly<{ product: Product; colours: readonly (Units & Readonly<{ colour: string }>)[] }>;
 
-/** A product's parts in one colour. */
+/** A product's parts in one size and colour. */
 type Variant = Product['parts'];
 
 /**
@@ -33,21 +35,19 @@ export function unitsInStock(
   variants: readonly Variant[],
   extra: (part: string) => Stock = () => [],
 ): number {
-  const stocks = (variants[0] ?? []).map(({ part }) => [
-    ...(shop.parts.get(part)?.stock ?? []),
-    ...extra(part),
-  ]);
-  if (stocks.some(({ length }) => length === 0)) return 0;
-  const filters = variants.map((parts) => parts.map((choice) => suitsChoice(shop, choice)));
-  const unitsFor = (some: typeof filters) =>
-    Math.min(
-      ...(variants[0] ?? []).map(({ quantity }, position) => {
-        const suits: Filter = (made) => some.some((ofVariant) => ofVariant[position]?.(made));
-        return Math.floor(countOf(stocks[position] ?? [], suits) / quantity);
-      }),
+  const left = new Map<string, Stock>();
+  const stockOf = (part: string) =>
+    getOrAdd(left, part, () => withEntries(shop.parts.get(part)?.stock ?? [], extra(part)));
+  return sumBy(variants, (parts) => {
+    if (parts.length === 0 || parts.some(({ part }) => stockOf(part).length === 0)) return 0;
+    const needs = parts.map((choice) => ({ ...choice, suits: suitsChoice(shop, choice) }));
+    const units = Math.min(
+      ...needs.map(({ part, quantity, suits }) => Math.floor(countOf(stockOf(part), suits) / quantity)),
     );
-  const apart = variants.length > 1 ? sumBy(filters, (ofVariant) => unitsFor([ofVariant])) : Infinity;
-  return Math.min(apart, unitsFor(filters));
+    for (const { part, quantity, suits } of needs)
+      left.set(part, take(stockOf(part), units * quantity, suits).rest);
+    return units;
+  });
 }
 
 const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
@@ -78,7 +78,10 @@ function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product
   };
   let total: Units | undefined;
   let colours: ProductRow['colours'] | undefined;
-  const getTotal = () => (total ??= unitsOf(inEachColour(shop, product)));
+  const getTotal = () =>
+    (total ??= unitsOf(
+      alternativesOf(product).flatMap((parts) => inEachColour(shop, { ...product, parts })),
+    ));
   return {
     product,
     get stock() {
@@ -90,7 +93,7 @@ function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product
     get colours() {
       return (colours ??= product.colours.map((colour) => ({
         colour,
-        ...unitsOf([inColours(shop, product.parts, [colour])]),
+        ...unitsOf(alternativesOf(product).map((parts) => inColours(shop, parts, [colour]))),
       })));
     },
   };

@@ -6,7 +6,7 @@ import { ById, command, notFound, refuse, retired } from '../handler.ts';
 import type { Refusal } from '../results.ts';
 import { bySku } from '../state/keys.ts';
 import { resolveChoice } from './choices.ts';
-import { MAIN_COLOUR, optionsOf } from './configure.ts';
+import { MAIN_COLOUR, optionsOf, PERSONALISATION } from './configure.ts';
 import { OptionInput, OptionName, OptionValueInput, toOption, toValue } from './option-input.ts';
 import { isCalled, isSpelt } from './option-names.ts';
 import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionValue, type ProductOption } from './option-schema.ts';
@@ -75,7 +75,8 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
   const { sameAs, values, name, ...fields } = answer;
   const isMeant = (one: ProductOption) => isCalled(one, sameAs ?? name);
   const stored = product.options.find(isMeant);
-  const old = stored ?? [...optionsOf(product), ...(fields.kind ? [] : [MAIN_COLOUR])].find(isMeant);
+  const old =
+    stored ?? [...optionsOf(product), ...(fields.kind ? [] : [MAIN_COLOUR, PERSONALISATION])].find(isMeant);
   const kind = fields.kind ?? old?.kind;
   if (kind === undefined || (old === undefined && sameAs !== undefined)) return noSuchOption(sameAs ?? name);
   // The values that `colours` stands for stay there, unless one gets another spelling.

@@ -9,6 +9,7 @@ import { settingsOf } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { wantedBy } from './colours.ts';
+import { listingText } from './listed-texts.ts';
 import { inChosenColours, isVariantIn } from './option-colours.ts';
 import {
   isCalled,
@@ -22,6 +23,7 @@ import {
 } from './option-names.ts';
 import {
   type Choice,
+  LEFT_BLANK,
   type LineValue,
   type OptionValue,
   type OrderedValue,
@@ -67,6 +69,7 @@ export type Configurable = Pick<Product, 'parts' | 'colours' | 'options'>;
 /** What a line says. Its `colours` count for more than its values, and its `sku` may stand for some. */
 export type Ordered = Readonly<{
   values: readonly OrderedValue[];
+  quantity?: number;
   sku?: string | null;
   colour?: string | null;
   colours?: Colours;
@@ -76,7 +79,9 @@ export type Ordered = Readonly<{
 export type Unknown =
   | Readonly<{ type: 'option'; option: string; value: string }>
   | Readonly<{ type: 'value'; option: ProductOption; value: string }>
-  | Readonly<{ type: 'combination' }>;
+  | Readonly<{ type: 'combination' }>
+  /** The text may be one for each unit. */
+  | Readonly<{ type: 'texts'; value: string }>;
 
 export type ChosenPart = Product['parts'][number] &
   Readonly<{
@@ -120,7 +125,7 @@ export function optionsOf({
 
 /** The options that every product has, unless it has its own of that kind. */
 export const MAIN_COLOUR: ProductOption = { ...PLAIN_OPTION, name: 'Colour', kind: 'colour' };
-const PERSONALISATION: ProductOption = { ...PLAIN_OPTION, name: 'Personalisation', kind: 'text' };
+export const PERSONALISATION: ProductOption = { ...PLAIN_OPTION, name: 'Personalisation', kind: 'text' };
 const NOTHING: ProductOption = { ...PLAIN_OPTION, name: '', kind: 'nothing' };
 
 function listed({ kind, values }: ProductOption, value: string): OptionValue | undefined {
@@ -194,6 +199,23 @@ function needsValue(option: ProductOption, colours: Colours): boolean {
   return distinct(values.map((entry) => entry[kind])).length > 1;
 }
 
+/** Whether a person has said that the product is also sold without this text. */
+export const mayBeLeftOut = (option: ProductOption): boolean => listed(option, '') !== undefined;
+
+/**
+ * The option of a part that has no text. Its own file may be a sample with someone else's name. A template's lines are checked
+ * when it is filled.
+ */
+function lackingText(library: Library, options: readonly ProductOption[], parts: readonly ChosenPart[]) {
+  const isTemplate = ({ part }: ChosenPart) => Boolean(library.parts.get(part)?.template);
+  const lacks = (part: ChosenPart, { parts: named }: ProductOption) =>
+    part.texts.length === 0 &&
+    (named.length === 0 ? !parts.some(isTemplate) : named.includes(part.position) && !isTemplate(part));
+  return options.find(
+    (option) => option.kind === 'text' && !mayBeLeftOut(option) && parts.some((part) => lacks(part, option)),
+  );
+}
+
 export function configure(context: OptionContext, product: Configurable, ordered: Ordered): Configuration {
   const { options, found } = assign(context, product, ordered.values);
   const own = coloursOf(ordered);
@@ -203,8 +225,9 @@ export function configure(context: OptionContext, product: Configurable, ordered
     const { value } = one;
     const option = found.get(one);
     if (option === undefined) unknown.push({ type: 'option', option: one.option || nameAt(position), value });
-    else if (option.kind === 'text') choices.push({ option, entry: { ...PLAIN_VALUE, value } });
-    else if (option.kind !== 'nothing') {
+    else if (option.kind === 'text') {
+      if (value !== LEFT_BLANK) choices.push({ option, entry: { ...PLAIN_VALUE, value } });
+    } else if (option.kind !== 'nothing') {
       const entry = meaningOf(context, product, option, value);
       if (entry === undefined) unknown.push({ type: 'value', option, value });
       else choices.push({ option, entry });
@@ -213,19 +236,24 @@ export function configure(context: OptionContext, product: Configurable, ordered
   });
   // An unknown option may turn out to be one that seems to be left out.
   const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
-  for (const option of options.filter((one) => !given.has(one))) {
+  for (const option of options.filter((one) => !given.has(one) && one.kind !== 'text')) {
     const sku = valueKey(ordered.sku ?? '');
     const entry = option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, '');
     if (entry !== undefined) choices.push({ option, entry });
     else if (needsValue(option, own)) unknown.push({ type: 'value', option, value: '' });
   }
   if (unknown.length === 0 && !isPossible(product, choices)) unknown.push({ type: 'combination' });
+  const parts = unknown.length === 0 ? partsFor(product, choices) : [];
+  const lacking = lackingText(context, [...options, ...found.values()], parts);
+  if (lacking) unknown.push({ type: 'value', option: lacking, value: '' });
+  const listing = listingText({ values, quantity: ordered.quantity ?? 1 });
+  if (listing) unknown.push({ type: 'texts', value: listing.value });
   if (unknown.length > 0) return { unknown, parts: [], values, colours: own, factor: 1 };
   return {
     unknown,
     values,
     factor: factorOf(choices),
-    ...inChosenColours(context, partsFor(product, choices), choices, own),
+    ...inChosenColours(context, parts, choices, own),
   };
 }
 
@@ -236,6 +264,26 @@ function isMade(choices: readonly Choice[], position: number): boolean {
   const deciding = ofKind(choices, 'parts').filter(({ option }) => option.parts.includes(position));
   const wanting = deciding.filter(({ entry }) => entry.parts.includes(position));
   return deciding.every(({ option }) => wanting.some((one) => one.option === option));
+}
+
+/** More than any product has, unless its options are a mistake. */
+const MAX_ALTERNATIVES = 500;
+
+/** What one product takes, once for each way in which its options choose between parts. */
+export function alternativesOf(product: Configurable): Product['parts'][] {
+  const choosing = product.options.filter(
+    ({ kind, parts, values }) => kind === 'parts' && parts.length * values.length > 0,
+  );
+  const ways = choosing.reduce<readonly Choice[][]>(
+    (earlier, option) =>
+      earlier
+        .flatMap((choices) => option.values.map((entry) => [...choices, { option, entry }]))
+        .slice(0, MAX_ALTERNATIVES),
+    [[]],
+  );
+  return ways
+    .filter((choices) => isPossible(product, choices))
+    .map((choices) => product.parts.filter((_, position) => isMade(choices, position)));
 }
 
 /** False if the values contradict each other, or if one asks for parts of which the others leave none. */

@@ -24,6 +24,7 @@ import { fixedBy, parseColours, wantedBy } from './colours.ts';
 import { configure, optionContextIn, optionsOf } from './configure.ts';
 import { isSpelt } from './option-names.ts';
 import { ValuesInput } from './option-schema.ts';
+import { listingText, TEXT_SHARES, valuesByUnit } from './listed-texts.ts';
 import { isIgnored } from './lookup.ts';
 import { personalise } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
@@ -46,6 +47,10 @@ const Line = ChoiceInput.extend({
 });
 const EditedLine = Line.extend({
   id: Count.optional().meta({ description: 'The line to change. Its omitted fields keep their value.' }),
+  texts: z.enum(TEXT_SHARES).optional().meta({
+    description:
+      'For a line that waits because its text lists as many as its quantity. It becomes a line for each unit.',
+  }),
 });
 export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey' | 'contains'>;
 
@@ -235,6 +240,17 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   });
 }
 
+/** The lines that take the place of one whose `texts` a person has explained. */
+function unitsOf(old: OrderLine | undefined, { texts, values: given }: LineInput): LineInput[] | undefined {
+  if (!old || !texts || !hasUnknownSku(old) || !listingText(old)) return undefined;
+  // Another answer may have added a value that it lacked.
+  const added = given?.slice(old.values.length) ?? [];
+  const { sku, name, priceCents, contains } = old;
+  const colours = [...coloursOf(old)];
+  const common = { sku, name, priceCents, colours, quantity: 1, ...(contains && { contains }) };
+  return valuesByUnit(old, texts).map((values) => ({ ...common, values: [...values, ...added] }));
+}
+
 /** Returns the order's lines and items after a create or edit command. */
 export function resolveLines(draft: Draft, given: readonly LineInput[], order: Contents): Contents | Refusal {
   const unclaimed = new Map(order.lines.map((line) => [line.id, line]));
@@ -245,13 +261,16 @@ export function resolveLines(draft: Draft, given: readonly LineInput[], order: C
     const old = unclaimed.get(input.id ?? -1);
     if (input.id !== undefined && !unclaimed.delete(input.id))
       return { code: 'noSuchLine', params: { line: input.id } };
-    const expanded = old ? editLine(draft, old, nextId, input) : newLine(draft, nextId, input);
-    if ('code' in expanded) return expanded;
-    if (expanded.line.id === nextId) nextId += 1;
-    // A line that a person replaces still follows the store's.
-    const storeKey = old?.storeKey ?? input.storeKey;
-    lines.push(storeKey === undefined ? expanded.line : { ...expanded.line, storeKey });
-    items.push(...expanded.items);
+    const units = unitsOf(old, input);
+    for (const one of units ?? [input]) {
+      const expanded = old && !units ? editLine(draft, old, nextId, one) : newLine(draft, nextId, one);
+      if ('code' in expanded) return expanded;
+      if (expanded.line.id === nextId) nextId += 1;
+      // A line that a person replaces still follows the store's.
+      const storeKey = old?.storeKey ?? input.storeKey;
+      lines.push(storeKey === undefined ? expanded.line : { ...expanded.line, storeKey });
+      items.push(...expanded.items);
+    }
   }
   return withLines(items, lines);
 }

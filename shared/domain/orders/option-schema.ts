@@ -9,6 +9,9 @@ export const MAX_OPTION_NAME = 255;
 /** Etsy allows a buyer 1,024 characters. */
 export const MAX_VALUE = 2_000;
 
+/** A field that the buyer left blank. An empty value, in contrast, is a text that PrintRaft does not have. */
+export const LEFT_BLANK = ' ';
+
 /** All control characters but tabs and line breaks, and the bidirectional overrides. */
 export const NOT_IN_VALUE =
   /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/u;

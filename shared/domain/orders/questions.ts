@@ -33,7 +33,9 @@ type Asked =
       value: string;
     } & Suggestion<ValueSuggestion>)
   /** The values are known, but do not go together. The product or the line has to be edited. */
-  | ({ type: 'combination'; product: Id; values: readonly OrderedValue[] } & Suggestion<never>);
+  | ({ type: 'combination'; product: Id; values: readonly OrderedValue[] } & Suggestion<never>)
+  /** One line's text may be one for each unit. Answer with the line's `texts` in `order.edit`. */
+  | ({ type: 'texts'; product: Id; value: string; quantity: number } & Suggestion<never>);
 
 /** `lines` are those that wait for the answer, oldest order first. */
 export type Question = Readonly<Asked & { id: string; lines: Readonly<{ order: Id; line: number }>[] }>;
@@ -68,12 +70,15 @@ export function openQuestions(shop: QuestionShop): Question[] {
     return question;
   }
 
-  function about(product: Product, { values }: OrderLine, unknown: Unknown): Question {
+  function about(product: Product, order: Id, line: OrderLine, unknown: Unknown): Question {
+    const { values, quantity } = line;
     const ask = (key: string, asked: () => Asked) => {
       const id = `${unknown.type}/${product.id}/${key}`;
       return getOrAdd(questions, id, () => ({ ...asked(), id, lines: [] }));
     };
     const base = { product: product.id, ...NO_SUGGESTION };
+    if (unknown.type === 'texts')
+      return ask(`${order}/${line.id}`, () => ({ ...base, ...unknown, quantity }));
     if (unknown.type === 'combination')
       return ask(values.map(keyOf).join(), () => ({ ...base, type: 'combination', values }));
     if (unknown.type === 'value') {
@@ -97,7 +102,7 @@ export function openQuestions(shop: QuestionShop): Question[] {
     for (const line of order.lines.filter(hasUnknownSku)) {
       const product = products.get(bySku(line.sku));
       const asked = product
-        ? configure(context, product, line).unknown.map((one) => about(product, line, one))
+        ? configure(context, product, line).unknown.map((one) => about(product, order.id, line, one))
         : [];
       // A bundle waits for the answers about its contents.
       if (product && asked.length === 0 && order.lines.some((other) => isUnknownIn(line, other))) continue;

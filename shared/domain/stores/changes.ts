@@ -107,7 +107,9 @@ export function followLines(
     const last = before.find((one) => one.key === key);
     const line = given.find((one) => one.key === key);
     const now = line && see(line, last);
-    const own = ours.find(({ storeKey }) => storeKey === key);
+    // There are several if a person has given each unit its own text.
+    const units = ours.filter(({ storeKey }) => storeKey === key);
+    const [own] = units;
     const wanted = line && toOrderLine(draft, line, given);
     // A line without a fingerprint is taken to be unchanged, unless it still waits and so has nothing to lose.
     const isWaiting = own !== undefined && hasUnknownSku(own);
@@ -118,10 +120,12 @@ export function followLines(
     isChanged = true;
     const { quantity = 0, priceCents = null } = now ?? {};
     if (own === undefined && old?.quantity) hasConflict = true;
-    else if (own !== undefined && quantity > 0 && old?.item === now?.item)
+    else if (own !== undefined && units.length === 1 && quantity > 0 && old?.item === now?.item)
       lines.set(own.id, { id: own.id, quantity, priceCents });
+    else if (units.length > 1 && old?.quantity === quantity && old.item === now?.item)
+      for (const unit of units) lines.set(unit.id, { id: unit.id, quantity: unit.quantity, priceCents });
     else {
-      lines.delete(own?.id ?? key);
+      for (const { id } of units) lines.delete(id);
       if (wanted && quantity > 0) lines.set(key, { ...wanted, quantity, storeKey: key });
     }
   }

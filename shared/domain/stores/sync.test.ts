@@ -59,6 +59,25 @@ it('brings back an archived order that the store reinstates, even if its referen
   expect(shop.openJobs()).toMatchObject([{ order: 'O-0001', parts: 8 }]);
 });
 
+it('follows a line whose units have each got their own text', () => {
+  const { shop, sync } = connected();
+  const tags = { ...line('LID', 2), values: [{ option: 'Personalization', value: 'Emma, Liam' }] };
+  const lines = () =>
+    shop.order('O-0001').lines.map(({ line: one }) => [one.quantity, one.values[0]?.value, one.priceCents]);
+  sync('paid', [tags]).do({
+    type: 'order.edit',
+    id: 'O-0001',
+    lines: [{ id: 1, quantity: 2, texts: 'oneEach' }],
+  });
+  sync('paid', [{ ...tags, priceCents: 400 }]);
+  expect(lines()).toEqual([
+    [1, 'Emma', 400],
+    [1, 'Liam', 400],
+  ]);
+  sync('paid', [{ ...tags, quantity: 1 }]);
+  expect(lines()).toEqual([[1, 'Emma, Liam', 500]]);
+});
+
 it('keeps orders apart however often a number is repeated', () => {
   const { shop, sync } = connected();
   for (const n of [1, 2, 3, 1, 2, 3]) sync('paid', [line('LID', n)], { ref: String(n) });

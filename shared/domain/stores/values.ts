@@ -1,6 +1,6 @@
 /** Reads what a buyer chose or typed for a line. The log is never erased, so contact details and messages stay out. */
 import { isPersonalisation, mayBeText, nameKey } from '../orders/option-names.ts';
-import { MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../orders/option-schema.ts';
+import { LEFT_BLANK, MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../orders/option-schema.ts';
 
 const MESSAGE =
   /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;
@@ -22,9 +22,12 @@ function isPrivate({ option, value }: OrderedValue): boolean {
 
 const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
 
-/** Declining a personalisation is no text, but "No" may be what a sign should say. */
+/**
+ * Declining a personalisation is no text, but "No" may be what a sign should say. A store's own field stays if it is blank,
+ * since nothing else may show that the product takes a text.
+ */
 const isUnused = ({ option, value }: OrderedValue) =>
-  value.trim() === '' ||
+  (value.trim() === '' && !isPersonalisation(option)) ||
   /^not requested on this item\.?$/i.test(value) ||
   (/personn?ali[sz]|engrav|gravur|monogram/i.test(option) && DECLINED.test(value));
 
@@ -37,7 +40,7 @@ export const keptValues = (values: readonly OrderedValue[]): OrderedValue[] =>
     .filter((one) => !isUnused(one) && !isMessage(one))
     .map((one) => ({
       option: printable(one.option).replace(/\s+/g, ' ').slice(0, MAX_OPTION_NAME).toWellFormed().trim(),
-      value: isPrivate(one) ? '' : printable(one.value),
+      value: isPrivate(one) ? '' : one.value.trim() === '' ? LEFT_BLANK : printable(one.value),
     }));
 
 const CURRENCY = String.raw`(?:[A-Z]{0,2}[$€£¥]|[A-Z]{3}|kr\.?|zł|Kč)`;

@@ -1,5 +1,5 @@
 /** The values with which a line's part is made from its template. */
-import { configure, type OptionContext } from '../orders/configure.ts';
+import { configure, mayBeLeftOut, type OptionContext } from '../orders/configure.ts';
 import type { OrderLine, Product } from '../orders/schema.ts';
 import type { Part } from '../parts/schema.ts';
 import { parametersOf, type ParameterValue, valueFor } from './parameters.ts';
@@ -22,7 +22,9 @@ export function recipeFor(
   { personal }: Part,
 ): Recipe | ValueProblem {
   if (product === undefined) return { source, values: [] };
-  const chosen = configure(context, product, line).parts.filter(({ part }) => part === personal?.of);
+  const chosen = configure(context, product, { ...line, quantity: 1 }).parts.filter(
+    ({ part }) => part === personal?.of,
+  );
   const part =
     chosen.length === 1 ? chosen[0] : chosen.find(({ position }) => position === personal?.position);
   if (part === undefined) return { fault: 'changed', option: '' };
@@ -31,7 +33,8 @@ export function recipeFor(
   const typed = part.texts.filter(({ value }) => value.trim() !== '');
   const unbound = typed.find(({ option }) => !texts.some(({ name }) => name === option));
   if (unbound) return { fault: 'unbound', option: unbound.option };
-  if (texts[0] && typed.length === 0) return { fault: 'empty', option: texts[0].name };
+  const needed = texts.find((option) => part.texts.length > 0 || !mayBeLeftOut(option));
+  if (needed && typed.length === 0) return { fault: 'empty', option: needed.name };
 
   const parameters = parametersOf(source);
   const values: Recipe['values'][number][] = [];

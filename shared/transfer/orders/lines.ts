@@ -39,7 +39,7 @@ function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine 
     row.variations === undefined ? parseValues(named.variant) : readVariations(decode(row.variations));
   const columns = Object.entries(row).flatMap(([field, value]) => {
     const option = field.startsWith(OPTION_FIELD) ? field.slice(OPTION_FIELD.length) : OPTION_COLUMNS[field];
-    return option !== undefined && typeof value === 'string' ? { option, value } : [];
+    return option !== undefined && typeof value === 'string' && value.trim() !== '' ? { option, value } : [];
   });
   const values = keptValues([...(preset === 'etsy' ? chosen : chosen.map(withoutPrices)), ...columns]);
   return {

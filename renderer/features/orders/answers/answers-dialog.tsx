@@ -11,7 +11,7 @@ import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { allOf } from '../../today/direct-start.ts';
 import { useSetValues } from '../form/use-set-values.ts';
 import { useOrderShop } from '../use-order-shop.ts';
-import { planAnswers, type Row } from './plan.ts';
+import { planAnswers, type Row, suggestedValues } from './plan.ts';
 import { ItemQuestion, ProductQuestion } from './question-rows.tsx';
 
 type Planner = (values: Partial<Values>) => ReturnType<typeof planAnswers>;
@@ -69,9 +69,7 @@ function Questions({ planFor }: Readonly<{ planFor: Planner }>) {
   const setValues = useSetValues();
   const { items, products, hasMore, answered, cancelled } = planFor(useWatch<Values>());
   const rows: readonly Row[] = [...items, ...products.flatMap(({ rows }) => rows)];
-  const suggestions = rows.flatMap(({ field, chosen, suggested }) =>
-    chosen === '' && suggested !== undefined ? [[field, suggested] as const] : [],
-  );
+  const suggestions = rows.map(suggestedValues).filter((one) => one !== undefined);
   if (rows.length === 0) return <p className="answers">{t('optionScreens.answers.none')}</p>;
   return (
     <div className="answers">
@@ -108,7 +106,9 @@ function Questions({ planFor }: Readonly<{ planFor: Planner }>) {
           <button
             type="button"
             className="button"
-            onClick={() => setValues(() => Object.fromEntries(suggestions))}
+            onClick={() =>
+              setValues(() => Object.fromEntries(suggestions.flatMap((one) => Object.entries(one))))
+            }
           >
             {t('optionScreens.answers.useAll', { count: suggestions.length })}
           </button>

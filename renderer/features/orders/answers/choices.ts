@@ -1,17 +1,19 @@
 /** What a person can answer about an option or a value, and which of those answers is suggested. */
 import type { Shop } from '#shared/domain/model.ts';
 import type { OptionAnswer, ValueAnswer } from '#shared/domain/orders/answers.ts';
-import { MAIN_COLOUR, optionsOf } from '#shared/domain/orders/configure.ts';
+import { MAIN_COLOUR, optionsOf, PERSONALISATION } from '#shared/domain/orders/configure.ts';
 import { isCalled } from '#shared/domain/orders/option-names.ts';
 import type { ProductOption } from '#shared/domain/orders/option-schema.ts';
 import type { Question } from '#shared/domain/orders/questions.ts';
 import { Colour, type Product } from '#shared/domain/orders/schema.ts';
+import { suggestPart } from '#shared/domain/orders/suggestions.ts';
 import { findPart, type Library, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
 import { formatPurpose } from '../../products/options/option-values.ts';
 import { purposesFor } from '../../products/options/purposes.ts';
+import { printableParts } from '../../today/record-pickers.tsx';
 
 export type QuestionOf<T extends Question['type']> = Extract<Question, { type: T }>;
 
@@ -54,7 +56,7 @@ export function optionChoices(
 }
 
 export const optionCalled = (product: Product, name: string): ProductOption =>
-  optionsOf(product).find((one) => isCalled(one, name)) ?? MAIN_COLOUR;
+  [...optionsOf(product), PERSONALISATION].find((one) => isCalled(one, name)) ?? MAIN_COLOUR;
 
 /** `own` is to be followed by the value's parts or quantity. */
 type AboutValue = Omit<ValueAnswer, 'value'> | 'own';
@@ -66,6 +68,18 @@ export function partsToChoose({ parts, options }: Product, option: ProductOption
   return option.parts.length > 0 ? { open: option.parts, fixed: common } : { open: common, fixed: [] };
 }
 
+/** The part that is named after a value, and how it is chosen: by its position, or else as one to add. */
+export function partNamedAfter(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  product: Product,
+  question: QuestionOf<'value'>,
+) {
+  const part = suggestPart(shop, product, printableParts(shop), question.value);
+  const position = product.parts.findIndex((one) => one.part === part);
+  const { open } = partsToChoose(product, optionCalled(product, question.option));
+  return part === undefined || (position >= 0 && !open.includes(position)) ? undefined : { part, position };
+}
+
 export function valueChoices(
   { t }: Translator,
   shop: Library & Pick<Shop, 'filaments'>,
@@ -74,6 +88,8 @@ export function valueChoices(
 ): Choices<AboutValue> {
   const option = optionCalled(product, name);
   const { kind } = option;
+  if (kind === 'text')
+    return { choices: [{ id: 'plain', label: t('optionScreens.answers.plain'), answer: {} }] };
   const choices: Choice<AboutValue>[] = option.values
     .filter((entry) => entry.value !== '')
     .map((entry) => ({

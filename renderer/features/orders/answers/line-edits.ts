@@ -1,6 +1,7 @@
 /** Collects what the answers change in the orders themselves, so that each order gets one command. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Order, Shop } from '#shared/domain/model.ts';
+import type { TextShare } from '#shared/domain/orders/listed-texts.ts';
 import type { OrderedValue } from '#shared/domain/orders/option-schema.ts';
 import type { Question } from '#shared/domain/orders/questions.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
@@ -13,6 +14,7 @@ export class LineEdits {
   readonly #touched = new Set<Order>();
   readonly #removed = new Set<OrderLine>();
   readonly #added = new Map<OrderLine, OrderedValue[]>();
+  readonly #texts = new Map<OrderLine, TextShare>();
 
   constructor(orders: Shop['orders']) {
     this.#orders = orders;
@@ -35,6 +37,10 @@ export class LineEdits {
     for (const line of this.#touch(lines)) getOrAdd(this.#added, line, () => []).push(value);
   }
 
+  shareTexts(lines: Lines, share: TextShare): void {
+    for (const line of this.#touch(lines)) this.#texts.set(line, share);
+  }
+
   /** An order cannot be empty, so these are cancelled. */
   emptied(): Order[] {
     return [...this.#touched].filter(({ lines }) => lines.every((line) => this.#removed.has(line)));
@@ -46,10 +52,12 @@ export class LineEdits {
         .filter((line) => !this.#removed.has(line))
         .map((line) => {
           const added = this.#added.get(line);
+          const texts = this.#texts.get(line);
           return {
             id: line.id,
             quantity: line.quantity,
             ...(added && { values: [...line.values, ...added] }),
+            ...(texts && { texts }),
           };
         });
       return lines.length === 0 ? { type: 'order.cancel', id } : { type: 'order.edit', id, lines };

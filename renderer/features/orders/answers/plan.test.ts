@@ -6,7 +6,7 @@ import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { allOf } from '../../today/direct-start.ts';
-import { detailField, LEAVE_OUT, planAnswers, type Row } from './plan.ts';
+import { detailField, LEAVE_OUT, planAnswers, type Row, suggestedValues } from './plan.ts';
 
 const LID_PART = 'PT-0001';
 const BOX_PART = 'PT-0002';
@@ -41,6 +41,7 @@ function formFor(shop: OrderShop) {
       values[field] = choice;
       for (const [name, text] of Object.entries(details)) values[detailField(field, name as 'part')] = text;
     },
+    useAll: () => void Object.assign(values, ...rows().map(suggestedValues)),
     save() {
       expect(plan().issues).toEqual([]);
       shop.do(allOf(...plan().commands));
@@ -221,4 +222,32 @@ it.each([
   const sold = shop.products.get('PD') ?? expect.unreachable();
   const part = suggestPart(shop, sold, [...shop.parts.keys()], value);
   expect(shop.parts.get(part)?.name).toBe(expected);
+});
+
+it('has suggestions for the questions that follow once all have been used', () => {
+  const shop = new OrderShop().do(
+    { type: 'part.edit', id: LID_PART, name: 'Lid small' },
+    { type: 'part.edit', id: BOX_PART, name: 'Lid large' },
+    product(),
+    order('A', [line('LID', { Size: 'Small' }), line('LID', { Size: 'Large' })]),
+  );
+  const form = formFor(shop);
+  form.useAll();
+  form.useAll();
+  form.save();
+  expect(printed(shop, 'A')).toEqual(['1 Lid small #000000', '1 Lid large #000000']);
+});
+
+it('asks whether a line without a text is plain, and whether a list is one text for each', () => {
+  const shop = new OrderShop().do(
+    product(),
+    order('A', [line('LID', { Personalization: ' ' })]),
+    order('B', [{ ...line('LID', { Personalization: 'Emma, Liam' }), quantity: 2 }]),
+  );
+  const form = formFor(shop);
+  form.answer('Personalisation: ', 'plain');
+  form.answer('?', 'oneEach');
+  form.save();
+  expect(shop.openJobs()).toMatchObject([{ order: 'A', part: LID_PART }]);
+  expect(shop.order('B').lines.map((one) => one.line.values[0]?.value)).toEqual(['Emma', 'Liam']);
 });

@@ -7,6 +7,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type OptionAnswer, type ValueAnswer, withAnswers } from '#shared/domain/orders/answers.ts';
 import { isMainColour, MAIN_COLOUR, optionsOf } from '#shared/domain/orders/configure.ts';
+import { TEXT_SHARES } from '#shared/domain/orders/listed-texts.ts';
 import { OptionName } from '#shared/domain/orders/option-input.ts';
 import { nameKey, valueKey } from '#shared/domain/orders/option-names.ts';
 import { openQuestions, type Question, type QuestionShop } from '#shared/domain/orders/questions.ts';
@@ -24,6 +25,7 @@ import {
   type Choices,
   optionCalled,
   optionChoices,
+  partNamedAfter,
   partsToChoose,
   type QuestionOf,
   valueChoices,
@@ -38,7 +40,14 @@ export const LEAVE_OUT = { once: 'leaveOut', always: 'notPrinted' } as const;
 
 /** `chosen` is what its field says, or else a suggestion that is certain. `variant` is a SKU that may stand for the value. */
 export type Row<Q extends Question = Question> = Choices &
-  Readonly<{ question: Q; field: string; chosen: string; variant?: string | undefined }>;
+  Readonly<{
+    question: Q;
+    field: string;
+    chosen: string;
+    variant?: string | undefined;
+    /** The part that is named after a value, until a person has answered, and the form values that choose it. */
+    likelyPart?: Readonly<{ id: string; values: Values }> | undefined;
+  }>;
 type ProductRows = Readonly<{ product: Product; isNew: boolean; rows: readonly Row[] }>;
 
 /** The fields that some answers need beside their own. */
@@ -46,6 +55,10 @@ export const detailField = (
   field: string,
   detail: 'parts' | 'part' | 'quantity' | 'colour' | 'argument' | 'remember' | 'once',
 ) => `${field}-${detail}`;
+
+/** The form values that take a row's suggestion, if it has one that is still open. */
+export const suggestedValues = ({ field, chosen, suggested, likelyPart }: Row): Values | undefined =>
+  chosen === '' && suggested !== undefined ? { [field]: suggested } : likelyPart?.values;
 
 const partOf = (part: string, quantity: number) => ({
   part,
@@ -205,7 +218,9 @@ class Plan {
     const { sku: own } = this.product(question.product);
     const variantOf = (at: Question['lines'][number]) => {
       const { sku = null, values = [] } = this.edits.line(at) ?? {};
-      return sku === null || values.length > 0 || sameText(sku, own) ? undefined : sku;
+      return sku === null || values.length > 0 || question.kind === 'text' || sameText(sku, own)
+        ? undefined
+        : sku;
     };
     return [...Map.groupBy(question.lines, variantOf)].map(([variant, lines]) =>
       this.#askValue({ ...question, lines }, variant),
@@ -226,7 +241,7 @@ class Plan {
         : kind === 'quantity'
           ? { quantity: this.#quantity(row.field, '') }
           : this.#ownParts(row.field, product, name);
-    if (answer === undefined) return row;
+    if (answer === undefined) return kind === 'parts' ? this.#withLikelyPart(row, product) : row;
     this.answered += 1;
     const { sameAs } = answer;
     const isTicked = (box: 'once' | 'remember') => Boolean(this.#values[detailField(row.field, box)]);
@@ -234,6 +249,31 @@ class Plan {
       this.edits.addValue(lines, { option: name, value: sameAs });
     else if (variant) this.#addValue(product, name, { ...answer, value: sameAs ?? variant, skus: [variant] });
     else this.#addValue(product, name, { ...answer, value });
+    return row;
+  }
+
+  #withLikelyPart(row: Row<QuestionOf<'value'>>, product: Product): Row {
+    const { field, chosen, suggested, question } = row;
+    const isOpen = chosen === 'own' || (chosen === '' && suggested === undefined);
+    const named = isOpen ? partNamedAfter(this.#shop, product, question) : undefined;
+    if (named === undefined) return row;
+    const { part, position } = named;
+    const detail =
+      position < 0
+        ? { [detailField(field, 'part')]: part }
+        : { [detailField(field, 'parts')]: String(position) };
+    return { ...row, likelyPart: { id: part, values: { [field]: 'own', ...detail } } };
+  }
+
+  askTexts(question: QuestionOf<'texts'>): Row {
+    const { t } = this.#translator;
+    const choices = TEXT_SHARES.map((id) => ({ id, label: t(`optionScreens.answers.${id}`), answer: id }));
+    const key = question.lines.map(({ order, line }) => `${order}/${line}`);
+    const row = this.#row(question, key, { choices });
+    const share = TEXT_SHARES.find((one) => one === row.chosen);
+    if (share === undefined) return row;
+    this.answered += 1;
+    this.edits.shareTexts(question.lines, share);
     return row;
   }
 
@@ -283,6 +323,7 @@ export function planAnswers(translator: Translator, shop: QuestionShop, values: 
   const products = [...optionRows].map(([id, options]): ProductRows => {
     const rows = (rest.get(id) ?? []).flatMap((question): Row[] => {
       if (question.type === 'value') return plan.askValues(question);
+      if (question.type === 'texts') return [plan.askTexts(question)];
       return question.type === 'combination'
         ? [{ question, field: question.id, chosen: '', choices: [] }]
         : [];

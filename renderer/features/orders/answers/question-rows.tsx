@@ -1,9 +1,8 @@
 /** One question, with the fields that answer it. */
-import { type ReactNode, useCallback, useMemo } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Question } from '#shared/domain/orders/questions.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
-import { suggestPart } from '#shared/domain/orders/suggestions.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { CheckboxField, Field, TextField } from '../../../components/forms/fields.tsx';
@@ -193,6 +192,15 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
         </div>
       </Layout>
     );
+  if (question.type === 'texts')
+    return (
+      <Layout
+        title={t('optionScreens.answers.texts', { value: question.value, number: question.quantity })}
+        question={question}
+      >
+        <AnswerSelect row={row} label={t('optionScreens.answers.whatToPrint')} />
+      </Layout>
+    );
   if (question.type === 'option') {
     const examples = question.values.slice(0, MAX_NAMED).flatMap((value) => ifShort(value, 40) || []);
     return (
@@ -220,9 +228,7 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
       question={question}
     >
       {choices.length > 0 && <AnswerSelect row={row} label={t('optionScreens.answers.whatToPrint')} />}
-      {kind === 'parts' && (isOwn || (chosen === '' && row.suggested === undefined)) && (
-        <SuggestedPart row={row} product={product} question={question} />
-      )}
+      {row.likelyPart && <SuggestedPart {...row.likelyPart} />}
       {isOwn && kind === 'quantity' && (
         <TextField name={detailField(field, 'quantity')} label={t('optionScreens.times')} numeric />
       )}
@@ -230,7 +236,7 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
       {value === '' && chosen.startsWith('same/') && (
         <CheckboxField name={detailField(field, scope)} label={t(`optionScreens.answers.${scope}`)} />
       )}
-      {value === '' && chosen === '' && question.lines.length > 1 && (
+      {value === '' && chosen === '' && (question.lines.length > 1 || kind === 'text') && (
         <div className="option-foot">
           <EditOrders question={question} />
         </div>
@@ -239,31 +245,13 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
   );
 }
 
-type SuggestedPartProps = Readonly<{ row: Row; product: Product; question: QuestionOf<'value'> }>;
-
-/** Offers the part that is named after a value, until a person has chosen one. */
-function SuggestedPart({ row: { field }, product, question: { option, value } }: SuggestedPartProps) {
+function SuggestedPart({ id, values }: NonNullable<Row['likelyPart']>) {
   const { t } = useTranslator();
-  const library = useLibrary();
+  const name = useLibrary().parts.get(id)?.name ?? id;
   const setValues = useSetValues();
-  const ticks = detailField(field, 'parts');
-  const added = detailField(field, 'part');
-  const hasTicks = Boolean(useWatch<Partial<Values>>({ name: ticks }));
-  const hasAdded = Boolean(useWatch<Partial<Values>>({ name: added }));
-  const parts = useMemo(() => printableParts(library), [library]);
-  const part = hasTicks || hasAdded ? undefined : suggestPart(library, product, parts, value);
-  if (part === undefined) return null;
-  const position = product.parts.findIndex((one) => one.part === part);
-  const { open } = partsToChoose(product, optionCalled(product, option));
-  if (position >= 0 && !open.includes(position)) return null;
-  const use = () =>
-    setValues(() => ({
-      [field]: 'own',
-      [position < 0 ? added : ticks]: position < 0 ? part : String(position),
-    }));
   return (
-    <button type="button" className="button" onClick={use}>
-      {t('optionScreens.answers.suggested', { answer: library.parts.get(part)?.name ?? part })}
+    <button type="button" className="button" onClick={() => setValues(() => values)}>
+      {t('optionScreens.answers.suggested', { answer: name })}
     </button>
   );
 }

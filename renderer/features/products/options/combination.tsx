@@ -39,7 +39,7 @@ export function Combination({ parts }: Pick<Product, 'parts'>) {
         listed.length === 0 ||
         listed.some((one) => isSpelt(one, own)) ||
         (kind === 'colour' && context.colourNamed(own) !== undefined));
-    const value = fits ? own : listed[0]?.value;
+    const value = fits ? own : (listed[0]?.value ?? (kind === 'text' && name));
     return value ? { option: name, value } : [];
   });
   const { unknown, parts: printed } = configure(context, product, { values });

@@ -6,7 +6,7 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionKind } from '#shared/domain/orders/option-schema.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import { ActionMenu } from '../../../components/action-menu.tsx';
-import { SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
+import { CheckboxField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -159,6 +159,9 @@ function Option({ onRemove, ...props }: OptionProps & Readonly<{ onRemove: () =>
         <ValueRows {...props} kind={kind} />
       ) : (
         <p className="hint">{t(`optionScreens.hints.${kind}`)}</p>
+      )}
+      {kind === 'text' && (
+        <CheckboxField name={optionField(option, 'isOptional')} label={t('optionScreens.optionalText')} />
       )}
       <ParameterFields option={option} kind={kind} />
       <Spellings option={option} keys={hasValues(kind) ? keys : []} />

@@ -25,6 +25,7 @@ const OPTIONS = OptionsInput.parse([
   { name: 'Material', kind: 'material', values: [{ value: 'Outdoor', material: 'ASA' }] },
   { name: 'Pack', kind: 'quantity', values: [{ value: '10', quantity: 10 }] },
   { name: 'Name', kind: 'text', parts: [1] },
+  { name: 'Back', kind: 'text', values: [{ value: '' }] },
   { name: 'Gift wrap', kind: 'nothing' },
 ]).map(toOption);
 

@@ -1,6 +1,7 @@
 /** A product's options as form values, which are flat text. They name its parts by the keys of their lines. */
 import type { z } from 'zod';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
+import { mayBeLeftOut } from '#shared/domain/orders/configure.ts';
 import { OptionInput, OptionName, OptionValueInput } from '#shared/domain/orders/option-input.ts';
 import { nameKey, valueKey } from '#shared/domain/orders/option-names.ts';
 import {
@@ -25,7 +26,7 @@ import { lineKeys, splitKeys } from '../../orders/form/lines.ts';
 export const OPTIONS_FIELD = 'optionKeys';
 
 /** `spare` parts are those that it chooses between, but that none of its values has yet. */
-type OptionField = 'name' | 'kind' | 'parts' | 'spare' | 'aliases' | 'parameter' | 'values';
+type OptionField = 'name' | 'kind' | 'parts' | 'spare' | 'aliases' | 'parameter' | 'values' | 'isOptional';
 /** `isDefault` allows a blank value. With `isOwn`, a blank meaning stands for the parts' own colour or material. */
 type ValueField = 'value' | 'meaning' | 'parts' | 'aliases' | 'skus' | 'argument' | 'isDefault' | 'isOwn';
 
@@ -65,7 +66,8 @@ function valueValues(option: string, key: string, kind: OptionKind, entry: Optio
 }
 
 function optionValues(key: string, option: ProductOption): Values {
-  const { name, kind, parts, aliases, parameter, values } = option;
+  const { name, kind, parts, aliases, parameter } = option;
+  const values = kind === 'text' ? [] : option.values;
   const spare = parts.filter((position) => !values.some((entry) => entry.parts.includes(position)));
   return Object.assign(
     named((field: OptionField) => optionField(key, field), {
@@ -76,6 +78,7 @@ function optionValues(key: string, option: ProductOption): Values {
       aliases: formatListInput(aliases),
       parameter: parameter ?? '',
       values: [...values.keys()].join(),
+      isOptional: kind === 'text' && mayBeLeftOut(option) ? 'yes' : '',
     }),
     ...values.map((entry, position) => valueValues(key, String(position), kind, entry)),
   ) as Values;
@@ -200,7 +203,8 @@ export function parseOptions(values: Partial<Values>, decimal: DecimalSeparator)
     const aliases = parse(list(OptionInput.shape.aliases), field('aliases'));
     const parameter = parse(blankAsNull(OptionInput.shape.parameter.unwrap().unwrap()), field('parameter'));
     const parts = positionsIn(field(kind === 'parts' ? 'spare' : 'parts'));
-    const listed = hasValues(kind) ? parseValues(key, kind) : [];
+    const blank: OptionValueInput[] = kind === 'text' && values[field('isOptional')] ? [{ value: '' }] : [];
+    const listed = hasValues(kind) ? parseValues(key, kind) : blank;
     const target = { kind, filament, parts };
     if (targets.some((other) => setSameColour(other, target)))
       issues.push(customIssue(field('kind'), 'sameColour'));
