@@ -135,26 +135,21 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
 };
 
 /** Applies a validated command. Does not mutate `state`. */
-export const apply = (state: State, command: Command | InternalCommand, meta: Meta): Applied =>
-  drain(applyInSteps(state, command, meta));
-
-/** Whether `applyInSteps` divides the command's work. */
-export const hasSteps = ({ type }: Command | InternalCommand): boolean =>
-  type === 'batch' || ALL_COMMANDS[type].steps !== undefined;
-
-/** Like `apply`, but yields after each command of a batch, and within a long one. `state` must not change meanwhile. */
-export function* applyInSteps(
-  state: State,
-  command: Command | InternalCommand,
-  meta: Meta,
-): Generator<undefined, Applied> {
+export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
+  if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
   const draft = new Draft(state, meta.at);
-  const isBatch = command.type === 'batch';
-  const answer = yield* isBatch ? runBatch(draft, command, meta) : runCommand(draft, command, meta);
+  const answer = runCommand(draft, command, meta);
   // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
-  if (answer.ok && command.type !== 'activity.undo')
-    yield* followUp(state, draft, meta, isBatch ? command.commands.length : 1);
+  if (answer.ok && command.type !== 'activity.undo') drain(followUp(state, draft, meta, 1));
+  return finalise(draft, answer);
+}
+
+/** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
+export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
+  const draft = new Draft(state, meta.at);
+  const answer = yield* runBatch(draft, batch, meta);
+  if (answer.ok) yield* followUp(state, draft, meta, batch.commands.length);
   return finalise(draft, answer);
 }
 
@@ -204,13 +199,9 @@ export function withActivityRange<R extends Accepted>(result: R, appends: readon
   return first === undefined ? result : { ...result, activityRange: [first - 1, first - 1 + ids.length] };
 }
 
-function* runCommand(
-  draft: Draft,
-  command: SingleCommand | InternalCommand,
-  meta: Meta,
-): Generator<undefined, CommandResult> {
+function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
   draft.beginCommand(submitterOf(draft.access, meta.actor.principal));
-  const answer = yield* dispatch(draft, command, meta);
+  const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
   const context = { command, meta, isUndo: command.type === 'activity.undo' };
   for (const { watches, run } of Object.values(HOOKS))
@@ -222,7 +213,7 @@ function* runCommand(
 function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, CommandResult> {
   const ids: Id[] = [];
   for (const [position, command] of commands.entries()) {
-    const answer = yield* runCommand(draft, command, { position, ...meta });
+    const answer = runCommand(draft, command, { position, ...meta });
     if (!answer.ok) return refuse({ code: 'inBatch', params: { at: position, refusal: answer.refusal } });
     ids.push(answer.id);
     yield;
@@ -230,21 +221,15 @@ function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<und
   return { ok: true, id: ids[0] ?? '', ids };
 }
 
-function* dispatch(
-  draft: Draft,
-  command: SingleCommand | InternalCommand,
-  meta: Meta,
-): Generator<undefined, CommandResult> {
+function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
   const { type, ...body } = command;
   const { principal } = meta.actor;
   const missing = principal === undefined ? null : missingPermission(draft.access, principal, type);
   if (missing !== null) return forbidden(missing);
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
-  const { handle, steps } = ALL_COMMANDS[type] as unknown as CommandDefinition;
+  const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
   const answer =
-    checkNamed(draft, type, body) ??
-    checkPrinterToken(draft, command, meta) ??
-    (steps ? yield* steps(draft, body, meta) : handle(draft, body, meta));
+    checkNamed(draft, type, body) ?? checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
   if (!answer.ok) return answer;
   const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? checkChanged(draft);
   return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;

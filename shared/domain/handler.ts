@@ -4,7 +4,6 @@ import type { CommandResult, Meta, Refusal } from './results.ts';
 import type { Draft } from './state/draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
 import type { Entities } from './model.ts';
-import { drain } from './steps.ts';
 import { Id } from './text.ts';
 import type { Permission } from './access/permissions.ts';
 
@@ -31,12 +30,7 @@ export type CommandOptions = Readonly<{
  * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
  */
 export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = CommandOptions &
-  Readonly<{
-    schema: S;
-    handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult;
-    /** The same as `handle`, for a command that can take long. See `steppedCommand`. */
-    steps?: (draft: Draft, body: z.output<S>, meta: Meta) => Generator<undefined, CommandResult>;
-  }>;
+  Readonly<{ schema: S; handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult }>;
 
 /** The type keeps the exact permission, so that the compiler knows which commands a submitter can send. */
 export function command<S extends z.ZodObject, P extends Permission | null>(
@@ -45,15 +39,6 @@ export function command<S extends z.ZodObject, P extends Permission | null>(
   handle: CommandDefinition<S>['handle'],
 ): CommandDefinition<S> & Readonly<{ permission: P }> {
   return { ...options, schema, handle };
-}
-
-/** A command whose handler yields, so that a large one does not stall the workstation. */
-export function steppedCommand<S extends z.ZodObject, P extends Permission | null>(
-  options: CommandOptions & Readonly<{ permission: P }>,
-  schema: S,
-  steps: NonNullable<CommandDefinition<S>['steps']>,
-): CommandDefinition<S> & Readonly<{ permission: P }> {
-  return { ...command(options, schema, (...given) => drain(steps(...given))), steps };
 }
 
 /** The body of a command that acts on one record. */

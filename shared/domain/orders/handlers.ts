@@ -13,9 +13,7 @@ import {
   isResult,
   notFound,
   refuse,
-  steppedCommand,
 } from '../handler.ts';
-import { drain } from '../steps.ts';
 import { cancelWithPrints } from '../prints/handlers.ts';
 import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -47,19 +45,12 @@ const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => l
  * Stores an order, and finds the parts that it lacks.
  * @param before its items before an edit. Parts that were missing from an item stay so, unless more are wanted now.
  */
-export const supplyOrder = (
+export function supplyOrder(
   draft: Draft,
   given: Order,
   meta: Meta,
   before: readonly OrderItem[] = [],
-): CommandResult => drain(supplySteps(draft, given, meta, before));
-
-function* supplySteps(
-  draft: Draft,
-  given: Order,
-  meta: Meta,
-  before: readonly OrderItem[],
-): Generator<undefined, CommandResult> {
+): CommandResult {
   // An undo can bring back a line for a part that has a new version by now.
   const order = withLatestVersions(draft, given, meta);
   const items: OrderItem[] = [];
@@ -68,13 +59,12 @@ function* supplySteps(
     const supplied = isRaised ? supplyItem(draft, order, item, meta) : item;
     if (isResult(supplied)) return supplied;
     items.push(supplied);
-    yield;
   }
   draft.put('orders', { ...order, items });
   return accept(order.id);
 }
 
-export const createOrder = steppedCommand(
+export const createOrder = command(
   {
     permission: 'jobs.submit',
     summary:
@@ -87,7 +77,7 @@ export const createOrder = steppedCommand(
       .optional()
       .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
   }),
-  function* (draft, { id: requestedId, lines, quote, ...fields }, meta) {
+  (draft, { id: requestedId, lines, quote, ...fields }, meta) => {
     const { externalId, currency, setupCents, discountCents, refundedCents, feeCents, taxPercent } = fields;
     const prices = lines.map(({ priceCents }) => priceCents ?? null);
     const isShops =
@@ -116,7 +106,7 @@ export const createOrder = steppedCommand(
       createdAt: meta.at,
     });
     draft.put('orders', order);
-    return yield* supplySteps(draft, order, meta, []);
+    return supplyOrder(draft, order, meta);
   },
 );
 

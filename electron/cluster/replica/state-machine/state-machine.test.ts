@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { canonical } from '#shared/domain/canonical.ts';
-import { type Command, CommandSchema, InternalCommand, type SingleCommand } from '#shared/domain/commands.ts';
+import { type Command, CommandSchema, type SingleCommand } from '#shared/domain/commands.ts';
 import { TABLES } from '#shared/domain/model.ts';
 import type { Entry } from '../../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
@@ -17,7 +17,7 @@ import { NewerEntryError } from '../errors.ts';
 import { type ApplyResult, StateMachine } from './state-machine.ts';
 import { ADMIN, PEOPLE, user, VIEWER } from '#shared/domain/testing/people.ts';
 import { toProposal } from '../wire.ts';
-import { file, fileId } from '#shared/domain/testing/files.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 
 const bootstrap: BootstrapRecord = {
   clusterId: 'cluster-1',
@@ -250,30 +250,6 @@ describe('StateMachine', () => {
       }),
       { numRuns: fuzzRuns(50) },
     );
-  });
-
-  it('prepares a large order item by item', () => {
-    const LINES = 60;
-    const names = Array.from({ length: LINES }, (_, n) => `part${n}`);
-    const lines = names.map((name) => ({ fileId: fileId(name), quantity: 1 }));
-    const order = CommandSchema.parse({ type: 'order.create', customer: 'Ada', lines });
-    const runs = [...names.map((name) => InternalCommand.parse(file(name))), order].map(
-      (command, n): Proposal => ({
-        type: 'run',
-        session: 'a:1',
-        seq: n + 1,
-        low: 1,
-        key: `key-000${n}`,
-        command,
-      }),
-    );
-    const log = logOf([{ type: 'open', node: 'a', session: 'a:1' }, ...runs]);
-    const [plain, prepared] = [new StateMachine(), new StateMachine()];
-    applyAll(plain, log);
-    applyAll(prepared, log.slice(0, -1));
-    expect([...prepared.prepare(log.at(-1)!)].length).toBeGreaterThan(LINES);
-    prepared.apply(log.at(-1)!);
-    expect([prepared.shop.orders.size, prepared.digest]).toEqual([1, plain.digest]);
   });
 
   it('maintains a digest equal to one recomputed from its records', async () => {

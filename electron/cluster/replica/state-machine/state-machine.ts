@@ -5,8 +5,7 @@
 import {
   type Applied as Done,
   apply as applyCommand,
-  applyInSteps,
-  hasSteps,
+  applyBatch,
   withActivityRange,
 } from '#shared/domain/apply.ts';
 import { canonical } from '#shared/domain/canonical.ts';
@@ -74,7 +73,7 @@ const LARGE_ENTRY_CHARS = 1_000;
 /** Whether the entry is worth passing through `prepare`. */
 const isLarge = ({ payload }: Entry): boolean =>
   payload.kind === 'command' && payload.data.length >= LARGE_ENTRY_CHARS;
-/** A command's precomputed effects, and its hash if it is a batch with an idempotency key. */
+/** A command's precomputed effects, and its hash if it has an idempotency key. */
 type Precomputed = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
 type Prepared = Readonly<{ entry: Entry; envelope: Envelope; precomputed?: Precomputed }>;
@@ -170,18 +169,17 @@ export class StateMachine {
     if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
     const envelope = yield* decodeEnvelopeInSteps(payload.data);
     this.#prepared = { entry, envelope };
-    if (envelope.body.type !== 'run') return;
-    const { key, command } = envelope.body;
-    if (isRosterCommand(command) || !hasSteps(command)) return;
+    if (envelope.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
     yield;
     const meta = this.#metaOf(index, envelope.at, envelope.body);
-    const done = yield* applyInSteps(this.#tables, command, meta);
+    const done = yield* applyBatch(this.#tables, envelope.body.command, meta);
     for (const name of ARCHIVES) {
       const records = done.appends.filter(({ archive }) => archive === name).map(({ entity }) => entity);
       yield* (this.#archives[name] as SegmentedArchive<ArchiveName>).write(records);
     }
     yield* this.#digest.reserve(done.changes.length + done.appends.length);
-    const hash = key === undefined || command.type !== 'batch' ? undefined : yield* batchHashSteps(command);
+    const { key, command } = envelope.body;
+    const hash = key === undefined ? undefined : yield* batchHashSteps(command);
     this.#prepared = { entry, envelope, precomputed: { done, hash } };
     yield;
   }
