@@ -6,9 +6,6 @@ import type { Change, Table } from '#shared/domain/model.ts';
 import { liveInput, type LiveSource } from '../live-input.ts';
 import type { Surroundings } from './shop-copy.ts';
 
-/** The progress of prints and the passing of time renew a plan only after this long. It shows times to the minute. */
-export const MAX_AGE_MS = 30_000;
-
 const PLANNED_TABLES = Object.keys({
   settings: true,
   printers: true,
@@ -56,13 +53,9 @@ function hasSameRecords(copy: Table<object>, table: Table<object>): boolean {
   return true;
 }
 
-export const isRecent = (old: Basis, now: number): boolean => Math.abs(now - old.around.now) < MAX_AGE_MS;
-
-/** Whether a plan that was made from `old` still stands. */
-export const stillHolds = (old: Basis, { tables, key, around }: Basis): boolean =>
-  isRecent(old, around.now) &&
-  old.key === key &&
-  PLANNED_TABLES.every((name) => old.tables[name] === tables[name]);
+/** Whether nothing that planning reads has changed, apart from the time and the progress of prints. */
+export const isSameBasis = (old: Basis, { tables, key }: Basis): boolean =>
+  old.key === key && PLANNED_TABLES.every((name) => old.tables[name] === tables[name]);
 
 export function* changesBetween(from: TableCopies | undefined, to: TableCopies): Generator<Change> {
   for (const table of PUBLIC_TABLES) {

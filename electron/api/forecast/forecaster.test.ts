@@ -5,8 +5,7 @@ import { type CommandInput, CommandSchema } from '#shared/domain/commands.ts';
 import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
 import { createSolo } from '../../test/support/solo.ts';
-import { MAX_AGE_MS } from './basis.ts';
-import { Forecaster } from './forecaster.ts';
+import { Forecaster, MAX_AGE_MS } from './forecaster.ts';
 import { planInThisThread } from './testing/in-thread.ts';
 import { startThread } from './thread.ts';
 
@@ -96,6 +95,15 @@ it('answers a burst with one more forecast, which has every write that its reade
   expect(await first).toEqual(['J']);
   expect(new Set((await Promise.all(later)).map(({ length }) => length))).toEqual(new Set([51]));
   expect(seen.asked).toHaveLength(2);
+});
+
+it('shares a forecast that took long to compute', async () => {
+  useFakeClock();
+  const { seen, hooks, jobs } = await setUp();
+  hooks.before = () => vi.advanceTimersByTime(MAX_AGE_MS + 1);
+  await jobs();
+  await jobs();
+  expect(seen.asked).toHaveLength(1);
 });
 
 it("does not compute again for a submitter because of other people's jobs", async () => {

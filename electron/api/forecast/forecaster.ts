@@ -13,11 +13,13 @@ import type { Id } from '#shared/domain/text.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
 import { exclusiveTurn } from '../clients/turn-queue.ts';
 import type { Forecasts, SharedForecast } from '../forecasts-interface.ts';
-import { liveInput, type LiveSource } from '../live-input.ts';
-import { type Basis, basisOf, changesBetween, isRecent, stillHolds, type TableCopies } from './basis.ts';
+import type { LiveSource } from '../live-input.ts';
+import { type Basis, basisOf, changesBetween, isSameBasis, type TableCopies } from './basis.ts';
 import type { Answers, Question } from './shop-copy.ts';
 import { type PlanningThread, startThread } from './thread.ts';
 
+/** The progress of prints and the passing of time renew a plan only after this long. It shows times to the minute. */
+export const MAX_AGE_MS = 30_000;
 /** Without a reader for this long, the thread ends and its memory is freed. An open window asks every minute. */
 const IDLE_MS = 90_000;
 /** A failure stands for this long whatever changes, so that readers neither wait for it again nor keep starting threads. */
@@ -26,8 +28,12 @@ const RETRY_MS = 10_000;
 const SLICE_SIZE = 200;
 
 type Plans = Readonly<{ forecast: SharedForecast; agenda: Answers['agenda'] }>;
-/** `retryAt` is set once it has failed, by `performance.now()`. */
-type Known<T> = Readonly<{ basis: Basis; result: Promise<T | null>; retryAt?: number }>;
+type Known<T> = Readonly<{
+  basis: Basis;
+  result: Promise<T | null>;
+  /** Its age counts from here, or a slow computer's would be too old to share on arrival. In epoch milliseconds. */
+  end?: Readonly<{ at: number; hasFailed: boolean }>;
+}>;
 /** `known` is finished or under way, and `next` has yet to start. */
 type Slot<T> = { known?: Known<T> | undefined; next?: Promise<T | null> | undefined };
 
@@ -58,9 +64,9 @@ export class Forecaster implements Forecasts {
 
   forecastOf: Forecasts['forecastOf'] = (jobs) => {
     const { known } = this.#slots.forecast;
-    const { shop, now } = liveInput(this.#source);
+    const { shop } = this.#source;
     const hasSeen = (id: Id) => known?.basis.tables.jobs.get(id) === shop.jobs.get(id);
-    return known && isRecent(known.basis, now) && jobs.every(hasSeen) ? known.result : this.forecast();
+    return known && isRecent(known) && jobs.every(hasSeen) ? known.result : this.forecast();
   };
 
   advice: Forecasts['advice'] = async (order) => {
@@ -101,7 +107,7 @@ export class Forecaster implements Forecasts {
     const slot = this.#slots[kind];
     if (slot.known && stands(slot.known, basis)) return slot.known.result;
     const result = this.#ask(basis, { ask: kind, around: basis.around }).then((answer) => {
-      if (answer === null) slot.known = { basis, result, retryAt: performance.now() + RETRY_MS };
+      slot.known = { basis, result, end: { at: Date.now(), hasFailed: answer === null } };
       if (kind === 'agenda') return answer;
       return (this.#latest = answer === null ? null : { ...(answer as TimedForecast), id: randomUUID() });
     }) as Promise<Plans[K] | null>;
@@ -156,7 +162,7 @@ export class Forecaster implements Forecasts {
     this.#thread?.stop();
     this.#thread = this.#sent = undefined;
     // The next thread lacks this forecast, and so could not compare with it.
-    if (this.#slots.forecast.known?.retryAt === undefined) this.#slots.forecast.known = undefined;
+    if (!this.#slots.forecast.known?.end?.hasFailed) this.#slots.forecast.known = undefined;
   }
 
   #release(): void {
@@ -169,8 +175,11 @@ export class Forecaster implements Forecasts {
 
 const noop = () => undefined;
 
-const stands = ({ basis, retryAt }: Known<unknown>, current: Basis) =>
-  retryAt === undefined ? stillHolds(basis, current) : performance.now() < retryAt;
+const isRecent = ({ end }: Known<unknown>) =>
+  end === undefined || Math.abs(Date.now() - end.at) < (end.hasFailed ? RETRY_MS : MAX_AGE_MS);
+
+const stands = (known: Known<unknown>, current: Basis) =>
+  isRecent(known) && (known.end?.hasFailed === true || isSameBasis(known.basis, current));
 
 /** What saving the change would read from the archives: the order that it names, and that order's jobs. */
 function archivedFor(shop: State, change: OrderChange): ArchiveAppend[] {

@@ -6,8 +6,8 @@ import type { Question } from './shop-copy.ts';
 import type { Message } from './worker.ts';
 
 const TIMEOUT_MS = 60_000;
-/** Planning makes much short-lived garbage. Past the second limit, only the thread ends. */
-const resourceLimits = { maxYoungGenerationSizeMb: 24, maxOldGenerationSizeMb: 1_024 };
+/** Past this, only the thread ends. */
+const resourceLimits = { maxOldGenerationSizeMb: 1_024 };
 
 export type PlanningThread = Readonly<{
   update: (changes: readonly Change[]) => void;

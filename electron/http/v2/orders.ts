@@ -17,6 +17,7 @@ import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
+import { withMeanPrices } from '#shared/domain/prints/job-cost.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
@@ -33,7 +34,7 @@ import { parseDueAt } from './writes.ts';
 async function withSnapshot<T>(workstation: Workstation, read: (shop: State) => Promise<T>): Promise<T> {
   const shop = workstation.shop.readSnapshot();
   try {
-    return await read(shop);
+    return await read(withMeanPrices(shop));
   } finally {
     shop.end();
   }

@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { estimateCost } from './job-cost.ts';
+import { estimateCost, withMeanPrices } from './job-cost.ts';
 
 const shopWith = (fields: object) =>
   new ShopFixture().do(
@@ -27,4 +27,13 @@ it('does not take an unknown print time for free', () => {
     machineCost: { cents: null, complete: false },
     totalCost: { cents: 1_000, complete: false },
   });
+});
+
+it('goes through the spools once for many jobs in one material', () => {
+  const shop = shopWith({}).do(job('K', { copies: 2 }), job('Own', { spool: 'Dear' }));
+  const costs = (records: ShopFixture) => ['J', 'K', 'Own'].map((id) => estimateCost(records, shop.job(id)));
+  const expected = costs(shop);
+  const scans = vi.spyOn(shop.spools, 'values');
+  expect(costs(withMeanPrices(shop))).toEqual(expected);
+  expect(scans).toHaveBeenCalledTimes(2);
 });

@@ -1,13 +1,18 @@
 /** What a job's remaining copies will cost at today's prices. Reports work out the cost of past prints. */
 import { sum, sumBy } from '../../lib/arrays.ts';
+import { getOrAdd } from '../../lib/maps.ts';
 import type { Job, JobMaterial, Shop } from '../model.ts';
 import { waitingCopies } from '../jobs/schema.ts';
-import { filamentSuits } from '../jobs/suitability.ts';
+import { filamentSuits, wantedKey } from '../jobs/suitability.ts';
 import { viewJob } from '../jobs/figures.ts';
 import { centsPerKgOf, MG_PER_KG, ratesOf } from './prices.ts';
 import { settingsOf } from '../settings/schema.ts';
 
-type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings' | 'parts' | 'files'>;
+type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings' | 'parts' | 'files'> &
+  Readonly<{ meanPrices?: Map<string, number | null> }>;
+
+/** For pricing many jobs in a shop that does not change meanwhile. Each material is then priced once. */
+export const withMeanPrices = <S extends Records>(shop: S): S => ({ ...shop, meanPrices: new Map() });
 
 const WATTS_PER_MEGAWATT = 1e6;
 
@@ -21,10 +26,13 @@ export const spoolsFor = ({ spools, filaments }: Records, entry: JobMaterial) =>
 
 /** The mean price of the spools that could supply a material, in fractional cents. */
 export function meanCentsPerKg(shop: Records, entry: JobMaterial): number | null {
-  const prices = spoolsFor(shop, entry).flatMap(
-    (spool) => centsPerKgOf(spool, shop.filaments.get(spool.filament)) ?? [],
-  );
-  return prices.length === 0 ? null : sum(prices) / prices.length;
+  const mean = () => {
+    const prices = spoolsFor(shop, entry).flatMap(
+      (spool) => centsPerKgOf(spool, shop.filaments.get(spool.filament)) ?? [],
+    );
+    return prices.length === 0 ? null : sum(prices) / prices.length;
+  };
+  return shop.meanPrices ? getOrAdd(shop.meanPrices, entry.spool ?? wantedKey(entry), mean) : mean();
 }
 
 const times = (a: number | null, b: number | null) =>
