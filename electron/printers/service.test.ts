@@ -210,6 +210,20 @@ describe('readings', () => {
     expect(a.statuses().get(ID)?.progress).toBe(0.01);
   });
 
+  it('spare a calm print loop its other wakes, which go on without them', async () => {
+    const { push } = await setUp();
+    await pass(40_000);
+    const wake = vi.spyOn(PrintLoop.prototype, 'wake');
+    onTestFinished(() => wake.mockRestore());
+    for (let n = 1; n <= 10; n++) {
+      push({ progress: 0.1 + n / 1_000 });
+      await pass(2_000);
+    }
+    expect(wake).toHaveBeenCalledTimes(10);
+    await pass(4_000);
+    expect(wake).toHaveBeenCalledTimes(11);
+  });
+
   it('end the connection if they are invalid', async () => {
     const { dials, push } = await setUp();
     push({ progress: 7 });

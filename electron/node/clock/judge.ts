@@ -28,6 +28,8 @@ export type Verdict = Readonly<{
   problems: ReadonlyMap<string, ClockProblem>;
 }>;
 
+const NO_PROBLEMS: Verdict['problems'] = new Map();
+
 /**
  * Picks the most plausible time. Clocks that agree outweigh the log, or a wrong time in it would stop the shop for
  * good.
@@ -35,6 +37,12 @@ export type Verdict = Readonly<{
  * @param log null if a person has vouched for the time
  */
 export function judgeClocks(clocks: ReadonlyMap<string, number>, log: LogTimes | null): Verdict {
+  // Every reading of a printer asks for the time, and the answer is nearly always this one.
+  const earliest = Math.min(...clocks.values());
+  const isSound = (time: number) =>
+    time >= EARLIEST && agree(time, earliest) && contradiction(time, log) === null;
+  if (clocks.size > 0 && clocks.values().every(isSound)) return { time: earliest, problems: NO_PROBLEMS };
+
   const times = [...clocks.values()].filter((time) => time >= EARLIEST).sort((a, b) => a - b);
   // Each clock that agrees is one vote, and agreeing with the log is half a vote.
   const support = (time: number) =>

@@ -61,8 +61,11 @@ export class PrinterConnection {
   #reading: Reading;
   /** The identity and fingerprint that the printer has reported. They pin reconnects until they are in the log. */
   #seen = UNPINNED;
-  /** The ms of ticks since the printer was heard from, since an event or a change of the records, and since a wake. */
-  readonly #since = { heard: 0, event: 0, wake: 0 };
+  /**
+   * The ms of ticks since the printer was heard from, since an event or a change of the records, since a wake, and since
+   * the loops ran. A report runs them too.
+   */
+  readonly #since = { heard: 0, event: 0, wake: 0, loops: 0 };
   /** The generation and slot count for which this session last submitted `printer.identify`. Null if it has not. */
   #identifiedAt: string | null = null;
   /** The driver's commands that are in the log, or on their way there. */
@@ -108,10 +111,10 @@ export class PrinterConnection {
     this.#supervisor = new Supervisor(dial, {
       report: (report, isEvent) => {
         if (isEvent) this.#since.event = 0;
-        this.#update(
-          { report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) },
-          isEvent,
-        );
+        this.#since.loops = 0;
+        const controls = this.#session ? controlsOf(this.#session.driver) : this.#reading.controls;
+        this.#reading = { ...this.#reading, report, controls };
+        if (this.#session !== null) this.#publish(this.#reading, isEvent);
         this.#loop.report(report);
         this.controller.observe();
         this.power.wake();
@@ -138,12 +141,14 @@ export class PrinterConnection {
     since.heard += ms;
     since.event += ms;
     since.wake += ms;
+    since.loops += ms;
     if (this.isLive && since.heard >= SILENT_MS) {
       this.flush();
       this.#update({ silent: true });
     }
     const isCalm = this.isLive && since.event >= CALM_MS && !this.#reading.plug;
-    if (since.wake >= (isCalm ? WAKE_MS.calm : WAKE_MS.eventful)) this.#wake();
+    const wakeMs = isCalm ? WAKE_MS.calm : WAKE_MS.eventful;
+    if (since.wake >= wakeMs || since.loops >= wakeMs) this.#wake(since.loops >= wakeMs);
     const facts = this.#cameraFacts();
     if (facts.cameraObstacle !== this.#reading.cameraObstacle) this.#update(facts);
   }
@@ -172,12 +177,15 @@ export class PrinterConnection {
     this.#wake();
   }
 
-  #wake(): void {
+  #wake(runsLoops = true): void {
     this.#since.wake = 0;
     this.#identify();
     this.#recordCommands();
-    this.#loop.wake();
-    this.power.wake();
+    if (runsLoops) {
+      this.#since.loops = 0;
+      this.#loop.wake();
+      this.power.wake();
+    }
     if (this.#session !== null) this.controller.wake(this.#session.driver);
   }
 
@@ -197,9 +205,9 @@ export class PrinterConnection {
     if (this.#reading.silent) this.#update({ silent: false });
   }
 
-  #update(fields: Partial<Reading>, isEvent = true): void {
+  #update(fields: Partial<Reading>): void {
     this.#reading = { ...this.#reading, ...fields };
-    if (this.#session !== null) this.#publish(this.#reading, isEvent);
+    if (this.#session !== null) this.#publish(this.#reading, true);
   }
 
   #onConnected(session: Session): void {

@@ -1,5 +1,6 @@
 /** Keeps one printer connected. */
 import { setMaxListeners } from 'node:events';
+import { z } from 'zod';
 import {
   MAX_STATUS_TEXT,
   PrinterProblem,
@@ -8,7 +9,7 @@ import {
 } from '#shared/contract/printer-status.ts';
 import { mayBeBlocked, operatingSystem } from '../../platform/operating-system.ts';
 import { type ConnectOptions, type Driver, DriverError } from '../drivers/driver.ts';
-import { FIGURES, ReadingBuffer } from '../drivers/readings.ts';
+import { FIGURES, ReadingBuffer, withFigures } from '../drivers/readings.ts';
 
 const MIN_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 10_000;
@@ -53,12 +54,12 @@ export function checkReport(value: PrinterReport): PrinterReport | undefined {
   return report && { ...report, problem: report.problem ?? storageProblem(report) };
 }
 
-const Figures = PrinterReport.pick(FIGURES);
+const Figures = z.compile(PrinterReport.pick(FIGURES));
 
 /** Like `checkReport`, for a reading that follows the checked report `last`. */
 function checkReading(value: PrinterReport, last: PrinterReport): PrinterReport | undefined {
   const figures = Figures.safeParse(value).data;
-  return figures && { ...last, ...figures };
+  return figures && withFigures(last, figures);
 }
 
 export class Supervisor {

@@ -19,20 +19,49 @@ export const FIGURES = {
   filamentUsedMm: true,
   filePosition: true,
 } as const;
+type Figures = Pick<PrinterReport, keyof typeof FIGURES>;
 
 /** Whether a figure has merely moved on. A reset is an event, because the value before it counts. A retraction is none. */
 export const hasMovedOn = (before: unknown, after: unknown): boolean =>
   before === after || (typeof before === 'number' && typeof after === 'number' && after >= before / 2);
 
-const targetsOf = ({ temperatures }: PrinterReport) =>
-  temperatures.map(({ heater, target }) => [heater, target]);
+/** `report` with the figures of a later reading. They are named one by one, because a second spread is slow. */
+export const withFigures = <T extends Figures>(report: T, figures: Figures): T => ({
+  ...report,
+  temperatures: figures.temperatures,
+  progress: figures.progress,
+  elapsedSeconds: figures.elapsedSeconds,
+  remainingSeconds: figures.remainingSeconds,
+  layer: figures.layer,
+  filamentUsedMm: figures.filamentUsedMm,
+  filePosition: figures.filePosition,
+});
+
+const hasSameTargets = ({ temperatures: before }: Figures, { temperatures: after }: Figures) =>
+  before.length === after.length &&
+  after.every(
+    ({ heater, target }, index) =>
+      heater === before[index]?.heater && isSameValue(target, before[index].target),
+  );
+
+function differsOnlyIn<T extends object>(before: T, after: T, figures: object): boolean {
+  let missing = Object.keys(before).length;
+  for (const field in after) {
+    const value = before[field];
+    if (value !== undefined || field in before) missing -= 1;
+    if (value !== after[field] && !(field in figures) && !isSameValue(value, after[field])) return false;
+  }
+  if (missing === 0) return true;
+  for (const field in before)
+    if (before[field] !== undefined && !(field in after) && !(field in figures)) return false;
+  return true;
+}
 
 /** @param figures the fields that a reading may change */
 export function isReading<T extends PrinterReport>(before: T, after: T, figures: object = FIGURES): boolean {
-  const fields = Object.keys({ ...before, ...after }) as (keyof T)[];
   return (
-    fields.every((field) => field in figures || isSameValue(before[field], after[field])) &&
-    isSameValue(targetsOf(before), targetsOf(after)) &&
+    differsOnlyIn(before, after, figures) &&
+    hasSameTargets(before, after) &&
     hasMovedOn(before.progress, after.progress) &&
     hasMovedOn(before.elapsedSeconds, after.elapsedSeconds) &&
     hasMovedOn(before.layer, after.layer) &&

@@ -89,6 +89,8 @@ export class Holders {
     const owner = this.records.get(id)?.owner;
     const rank = ([node, reading]: [string, Reading]) =>
       4 * Number(isLive(reading)) + 2 * Number(reading.connected) + Number(node === owner);
-    return [...this.telemetry.readingsOf(id)].sort((a, b) => rank(b) - rank(a))[0];
+    let best: [string, Reading] | undefined;
+    for (const one of this.telemetry.readingsOf(id)) if (!best || rank(one) > rank(best)) best = one;
+    return best;
   }
 }

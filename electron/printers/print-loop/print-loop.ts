@@ -197,10 +197,17 @@ export class PrintLoop {
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
-    const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
     const settled = settledMachine(this.#machine, connection.machine, now);
     const emptied = (this.#emptied = trackEmptied(this.#emptied, settled, printer, this.#report));
-    this.#usage.observe({ printer, report: this.#report, attempt: print, emptied, ...runs });
+    this.#usage.observe({
+      printer,
+      report: this.#report,
+      attempt: print,
+      emptied,
+      latestRun,
+      attemptRun: memory.run?.number ?? null,
+      doubtedRun: memory.doubtedRun,
+    });
     const ending = endingOf(memory);
     if (
       print !== null &&
@@ -214,6 +221,7 @@ export class PrintLoop {
       outbox.add({ print: print.id, fileName: print.attempt.fileName, shown, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
+    const { isRecorded, wasWatched } = this.#usage.standing(connection);
     return {
       now,
       manifest,
@@ -235,7 +243,8 @@ export class PrintLoop {
       hasFault: outbox.hasFault(printer.id),
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
-      ...this.#usage.standing(connection),
+      isRecorded,
+      wasWatched,
       hasEnding: attempt !== null && outbox.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,

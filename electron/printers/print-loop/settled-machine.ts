@@ -44,6 +44,7 @@ export function trackMachine(
   now: number,
 ): TrackedMachine {
   const machine = reportedMachine(report);
+  if (last !== null && isSameValue(machine, last.machine)) return { ...last, report };
   const facts = new Map(last?.facts);
   function track(key: string | number, value: unknown, isMoving = false) {
     const old = facts.get(key);
@@ -53,7 +54,7 @@ export function trackMachine(
     const changes = isCalm ? 0 : old.changes + Number(lastedMs >= waitMs(old));
     facts.set(key, { value, since: now, changes, isMoving });
   }
-  if (machine !== null && !isSameValue(machine, last?.machine)) {
+  if (machine !== null) {
     track('nozzles', machine.nozzles);
     track('layout', layoutOf(machine));
     for (const tray of machine.trays) {

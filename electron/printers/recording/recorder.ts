@@ -51,26 +51,27 @@ export class Recorder {
       this.#return = [];
       let openingEndsAt = Infinity;
       let openingSize = 0;
+      let isOpening = true;
       let state = '';
       let isClosed = false;
 
-      const add = (read: () => Captured) => {
-        const at = performance.now();
-        const isOpening = at < openingEndsAt && openingSize < MAX_OPENING_SIZE;
+      const add = <T>(read: (source: T) => Captured, source: T) => {
+        isOpening &&= performance.now() < openingEndsAt && openingSize < MAX_OPENING_SIZE;
         const isAway = state === 'offline' || state === 'off';
         if (isClosed || !(isOpening || isAway || this.#running)) return;
-        const entry = { ...read(), at };
+        const entry = { ...read(source), at: performance.now() };
         if (isOpening) {
           this.#opening.push(entry);
           openingSize += sizeOf(entry);
         } else if (isAway && this.#return.push(entry) > MAX_RETURN_ENTRIES) this.#return.shift();
         this.#running?.add(entry);
       };
-      const mark = (marker: Marker) => add(() => ({ safe: marker }));
+      const mark = (marker: Marker) => add((safe) => ({ safe }), marker);
       const close = (cause?: unknown) => {
         if (isClosed) return;
         openingEndsAt = Infinity;
         openingSize = 0;
+        isOpening = true;
         this.#isOpen = false;
         mark({ connection: 'closed', problem: cause === undefined ? null : toProblem(cause).code });
         isClosed = true;
@@ -81,7 +82,7 @@ export class Recorder {
       try {
         const driver = await dial({
           ...options,
-          onTraffic: (traffic: Traffic) => add(() => capture(traffic)),
+          onTraffic: (traffic: Traffic) => add(capture, traffic),
           onReport(report) {
             if (report.state !== state) mark({ reported: report.state });
             state = report.state;

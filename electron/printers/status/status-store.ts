@@ -6,9 +6,10 @@ import {
   type TemperatureSample,
 } from '#shared/contract/printer-control.ts';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { StatusListener } from '../../api/workstation-interface.ts';
-import { FIGURES, isReading } from '../drivers/readings.ts';
+import { FIGURES, isReading, withFigures } from '../drivers/readings.ts';
 import { StallTimer } from './stall-timer.ts';
 import { isLive, type Reading } from './telemetry.ts';
 
@@ -24,8 +25,13 @@ function stateSince(before: PrinterStatus | undefined, state: PrinterStatus['sta
   return at === undefined ? {} : { stateSince: at };
 }
 
+const isNextReading = (before: Reading, after: Reading) =>
+  isReading(before.report, after.report) && isSameValue({ ...before, report: after.report }, after);
+
 export class StatusStore {
   readonly #statuses = new Map<string, PrinterStatus>();
+  /** The reading behind each live status. */
+  readonly #sources = new Map<string, Reading>();
   /** Each printer's temperature samples, oldest first. */
   readonly #history = new Map<string, TemperatureSample[]>();
   readonly #listeners = new Set<StatusListener>();
@@ -50,6 +56,14 @@ export class StatusStore {
   update(printer: string, owner: string | null, reading: Reading | undefined): boolean {
     const before = this.#statuses.get(printer);
     if (reading !== undefined && isLive(reading)) {
+      const source = this.#sources.get(printer);
+      this.#sources.set(printer, reading);
+      if (before?.owner === owner && source !== undefined && isNextReading(source, reading)) {
+        this.#statuses.set(printer, { ...withFigures(before, reading.report), updatedAt: Date.now() });
+        if (!this.#history.has(printer)) this.#sample(printer);
+        this.#notify(printer, false);
+        return false;
+      }
       const { revision, connected, silent, report, ...rest } = reading;
       this.#statuses.set(printer, {
         printer,
@@ -63,6 +77,7 @@ export class StatusStore {
       });
       if (!this.#history.has(printer)) this.#sample(printer);
     } else {
+      this.#sources.delete(printer);
       const last = before ?? NEVER_SEEN;
       const status: PrinterStatus = {
         ...last,
@@ -91,6 +106,7 @@ export class StatusStore {
 
   remove(id: string): void {
     this.#history.delete(id);
+    this.#sources.delete(id);
     if (this.#statuses.delete(id)) this.#notify(id, true);
   }
 

@@ -18,6 +18,13 @@ function hasEjectionNews({ madeAt, complaints = [] }: Track, stored: Track | und
   return complaints.filter(({ before }) => before !== null).length > (stored?.complaints?.length ?? 0);
 }
 
+function budgetLeft({ stretches, checkpoints }: Track): number {
+  const arrangements = new Set(
+    stretches.map(({ toolSlots, feeding, spools }) => JSON.stringify([toolSlots, feeding, spools])),
+  );
+  return BUDGET + arrangements.size - 1 - checkpoints;
+}
+
 /**
  * @param stored the last checkpoint
  * @param hasNews whether there is another reason for a checkpoint. It counts only if enough of the budget remains for
@@ -27,15 +34,11 @@ export function isCheckpointDue(track: Track, stored: Track | undefined, hasNews
   const last = track.stretches.at(-1);
   const lastStored = stored?.stretches.at(-1);
   if (last === undefined) return false;
-  const arrangements = new Set(
-    track.stretches.map(({ toolSlots, feeding, spools }) => JSON.stringify([toolSlots, feeding, spools])),
-  );
-  const left = BUDGET + arrangements.size - 1 - track.checkpoints;
   const share = shareOf(track.mark);
   if (lastStored === undefined || Math.abs(share - shareOf(stored?.mark ?? null)) >= INTERVAL)
-    return left > 0;
+    return budgetLeft(track) > 0;
   return (
     (hasNews || hasEjectionNews(track, stored) || !isSameSetup(last, lastStored)) &&
-    left > Math.floor((1 - share) / INTERVAL)
+    budgetLeft(track) > Math.floor((1 - share) / INTERVAL)
   );
 }

@@ -116,13 +116,15 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
   };
 }
 
-export function detailsOf(plan: Plan, plateIndex: number | null): FileDetails {
-  const weights = plan.filaments.map((one) => ({
+export const weightsOf = (plan: Plan): FileDetails['weights'] =>
+  plan.filaments.map((one) => ({
     tool: one.tool,
     weightMg: Math.min(MAX_MG, Math.round(one.weightMg ?? totalMm(plan, one) * mgPerMm(undefined, one))),
   }));
+
+export function detailsOf(plan: Plan, plateIndex: number | null): FileDetails {
   return {
-    weights,
+    weights: weightsOf(plan),
     estimateSeconds: Seconds.safeParse(Math.round(plan.estimateSeconds ?? 0)).data ?? null,
     parts: Parts.safeParse(plan.objects).data ?? 1,
     fileId: plan.isGuess ? null : plan.fileId,

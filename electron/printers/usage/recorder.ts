@@ -26,7 +26,7 @@ import { withEntry } from './history.ts';
 import { HistoryReader, type HistoryState } from './history-reader.ts';
 import { isPastLastLayer, shareLeft } from './last-layer.ts';
 import { endingOf, Meter, type Moment } from './meter.ts';
-import { detailsOf } from './plan.ts';
+import { detailsOf, weightsOf } from './plan.ts';
 import { type Found, Plans, type Subject } from './plans.ts';
 import { checkpointOf, finalReading } from './reading.ts';
 import { Task, type TaskPorts } from './task.ts';
@@ -445,9 +445,9 @@ export class UsageRecorder {
     if (print?.outcome !== 'running') return;
     const stored = print.reading?.track;
     const isBehind = !meter.isContinuous && shareOf(meter.track.mark) > shareOf(stored?.mark ?? null);
-    const { weights } = detailsOf(this.#plans.get(subject).plan, null);
     const hasDetails =
-      print.outside !== null && sumBy(weights, 'weightMg') !== sumBy(print.materials, 'weightMg');
+      print.outside !== null &&
+      sumBy(weightsOf(this.#plans.get(subject).plan), 'weightMg') !== sumBy(print.materials, 'weightMg');
     const isDue = isCheckpointDue(meter.track, stored, isBehind || hasDetails);
     this.#checked = isDue ? null : meter.track;
     if (this.#checked !== null) return;

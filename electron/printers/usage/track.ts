@@ -114,7 +114,9 @@ export function follow(track: Track, sample: Sample): Track {
   const hasOldCount = ending === 'stopped' && previous === null && !isPlaced && isUncounted;
   return {
     ...track,
-    ...time.fields,
+    seconds: time.seconds,
+    earlierSeconds: time.earlierSeconds,
+    untimedShare: time.untimedShare,
     stretches: extend(
       track,
       { ...conditionsOf(track, sample, skipped, restart), from: place, to: place },
@@ -123,8 +125,8 @@ export function follow(track: Track, sample: Sample): Track {
     skipped,
     plateIndex: report.plateIndex ?? track.plateIndex,
     mark,
-    markSeconds: isPlaced ? time.fields.seconds : track.markSeconds,
-    counter: counter && { ...counter, ...placedCount(counter, sample, known) },
+    markSeconds: isPlaced ? time.seconds : track.markSeconds,
+    counter: counter && placeCount(counter, sample, known),
     coldSeconds: coldSecondsAfter(track, sample),
     seenAt: isSeen ? at : track.seenAt,
     hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || !isAtStart(report, mark))),
@@ -232,13 +234,11 @@ function countAfter(track: Track, { report, previous }: Sample, mark: Mark | nul
 }
 
 /** Pairs the count with the position. A run that is over may report its last known position with a later count. */
-function placedCount(
-  { mm, earlierMm }: NonNullable<Track['counter']>,
-  { report, ending }: Sample,
-  mark: Mark | null,
-) {
+function placeCount(counter: NonNullable<Track['counter']>, { report, ending }: Sample, mark: Mark | null) {
   const fileShare = ending === null && report.filamentUsedMm !== null ? (mark?.fileShare ?? null) : null;
-  return fileShare !== null && { placed: { fileShare, mm: mm + earlierMm } };
+  return fileShare === null
+    ? counter
+    : { ...counter, placed: { fileShare, mm: counter.mm + counter.earlierMm } };
 }
 
 function coldSecondsAfter({ coldSeconds = 0 }: Track, { report, previous }: Sample): number {
@@ -260,5 +260,5 @@ function timeAfter(track: Track, sample: Sample, from: Mark | null, to: Mark | n
     untimedShare = 0;
   } else if (previous === null) untimedShare += Math.max(0, shareOf(to) - shareOf(from));
   else if (previous.report.state !== 'paused') seconds += previous.secondsAgo;
-  return { fields: { seconds, earlierSeconds, untimedShare }, isClocked: isTold || previous !== null };
+  return { seconds, earlierSeconds, untimedShare, isClocked: isTold || previous !== null };
 }

@@ -61,6 +61,7 @@ export function findFittings(
 }
 
 export function isLit({ light }: Fittings, status: RawStatus): boolean | null {
-  const { value, color_data } = LightStatus.parse(status[light?.object ?? ''] ?? {});
+  if (!light) return null;
+  const { value, color_data } = LightStatus.parse(status[light.object] ?? {});
   return (value === null ? color_data?.flat() : [value])?.some((level) => level > 0) ?? null;
 }

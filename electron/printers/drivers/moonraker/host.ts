@@ -16,6 +16,8 @@ import { type Supply, printerSwitches, supplyOf } from './power.ts';
 
 /** The free space comes only with a list of all files, so it is read rarely. */
 const STORAGE_MS = 60_000;
+/** Nothing is uploaded during a print, and Moonraker tells when its files change. */
+const PRINTING_STORAGE_MS = 10 * STORAGE_MS;
 const MAX_BYTES = 8 * 1024 * 1024;
 
 /** `toLocal` turns Moonraker's epoch seconds into monotonic ms. */
@@ -34,6 +36,7 @@ export class Host {
   /** Moonraker's power devices. Null, like `#config`, until they have been read. */
   #devices: PowerDevice[] | null = null;
   #config: PowerConfig | null = null;
+  #supply: Supply = 'unknown';
   #isAsking = false;
 
   constructor(http: HttpClient) {
@@ -41,7 +44,7 @@ export class Host {
   }
 
   get supply(): Supply {
-    return supplyOf(this.#devices ?? [], this.#config ?? {});
+    return this.#supply;
   }
 
   /** Whether Moonraker can tell if the printer has power. */
@@ -61,9 +64,12 @@ export class Host {
   }
 
   /** Reads what may have changed. Devices are read again only while Klipper is down, or one seems to be off. */
-  async refresh(isKlipperReady: boolean): Promise<void> {
+  async refresh(isKlipperReady: boolean, isPrinting: boolean): Promise<void> {
     const isDoubtful = this.#devices === null || !isKlipperReady || this.supply === 'off';
-    await Promise.all([isDoubtful && this.#readPower(), this.#readStorage()]);
+    await Promise.all([
+      isDoubtful && this.#readPower(),
+      this.#readStorage(isPrinting ? PRINTING_STORAGE_MS : STORAGE_MS),
+    ]);
     if (isKlipperReady && this.supply === 'off') void this.#askSwitches();
   }
 
@@ -84,6 +90,7 @@ export class Host {
   #setDevices(devices: PowerDevice[]): void {
     const before = this.supply;
     this.#devices = devices;
+    this.#supply = supplyOf(devices, this.#config ?? {});
     if (before !== 'unknown' && this.supply === 'unknown') this.switchedOnAt = performance.now();
   }
 
@@ -92,8 +99,9 @@ export class Host {
     const list = await this.#get('/machine/device_power/devices', PowerDevices);
     // A change that was pushed meanwhile is newer.
     if (this.#devices === known || known === null) this.#setDevices(list?.devices ?? known ?? []);
-    if (this.#devices?.length)
-      this.#config ??= (await this.#get('/server/config', ServerConfig))?.config ?? {};
+    if (!this.#devices?.length || this.#config !== null) return;
+    this.#config = (await this.#get('/server/config', ServerConfig))?.config ?? {};
+    this.#supply = supplyOf(this.#devices, this.#config);
   }
 
   /** Moonraker does not notice a plug that was switched on by hand until it is asked. It then pushes the change. */
@@ -105,8 +113,8 @@ export class Host {
     this.#isAsking = false;
   }
 
-  async #readStorage(): Promise<void> {
-    if (performance.now() - this.#storageAt < STORAGE_MS) return;
+  async #readStorage(maxAgeMs: number): Promise<void> {
+    if (performance.now() - this.#storageAt < maxAgeMs) return;
     this.#storageAt = performance.now();
     const directory = await this.#get('/server/files/directory?path=gcodes', Directory);
     this.storage = directory && { state: 'ready', freeBytes: directory.disk_usage.free };

@@ -40,7 +40,7 @@ const OBJECTS = {
 export const FIELDS = Object.fromEntries(
   Object.entries(OBJECTS).map(([name, schema]) => [name, Object.keys(schema.shape)]),
 );
-export const Status = z.object(OBJECTS).partial();
+export const Status = z.compile(z.object(OBJECTS).partial());
 export type Status = z.output<typeof Status>;
 
 export const RawStatus = z.record(z.string(), z.record(z.string(), z.unknown()).catch({}));

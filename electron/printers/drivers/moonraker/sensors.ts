@@ -15,6 +15,10 @@ const HasExtruded = z
   .transform(([, , , e = 0]) => e !== 0)
   .catch(false);
 
+/** Rounding keeps the noise of a temperature sensor from producing four reports a second. */
+export const toTenths = (celsius: number): number =>
+  Math.abs(celsius) > 1e6 ? celsius : Math.round(celsius * 10) / 10;
+
 export const isMotionSensor = (object: string): boolean => object.startsWith('filament_motion');
 
 /** How long filament must be present before a tool that was empty counts as loaded. */

@@ -17,7 +17,7 @@ import type { Fittings } from './fittings.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, Status } from './messages.ts';
 import { PrintComplaints } from './print-complaints.ts';
-import { SteadyReading } from './sensors.ts';
+import { SteadyReading, toTenths } from './sensors.ts';
 
 /** The endings in `print_stats.state` and in the history. */
 const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
@@ -70,8 +70,22 @@ export function shutdownFault(job: Job, stored: StoredConsole): PrinterFault {
   return faultOf(run === 'interrupted' ? null : (run.fault ?? null), 'firmware');
 }
 
-const allFields = (value: unknown, test: (name: string, value: unknown) => boolean) =>
-  isRecord(value) && Object.keys(value).every((name) => test(name, value[name]));
+/** Whether the changed fields of one of Klipper's objects are mere figures that have moved on. */
+function areFigures(before: RawStatus[string], changes: unknown, isPrinting: boolean): boolean {
+  if (!isRecord(changes)) return false;
+  for (const field in changes) {
+    const old = before[field];
+    const value = changes[field];
+    if (field === 'info') {
+      if (!isRecord(old) || !isRecord(value)) return false;
+      for (const key in value) if (!hasMovedOn(old[key], value[key])) return false;
+    } else if (field === 'position') {
+      // The toolhead's position only tells whether an idle printer's motion sensor can be believed.
+      if (!isPrinting) return false;
+    } else if (!FIGURES.has(field) || !hasMovedOn(old, value)) return false;
+  }
+  return true;
+}
 
 const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
 const isActive = ({ print_stats }: Status) =>
@@ -235,25 +249,19 @@ export class Tracker {
   }
 
   #isReading(changes: unknown): changes is RawStatus {
-    const hasMoved = (field: string, before: unknown, after: unknown) => {
-      if (field === 'info')
-        return isRecord(before) && allFields(after, (key, value) => hasMovedOn(before[key], value));
-      // The toolhead's position only tells whether an idle printer's motion sensor can be believed.
-      if (field === 'position') return isActive(this.#status);
-      return FIGURES.has(field) && hasMovedOn(before, after);
-    };
-    return allFields(
-      changes,
-      (name, fields) =>
-        Object.hasOwn(this.#raw, name) &&
-        allFields(fields, (field, value) => hasMoved(field, this.#raw[name]?.[field], value)),
-    );
+    if (!isRecord(changes)) return false;
+    const isPrinting = isActive(this.#status);
+    for (const name in changes) {
+      const before = Object.hasOwn(this.#raw, name) ? this.#raw[name] : undefined;
+      if (before === undefined || !areFigures(before, changes[name], isPrinting)) return false;
+    }
+    return true;
   }
 
   /** Merges changed fields. */
   update(changes: RawStatus): void {
-    for (const [name, fields] of Object.entries(this.fields)) {
-      for (const field of fields) {
+    for (const name in changes) {
+      for (const field of Object.hasOwn(this.fields, name) ? (this.fields[name] ?? []) : []) {
         const value = changes[name]?.[field];
         if (value !== undefined) (this.#raw[name] ??= {})[field] = value;
       }
@@ -394,8 +402,7 @@ export class Tracker {
     const jobIsOlder = outcome === null && !this.isHolding && OUTCOMES.has(this.job?.status);
     const job = this.job?.filename === stats.filename && !jobIsOlder ? this.job : null;
     return {
-      ...report,
-      ...this.#usage(stats, job, outcome !== null),
+      ...this.#withUsage(report, stats, job, outcome !== null),
       complaints: this.#complaints.list,
       file: stats.filename,
       runId: job?.job_id ?? null,
@@ -406,7 +413,12 @@ export class Tracker {
   }
 
   /** See `print_stats.py` in Klipper. */
-  #usage(stats: NonNullable<Status['print_stats']>, job: Job | null, hasEnded: boolean) {
+  #withUsage(
+    report: PrinterReport,
+    stats: NonNullable<Status['print_stats']>,
+    job: Job | null,
+    hasEnded: boolean,
+  ): PrinterReport {
     // Klipper counts only when it is asked, which stops with Moonraker, and catches up only while the print runs.
     const wasUnasked = hasEnded && this.#running === null && ORPHANED.includes(job?.status ?? '');
     let seconds = stats.print_duration;
@@ -417,6 +429,7 @@ export class Tracker {
       seconds = this.#secondsAtPause ?? (job?.status === 'cancelled' ? job.print_duration : null) ?? seconds;
     const layer = stats.info?.current_layer ?? null;
     return {
+      ...report,
       elapsedSeconds: seconds === null ? null : Math.round(seconds),
       // The layer stays at 0 if the file gives only the total.
       layer: hasEnded && layer === 0 ? null : layer,
@@ -482,9 +495,8 @@ function temperaturesOf(status: Status): Temperature[] {
     ['chamber', status['temperature_sensor chamber']],
   ] as const;
   return sensors.flatMap(([heater, sensor]) =>
-    // Rounding keeps sensor noise from producing four reports a second.
     typeof sensor?.temperature === 'number'
-      ? [{ heater, actual: Number(sensor.temperature.toFixed(1)), target: sensor.target }]
+      ? [{ heater, actual: toTenths(sensor.temperature), target: sensor.target }]
       : [],
   );
 }

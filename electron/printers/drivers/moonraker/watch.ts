@@ -179,7 +179,7 @@ export async function watch(
       const metadata = await optional(http, `/server/files/metadata?filename=${encodePath(file)}`, Metadata);
       tracker.estimate = { file, seconds: metadata?.estimated_time ?? null };
     }
-    await host.refresh(tracker.isReady);
+    await host.refresh(tracker.isReady, tracker.printState === 'printing');
     if (last === null || tracker.needsConsole) await readConsole();
     return tracker.report();
   }

@@ -6,7 +6,7 @@ import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { findFittings, type Fittings, isLit, NO_FITTINGS } from '../fittings.ts';
 import { QueryResult, RawStatus } from '../messages.ts';
-import { emptyTools, findSensors, isMotionSensor } from '../sensors.ts';
+import { emptyTools, findSensors, isMotionSensor, toTenths } from '../sensors.ts';
 import { findAfc } from './afc.ts';
 import { type Changer, type ChangerState, type Fields, type Klipper, trayOf } from './changer.ts';
 import { findHappyHare } from './happy-hare.ts';
@@ -23,7 +23,7 @@ const MAX_TRAYS = 40;
 const MAX_TEMPERATURES = 12;
 
 /** Only a printer whose nozzle can be changed on its screen reports `nozzle_diameter` outside its configuration. */
-const Extruder = z.object({ temperature: Degrees, target: Degrees, nozzle_diameter: Nozzle });
+const Extruder = z.compile(z.object({ temperature: Degrees, target: Degrees, nozzle_diameter: Nozzle }));
 const Config = z.object({ result: QueryResult });
 
 export class Equipment {
@@ -108,6 +108,7 @@ export class Equipment {
 
   /** The tools that would print nothing. A changer loads the nozzle itself, so there only its trays tell. */
   emptyTools(status: RawStatus): number[] {
+    if (this.#sensors.size === 0) return [];
     const isFed = this.#hasOtherChanger || this.changer(status)?.isBypassed === false;
     return isFed ? [] : emptyTools(this.#sensors, status).filter((tool) => tool < this.#extruders.size);
   }
@@ -125,14 +126,16 @@ export class Equipment {
       return { temperature, target, diameterUm: nozzle_diameter ?? configured };
     });
     const hotends = extruders.flatMap(({ temperature, target }): Temperature[] =>
-      temperature === null ? [] : [{ heater: 'nozzle', actual: Number(temperature.toFixed(1)), target }],
+      temperature === null ? [] : [{ heater: 'nozzle', actual: toTenths(temperature), target }],
     );
     const changer = this.changer(status);
     const { busyWith = null, fault = null } = changer ?? {};
+    const isBusy = busyWith !== null && (report.state === 'idle' || report.state === 'busy');
     return {
       ...report,
-      ...(busyWith && (report.state === 'idle' || report.state === 'busy') && { state: 'busy', busyWith }),
-      ...(fault && report.state === 'paused' && { faults: withReason(fault, report.faults) }),
+      state: isBusy ? 'busy' : report.state,
+      busyWith: isBusy ? busyWith : report.busyWith,
+      faults: fault && report.state === 'paused' ? withReason(fault, report.faults) : report.faults,
       temperatures: [
         ...hotends.slice(0, MAX_TEMPERATURES - report.temperatures.length),
         ...report.temperatures,
