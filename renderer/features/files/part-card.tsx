@@ -65,7 +65,7 @@ export function Submitter({ row: { part } }: RowProps) {
 }
 
 /** The characters that fit on one line of the list. */
-const MODELS_LENGTH = 22;
+const MODELS_LENGTH = 20;
 
 /** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */
 export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {

@@ -59,12 +59,12 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
   return [
     {
       ...header('name'),
-      width: '1fr',
+      width: '1.9fr',
       isRowHeader: true,
       cell: (row) => <Name row={row} showsFolder={showsFolder} />,
     },
-    { ...header('printer'), width: '13.5rem', cell: (row) => <Models {...row} /> },
-    { ...header('filament'), width: '10rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
+    { ...header('printer'), width: '1fr', cell: (row) => <Models {...row} /> },
+    { ...header('filament'), width: '9.2rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
     {
       ...header('time'),
       width: '6.4rem',
@@ -75,7 +75,7 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
     { ...header('stock'), width: '5rem', align: 'end', cell: ({ stock }) => stock > 0 && number(stock) },
     {
       ...header('added'),
-      width: '8rem',
+      width: '7.4rem',
       priority: 'low',
       cell: ({ addedAt }) => <span className="muted">{day(addedAt)}</span>,
     },

@@ -83,7 +83,7 @@ export const activity: Translation<typeof english> = {
       create: '{{things}} hinzugefügt',
       edit: '{{things}} bearbeitet',
       move: '{{things}} verschoben',
-      tag: 'die Merkmale für {{things}} geändert',
+      tag: 'die Schlagwörter für {{things}} geändert',
       retire: '{{things}} ausgemustert',
       restore: '{{things}} zurückgeholt',
       delete: '{{things}} gelöscht',

@@ -36,14 +36,14 @@ export const printers: Translation<typeof english> = {
   },
   rack: {
     order: 'Sortierung',
-    urgent: 'Dringende zuerst',
+    urgent: 'Eilige zuerst',
     rack: 'Wie im Regal',
-    arrange: 'Anordnen…',
+    arrange: 'Anordnen …',
     title: 'Drucker anordnen',
     hint: 'In die Reihenfolge ziehen, in der sie stehen. Oder einen mit Antippen oder der Leertaste aufnehmen und mit Antippen oder den Pfeiltasten platzieren. Die Reihenfolge gilt für alle.',
     held: '{{name}} aufgenommen, Platz {{place}} von {{all}}.',
     placed: '{{name}} steht auf Platz {{place}} von {{all}}.',
-    reset: 'Nach Gruppe und Name sortieren',
+    reset: 'Nach Gruppe sortieren',
     save: 'Speichern',
   },
   actions: {
