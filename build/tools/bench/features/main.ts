@@ -9,7 +9,7 @@ import { FEATURES } from './features.ts';
 import { type Figures, settle } from './measure.ts';
 import { runFeatures, START } from './run.ts';
 import { fill, SHAPES, type ShopName } from './shops.ts';
-import { formatShop, type Results } from './table.ts';
+import { formatShop } from './table.ts';
 import { startWorkstation } from './workstation.ts';
 
 type Options = Readonly<{
@@ -65,19 +65,23 @@ async function run(words: readonly string[], { against, shops, folders, profiles
   }
 
   if (profiles !== undefined) await mkdir(profiles, { recursive: true });
-  let usual: Results | undefined;
-  for (const shop of shops) {
-    const folder = resolve(folders ?? scratch, shop);
-    // This checkout can open the other's folder, but not the other way round. npm runs scripts in the package root.
-    if (!existsSync(folder)) await fillFolder(resolve(against ?? '.'), folder, shop);
-    // They run side by side, so that they meet the same conditions.
-    const [own, other] = await Promise.all([
-      measureCheckout('this', resolve(), shop, folder),
-      against === undefined ? undefined : measureCheckout('other', resolve(against), shop, folder),
-    ]);
-    console.log(`\n${formatShop(shop, own, other, usual)}\n`);
-    if (shop === 'usual') usual = own;
-  }
+  const folderOf = (shop: ShopName) => resolve(folders ?? scratch, shop);
+  // This checkout can open the other's folder, but not the other way round. npm runs scripts in the package root.
+  for (const shop of shops)
+    if (!existsSync(folderOf(shop))) await fillFolder(resolve(against ?? '.'), folderOf(shop), shop);
+  // All run side by side, so that they meet the same conditions.
+  const results = await Promise.all(
+    shops.map(async (shop) => {
+      const [own, other] = await Promise.all([
+        measureCheckout('this', resolve(), shop, folderOf(shop)),
+        against === undefined ? undefined : measureCheckout('other', resolve(against), shop, folderOf(shop)),
+      ]);
+      return { shop, own, other };
+    }),
+  );
+  const usual = results.find(({ shop }) => shop === 'usual')?.own;
+  for (const { shop, own, other } of results)
+    console.log(`\n${formatShop(shop, own, other, shop === 'usual' ? undefined : usual)}\n`);
 }
 
 const program = new Command('npm run bench -- features')

@@ -53,7 +53,10 @@ export async function startWorkstation(checkout: string, directory: string): Pro
   const child = new RunningProcess(process.execPath, program, { env, ipc: true });
   await child.waitForOutput(/http:\/\/127/, PATIENCE_MS);
   const api = new Api(url, (await readFile(join(directory, 'api-token'), 'utf8')).trim());
-  await until('the first answer', () => api.get('/printers?limit=1').catch(() => undefined), PATIENCE_MS);
+  const assertRunning = () => {
+    if (!child.isRunning) throw new Error(`The workstation of ${checkout} exited:\n${child.stderr}`);
+  };
+  await until('the first answer', () => api.get('/printers?limit=1').catch(assertRunning), PATIENCE_MS);
   let readings = 0;
   let cliMs = 0;
   let stallMs = 0;
