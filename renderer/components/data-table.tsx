@@ -80,7 +80,7 @@ type DataTableProps<Row, SortKey> = Readonly<{
   /** The `grid-template` of a stacked row, with column ids as areas. Without one, the cells wrap like words. */
   stackedGrid?: string;
   /** Headings, by the key of the row that each stands above. They only repeat what their rows say. */
-  headings?: ReadonlyMap<string, string> | undefined;
+  headings?: ReadonlyMap<string, ReactNode> | undefined;
   /** Without an order, the headers do not sort. With a null column, none is marked as sorted. */
   order?: SortOrder<SortKey | null>;
   onSort?: (key: SortKey) => void;

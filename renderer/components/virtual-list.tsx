@@ -31,6 +31,8 @@ type Rows<T> = Readonly<{
   getKey: (item: T) => string;
   /** Estimated height in pixels of a row that has not been measured yet. */
   rowHeight: number;
+  /** Replaces `SHORT_LIST` if each row is costly. */
+  shortList?: number;
 }>;
 
 type VirtualListProps<T> = Rows<T> &
@@ -89,10 +91,10 @@ export function VirtualList<T>({ as: Tag, className, onKeyDown, children, ...row
 /** The rows to mount, each with the height in pixels of the unmounted rows just before it. */
 function useMountedRows<T>(
   list: HTMLElement | null,
-  { items, getKey, rowHeight }: Rows<T>,
+  { items, getKey, rowHeight, shortList = SHORT_LIST }: Rows<T>,
   activeKey: string | null,
 ): readonly Readonly<{ index: number; spaceBefore: number }>[] {
-  const enabled = items.length > SHORT_LIST;
+  const enabled = items.length > shortList;
   const keys = useMemo(() => items.map(getKey), [items, getKey]);
   const active = activeKey === null ? -1 : keys.indexOf(activeKey);
   const { top, gap } = useListLayout(enabled ? list : null);

@@ -30,7 +30,7 @@ import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
 import { awakeWait, hasPrint, nearestOf } from './waits.ts';
 import { getOrAdd } from '../lib/maps.ts';
 
-const HORIZON_MS = 14 * DAY_MS;
+export const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;
 
 export type TimelineEntry = Readonly<{

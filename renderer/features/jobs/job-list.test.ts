@@ -3,17 +3,11 @@ import { agenda, forecast } from '#shared/dispatch/forecast.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
-import { HOUR_MS } from '#shared/lib/time.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import { waitingFor } from './job-status.ts';
 import { customersOf } from '../orders/customers.ts';
-import {
-  type JobCriteria,
-  type JobOrder,
-  matchingJobs,
-  NO_CRITERIA,
-  raisedJobs,
-  sortJobs,
-} from './list-selectors.ts';
+import { type JobCriteria, type JobOrder, matchingJobs, NO_CRITERIA, sortJobs } from './list-selectors.ts';
+import { groupQueue } from './queue-groups.ts';
 import { freeStart } from './queue-selectors.ts';
 import { queuedJobs } from './selectors.ts';
 
@@ -51,19 +45,6 @@ describe('the list', () => {
     ).toBe(expected);
   });
 
-  it('keeps the head of the queue in view however many jobs are in trouble', () => {
-    const held = Array.from({ length: 20 }, (_, n) => ({ ...shop.job('Held'), id: `H${n}` }));
-    const sorted = sortJobs([...queue, ...held], { column: 'status', descending: false }, context);
-    expect(
-      sorted
-        .slice(0, 8)
-        .map(({ id }) => id)
-        .join(' '),
-    ).toBe('Late Short Held H0 Next Load H1 H2');
-    expect(sorted).toHaveLength(25);
-    expect(raisedJobs(sorted, context)).toEqual({ raised: sorted.slice(0, 4), total: 23 });
-  });
-
   it.each<[Partial<JobCriteria>, string]>([
     [{ subset: 'late' }, 'Late'],
     [{ subset: 'held' }, 'Held'],
@@ -81,6 +62,54 @@ describe('the list', () => {
 
   it('offers each customer in one spelling', () => {
     expect(customersOf(shop.jobs)).toEqual(['Ada', 'Zed Ltd']);
+  });
+});
+
+describe('the groups of the queue', () => {
+  // 23:00 on Monday 6 January in the shop, which is already Tuesday in UTC.
+  const calendar = { now: Date.parse('2031-01-07T04:00Z'), timeZone: 'America/New_York' };
+  const dueIn = (ms: number | null, n: number) => ({
+    ...shop.job('Held'),
+    id: `J${n}`,
+    orderDueAt: ms === null ? null : calendar.now + ms,
+  });
+  const groupsOf = (jobs: typeof queue, column: JobOrder['column'] = 'place') =>
+    groupQueue(ENGLISH, sortJobs(jobs, { column, descending: false }, context), column, context, calendar);
+  const dated = [-1, HOUR_MS - 1, HOUR_MS, 2 * DAY_MS, 3 * DAY_MS, 60 * DAY_MS, null].map(dueIn);
+
+  it('keep its order, and add up their jobs', () => {
+    expect(groupsOf(queue)).toEqual([
+      { first: 'Next', title: 'High priority', totals: '2 jobs · 6 h 00 min', late: '1 late' },
+      { first: 'Load', title: 'No due date', totals: '3 jobs · ≥\u00a02 h 00 min', late: '' },
+    ]);
+  });
+
+  it("follow the shop's days", () => {
+    expect(groupsOf(dated).map(({ first, title }) => `${first} ${title}`)).toEqual([
+      'J0 Overdue',
+      'J1 Due today',
+      'J2 Due tomorrow',
+      'J3 Due later',
+      'J6 No due date',
+    ]);
+  });
+
+  it('name each of the next days in a long queue', () => {
+    const undated = Array.from({ length: 40 }, (_, n) => dueIn(null, 10 + n));
+    expect(groupsOf([...dated, ...undated]).slice(3, 6)).toMatchObject([
+      { title: expect.stringMatching(/^Due Wednesday.* 8\b/) as string },
+      { title: expect.stringMatching(/^Due Thursday.* 9\b/) as string },
+      { title: 'Due later' },
+    ]);
+  });
+
+  it('are the kinds of trouble when that comes first', () => {
+    const titles = groupsOf(queue, 'status').map(({ title }) => title);
+    expect(titles).toEqual(['Late', 'Blocked', 'On hold', 'Other jobs']);
+  });
+
+  it('are left out if there is only one, and in other orders', () => {
+    expect([groupsOf(queue.slice(0, 2)), groupsOf(queue, 'name')]).toEqual([[], []]);
   });
 });
 

@@ -9,6 +9,7 @@ import { FileName } from '../../components/file-name.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
+import { WholeNames } from '../../components/whole-names.tsx';
 import { formatPriority } from '../../lib/format-job.ts';
 import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
@@ -166,7 +167,9 @@ function Byline({ job }: JobProps) {
         <span data-raised={job.priority > 0}>{formatPriority(translator, job.priority)}</span>
       )}
       {texts.map((text, n) => (
-        <span key={n}>{text}</span>
+        <span key={n}>
+          <WholeNames text={text || ''} />
+        </span>
       ))}
     </p>
   );
@@ -185,7 +188,7 @@ function WaitingStatus({ job }: JobProps) {
   return (
     <>
       <p className="job-tone" data-tone={tone}>
-        {text}
+        <WholeNames text={text} />
       </p>
       <p className="job-detail">{ifShort(detail, MAX_DETAIL)}</p>
     </>
@@ -212,7 +215,7 @@ function PrintStatus({ job }: JobProps) {
         {live && live.percent !== null && t('live.percent', { percent: number(live.percent) })}
       </p>
       <p className="job-detail">
-        {where}
+        <WholeNames text={where} />
         {isRunning && waitingCopies(job) > 0 && <Obstruction job={job} />}
       </p>
     </>

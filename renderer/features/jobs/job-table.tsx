@@ -1,20 +1,22 @@
 import { ListChecks } from 'lucide-react';
 import { type ComponentType, memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Job, JobStatus } from '#shared/domain/model.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { type Column, DataTable } from '../../components/data-table.tsx';
 import { SelectRow } from '../../components/table-controls.tsx';
+import { useNow } from '../../components/time.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, type Selection, selectRange, toggleRow, withAll } from '../../lib/selection.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { jobView } from '../../store/replica/names.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { JobActions } from './job-actions.tsx';
 import { jobColumns, type JobProps } from './job-row.tsx';
-import { type JobColumn, type JobOrder, type ListContext, raisedJobs, sortJobs } from './list-selectors.ts';
+import { type JobColumn, type JobOrder, type ListContext, sortJobs } from './list-selectors.ts';
 import { useQueueOrder } from './optimistic-queue.ts';
+import { groupQueue, type QueueGroup } from './queue-groups.ts';
 import { BulkActions } from './queue/bulk-actions.tsx';
 import { SortableQueue } from './queue/sortable-queue.tsx';
 import { DragHandle, SortableRow } from './queue/sortable-row.tsx';
@@ -25,9 +27,12 @@ const MAX_ROWS_ON_SCREEN = 40;
 /** The height of a job's row, in pixels. */
 const ROW_HEIGHT = 42;
 
+/** Only the Jobs screen sets it, where every list lines up with the queue. */
+const PLACE_WIDTH = 'var(--place, 0rem)';
+
 const STACKED_GRID = `
   'place name name name name name status'
-  'place parts filament time finish due status' / 3.3rem auto 1fr auto auto auto 17.5rem`;
+  'place parts filament time finish due status' / ${PLACE_WIDTH} auto 1fr auto auto auto 17.5rem`;
 
 type ListProps = Readonly<{ order: JobOrder; context: ListContext }>;
 type SectionProps = ListProps & JobSection;
@@ -74,7 +79,10 @@ function Section({
 
 /** The queued jobs. Each shows its place in the whole queue, however they are sorted or filtered. */
 function Queue({ status, jobs, order, context }: SectionProps) {
-  const { t, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const now = useNow();
+  const timeZone = useShopTimeZone();
   const queue = useQueueOrder(useReplica(({ tables }) => queuedJobs(tables.jobs)));
   const places = useMemo(() => new Map(queue.map(({ id }, n) => [id, n + 1])), [queue]);
   const shown = useMemo(() => {
@@ -86,17 +94,10 @@ function Queue({ status, jobs, order, context }: SectionProps) {
     );
   }, [queue, jobs, order, context]);
   const headings = useMemo(() => {
-    const { raised, total } = raisedJobs(shown, context);
-    const [first] = raised;
-    if (first === undefined || order.column !== 'status') return;
-    const count =
-      total > raised.length ? t('jobs.copies', { done: number(raised.length), copies: number(total) }) : '';
-    return new Map([
-      [first.id, joinFacts(t('jobs.needAttention'), count)],
-      [shown[raised.length]?.id ?? '', t('jobs.filter.place')],
-    ]);
-  }, [shown, order, context, t, number]);
-  const locked = shown.length < queue.length || (order.column !== 'status' && order.column !== 'place');
+    const groups = groupQueue(translator, shown, order.column, context, { now, timeZone });
+    return new Map(groups.map((group) => [group.first, <Heading key={group.first} {...group} />]));
+  }, [translator, shown, order, context, now, timeZone]);
+  const locked = shown.length < queue.length || order.column !== 'place';
   // Null while the rows have drag handles instead of checkboxes.
   const [selection, setSelection] = useState<Selection | null>(null);
   const selected = jobs.filter((job) => selection?.ids.has(job.id));
@@ -153,6 +154,19 @@ function Queue({ status, jobs, order, context }: SectionProps) {
   );
 }
 
+function Heading({ title, totals, late }: QueueGroup) {
+  return (
+    <>
+      <strong>{title}</strong> <span className="muted">{totals}</span>{' '}
+      {late !== '' && (
+        <span className="job-tone" data-tone="trouble">
+          {late}
+        </span>
+      )}
+    </>
+  );
+}
+
 type FrameProps = Pick<JobListProps, 'jobs' | 'order' | 'placeCell' | 'headings'> &
   Readonly<{ status: JobStatus; tools?: ReactNode; children?: ReactNode }>;
 
@@ -184,7 +198,7 @@ type JobListProps = Readonly<{
   order?: JobOrder;
   /** Only for the queue, whose rows can be dragged. */
   placeCell?: (job: Job) => ReactNode;
-  headings?: ReadonlyMap<string, string> | undefined;
+  headings?: ReadonlyMap<string, ReactNode> | undefined;
 }>;
 
 export function JobList({
@@ -201,7 +215,7 @@ export function JobList({
   // Memoised apart from the place, so that selecting or moving a job re-renders only that cell.
   const others = useMemo(() => jobColumns(translator, hasEnded, actions), [translator, hasEnded, actions]);
   const columns = useMemo((): Column<Job, JobColumn>[] => {
-    const place = { id: 'place', label: t('jobs.columns.place'), width: '3.3rem' };
+    const place = { id: 'place', label: t('jobs.columns.place'), width: PLACE_WIDTH };
     if (placeCell) return [{ ...place, sortKey: 'place', cell: placeCell }, ...others];
     return [{ ...place, labelStyle: 'hidden', cell: () => null }, ...others];
   }, [t, placeCell, others]);
@@ -219,8 +233,7 @@ export function JobList({
       stackAt={68}
       stackedGrid={STACKED_GRID}
       headings={headings}
-      // Trouble first is a grouping, which its headings explain.
-      order={order?.column === 'status' ? { ...order, column: null } : order}
+      order={order}
       onSort={sortJobsBy}
     />
   );

@@ -25,11 +25,14 @@ export function JobFinish({ job }: JobProps) {
   return <ExpectedFinish at={finishAt} approximate={approximate} />;
 }
 
-export function ExpectedFinish({ at, approximate }: Readonly<{ at: number; approximate: boolean }>) {
+type FinishProps = Readonly<{ at: number; approximate: boolean; label?: string | undefined }>;
+
+export function ExpectedFinish({ at, approximate, label }: FinishProps) {
   const { upcoming, dateAndTime } = useTranslator();
   const now = useNow();
   return (
     <time dateTime={new Date(at).toISOString()} title={dateAndTime(at)}>
+      {label && `${label} `}
       {approximate && '≈\u00a0'}
       {upcoming(at, now)}
     </time>

@@ -146,7 +146,7 @@ function MoreFilters({ jobs, context, isActive }: ToolbarProps & Readonly<{ isAc
         {t('jobs.filter.order')}
         <select
           value={view.order.column}
-          onChange={({ target }) => sortJobsBy(SORT_COLUMNS[target.selectedIndex] ?? 'status')}
+          onChange={({ target }) => sortJobsBy(SORT_COLUMNS[target.selectedIndex] ?? 'place')}
         >
           {SORT_COLUMNS.map((column) => (
             <option key={column} value={column}>

@@ -33,6 +33,8 @@ export function JobsScreen() {
   const isPaused = useShopSetting('dispatchPaused');
   const { item } = useRoute();
   const isTimeline = item === TIMELINE;
+  // The header appears at once, and the rows are rendered between other work. A job's page returns to them at once.
+  const hasOpened = useDeferredValue(true, false);
   if (item !== null && !isTimeline) return <JobPage key={item} id={item} />;
   if (jobs.size === 0 && !isTimeline)
     return (
@@ -51,7 +53,7 @@ export function JobsScreen() {
         <NewJob />
         <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
       </ScreenHeader>
-      {isTimeline ? <Timeline /> : <Jobs jobs={jobs} />}
+      {isTimeline ? <Timeline /> : hasOpened && <Jobs jobs={jobs} />}
     </div>
   );
 }

@@ -4,10 +4,10 @@ import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { jobView } from '../../store/replica/names.ts';
-import { distinct } from '#shared/lib/arrays.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 import { totalsOf } from './totals.ts';
 
+/** The kinds of trouble, worst first. */
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
 
@@ -20,10 +20,10 @@ export type JobCriteria = Readonly<{
 }>;
 export const NO_CRITERIA: JobCriteria = { subset: null, material: '', printer: '', customer: '' };
 
-/** `status` puts trouble first, and `place` is the order of the queue. */
+/** `place` is the order of the queue, and `status` puts trouble first. */
 export const SORT_COLUMNS = [
-  'status',
   'place',
+  'status',
   'name',
   'customer',
   'parts',
@@ -41,17 +41,9 @@ export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
     forecast: Pick<Forecast, 'jobs' | 'timelines' | 'plates'> | null;
   }>;
 
-/** Only this many jobs in trouble go first, so that the head of the queue stays in view. The filters show them all. */
-const MAX_RAISED = 4;
-
-/** The kinds of trouble, worst first. */
-const TROUBLE = ['late', 'blocked', 'held', 'unapproved'] as const;
-
-/** The jobs that go first in the order `status`, and how many are in trouble in all. */
-export function raisedJobs(jobs: readonly Job[], context: ListContext) {
-  const all = distinct(TROUBLE.flatMap((subset) => jobs.filter((job) => isInSubset(job, subset, context))));
-  return { raised: all.slice(0, MAX_RAISED), total: all.length };
-}
+/** A job's worst trouble, if it has any. */
+export const troubleOf = (job: Job, context: ListContext) =>
+  JOB_SUBSETS.find((subset) => isInSubset(job, subset, context));
 
 export function isInSubset(job: Job, subset: JobSubset, { forecast }: ListContext): boolean {
   const outlook = job.completedAt === null ? forecast?.jobs.get(job.id) : undefined;
@@ -94,10 +86,17 @@ export function matchingJobs(
 /** The good parts that a job is to give. */
 export const partsOf = (job: Job): number => job.parts ?? job.copies * jobView(job).partsPerPlate;
 
+/** The time of all its plates, or null if that is not known. */
+export const printTimeOf = (job: Job, { prints, forecast }: ListContext): number | null =>
+  totalsOf(jobView(job), prints, forecast?.plates)?.ms ?? null;
+
 function sortValue(job: Job, column: JobColumn, context: ListContext): number | string | null {
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
   switch (column) {
-    case 'status':
+    case 'status': {
+      const trouble = troubleOf(job, context);
+      return trouble === undefined ? null : JOB_SUBSETS.indexOf(trouble);
+    }
     case 'place':
       return 0;
     case 'name':
@@ -109,7 +108,7 @@ function sortValue(job: Job, column: JobColumn, context: ListContext): number | 
     case 'filament':
       return `${materialsOf(job, context).join()} ${jobView(job).colour ?? ''}`;
     case 'time':
-      return totalsOf(jobView(job), context.prints, context.forecast?.plates)?.ms ?? null;
+      return printTimeOf(job, context);
     case 'finish':
       return job.completedAt ?? outlook?.finishAt ?? null;
     case 'due':
@@ -123,6 +122,6 @@ export function sortJobs(
   { column, descending }: JobOrder,
   context: ListContext,
 ): readonly Job[] {
-  if (column === 'status') return distinct([...raisedJobs(jobs, context).raised, ...jobs]);
+  if (column === 'place') return jobs;
   return sortRows(jobs, (job) => sortValue(job, column, context), descending);
 }

@@ -5,6 +5,7 @@ import { formatMaterialNeed } from '../../lib/format-job.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
+import { shadeOf } from '../files/printed-colour.ts';
 
 /** A material that a job asks for, or the spool that supplies it. */
 export type ShownMaterial = Pick<JobMaterial, 'spool' | 'weightMg'> & Partial<JobMaterial>;
@@ -57,13 +58,14 @@ function Chip(material: ShownMaterial) {
 /** A colour that is only preferred is left out, because another may print. */
 function Wanted({ material = null, colour = null, colourRequired }: ShownMaterial) {
   const translator = useTranslator();
+  const hex = useReplica(({ tables }) => shadeOf(tables, colour));
   if (colour !== null && colourRequired === false)
     return (
       <span className="wrap">{translator.t('materials.inAnyColour', { material: material ?? '' })}</span>
     );
   return (
     <>
-      {colour && <Swatch colour={colour} />}
+      {colour && <Swatch hex={hex} colour={colour} />}
       <span className="wrap">{formatMaterial(translator, { material, colour })}</span>
     </>
   );

@@ -11,16 +11,16 @@ const UNFILTERED = { ...NO_CRITERIA, from: '', to: '' };
 function loadOrder(): JobOrder {
   try {
     const [saved, direction] = (localStorage.getItem(KEY) ?? '').split(' ');
-    const column = SORT_COLUMNS.find((one) => one === saved) ?? 'status';
+    const column = SORT_COLUMNS.find((one) => one === saved) ?? 'place';
     return { column, descending: direction === 'descending' };
   } catch {
-    return { column: 'status', descending: false };
+    return { column: 'place', descending: false };
   }
 }
 
 export const useJobsView = create<JobsView>()(() => ({ ...UNFILTERED, order: loadOrder() }));
 
-/** Choosing the same column again reverses it, except for the two orders in which the queue can be rearranged. */
+/** Choosing the same column again reverses it, except for the two orders that group the queue. */
 export function sortJobsBy(column: JobOrder['column']): void {
   const { order } = useJobsView.getState();
   const descending =

@@ -92,9 +92,7 @@ describe('queue', () => {
     await expect.poll(() => handlesIn(page).count()).toBe(1);
     const handle = handleOf(page, 'J-C');
     expect(await handle.getAttribute('aria-disabled')).toBe('true');
-    expect(await handle.getAttribute('title')).toBe(
-      'Clear the filters and sort by No. or Status to reorder the queue',
-    );
+    expect(await handle.getAttribute('title')).toBe('Clear the filters and sort by No. to reorder the queue');
   });
 });
 
@@ -102,7 +100,7 @@ it('puts trouble first, filters by it, and opens a job', async () => {
   const page = await jobs(1);
   await button(page, 'Status').click();
   await expectOrder(page, 'HELD A HIGH C B D');
-  await expectText(page.getByRole('main'), /Needs attention[^]+J-HELD[^]+Queue order[^]+J-A/);
+  await expectText(page.getByRole('main'), /On hold\s+1 job[^]+J-HELD[^]+Other jobs\s+5 jobs[^]+J-A/);
   await expectText(jobOf(page, 'J-HELD'), '6', 'On hold');
   await button(page, 'On hold').click();
   await expectOrder(page, 'HELD');

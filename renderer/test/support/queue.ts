@@ -26,7 +26,7 @@ export const QUEUE: readonly CommandInput[] = [
   { type: 'job.hold', id: 'J-HELD', held: true },
 ];
 
-/** Opens Jobs, sorted by position. */
+/** Opens Jobs, sorted by position even if an earlier test chose another order. */
 export async function openQueue({ ui }: E2eContext, number: number): Promise<Page> {
   const page = await ui.open(number);
   await goTo(page, 'Jobs');

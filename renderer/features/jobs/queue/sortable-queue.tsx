@@ -22,7 +22,7 @@ import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from
 type SortableQueueProps = Readonly<{
   /** The whole queue in its own order. */
   queue: readonly Job[];
-  /** The rows, in which trouble may come first. */
+  /** The rows, which may be filtered or sorted. */
   shown: readonly Job[];
   /** Disables dragging, since positions in a filtered or sorted queue are ambiguous. */
   locked: boolean;

@@ -1,62 +1,77 @@
-import { RefreshCcw, TriangleAlert } from 'lucide-react';
-import { memo, useMemo, useState } from 'react';
-import type { Forecast, TimelineEntry } from '#shared/dispatch/forecast.ts';
-import { type Period, periodsOf } from '#shared/dispatch/hours.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
-import { type RowPosition, VirtualList } from '../../../components/virtual-list.tsx';
-import { routeHref } from '../../../shell/route.ts';
+import { ChevronLeft, ChevronRight, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { memo, useDeferredValue, useMemo, useRef, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { type Forecast, HORIZON_MS } from '#shared/dispatch/forecast.ts';
+import { VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
-import { jobView } from '../../../store/replica/names.ts';
-import { useRecord, useShopSettings } from '../../../store/replica/replica-store.ts';
-import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
+import { useReplica, useShopSettings } from '../../../store/replica/replica-store.ts';
 import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
 import { PauseDispatch } from '../../dispatch/pause-dispatch.tsx';
 import { useForecast } from '../../dispatch/plan-store.ts';
-import { PrinterWait } from '../../dispatch/reasons.tsx';
-import { gapsIn, placeIn, ticksIn } from './time-scale.ts';
+import { AxisLabels, Backdrop } from './axis.tsx';
+import type { TimelineShop } from './runs.ts';
+import { legibleHours, RANGES_IN_HOURS, viewOf } from './time-scale.ts';
+import { type Scale, TimelineRow } from './timeline-row.tsx';
+import { useRuler } from './use-ruler.ts';
 
-const RANGES_IN_DAYS = [0.25, 1, 3, 7, 14];
-const LEGEND = ['running', 'planned', 'late', 'unstaffed', 'quiet'] as const;
-
-type Scale = Readonly<{ view: Period } & Record<'unstaffed' | 'quiet' | 'ticks', readonly Period[]>>;
+const LEGEND = ['running', 'planned', 'late', 'spoolChange', 'unstaffed', 'quiet'] as const;
+/** The width in rem of a bar that names its part and its customer. */
+const LABEL_WIDTH = 9.5;
+/** A row's height in pixels, and about as many rows as fill a screen. */
+const ROW_HEIGHT = 47;
+const SCREENFUL = 12;
 
 /** Each printer's running and expected prints. */
 export function Timeline() {
   const { t } = useTranslator();
-  const forecast = useForecast();
-  return forecast === null ? <p className="muted">{t('jobs.timeline.planning')}</p> : <Chart {...forecast} />;
+  // There may be a thousand bars, so they are drawn between other work.
+  const forecast = useDeferredValue(useForecast());
+  const shop = useDeferredValue(
+    useReplica(
+      useShallow(({ tables: { filaments, spools, printers, prints, jobs } }) => ({
+        filaments,
+        spools,
+        printers,
+        prints,
+        jobs,
+      })),
+    ),
+  );
+  if (forecast === null) return <p className="muted">{t('jobs.timeline.planning')}</p>;
+  return <Chart timelines={forecast.timelines} now={forecast.now} shop={shop} />;
 }
 
-function Chart({ timelines, now }: Pick<Forecast, 'timelines'> & Readonly<{ now: number }>) {
-  const { t, locale, timeOfDay } = useTranslator();
-  const [days, setDays] = useState(1);
-  const { staffedHours, quietHours, timeZone } = useShopSettings();
-  const printers = useDeepSelector(({ tables }) =>
-    printersInOrder(tables.printers).flatMap(({ id, retired }) => (retired ? [] : [id])),
-  );
-  const scale = useMemo((): Scale => {
-    const view = { startAt: now, endAt: now + days * DAY_MS };
-    const unstaffed =
-      staffedHours.length === 0 ? [] : gapsIn(view, periodsOf(staffedHours, timeZone, now, Math.ceil(days)));
-    return {
-      view,
-      unstaffed,
-      quiet: periodsOf(quietHours, timeZone, now, Math.ceil(days)),
-      ticks: ticksIn(view),
-    };
-  }, [now, days, staffedHours, quietHours, timeZone]);
-  const formatTick = (at: number) =>
-    days <= 1 ? timeOfDay(at) : new Date(at).toLocaleDateString(locale, { weekday: 'short', day: 'numeric' });
+type ChartProps = Pick<Forecast, 'timelines'> & Readonly<{ now: number; shop: TimelineShop }>;
+type Zoom = Readonly<{ hours: number; page: number }>;
+
+const Chart = memo(function Chart({ timelines, now, shop }: ChartProps) {
+  const { t, locale } = useTranslator();
+  const track = useRef<HTMLDivElement>(null);
+  const ruler = useRuler(track);
+  // The first range suits the prints and the screen, and then stays until a person changes it.
+  const [zoom, setZoom] = useState<Zoom | null>(null);
+  if (zoom === null && ruler !== null)
+    setZoom({ hours: legibleHours([...timelines.values()].flat(), now, ruler.width / LABEL_WIDTH), page: 0 });
+  const { hours, page } = zoom ?? { hours: 0, page: 0 };
+  const view = useMemo(() => viewOf(now, hours, page), [now, hours, page]);
+  const shown = useDeferredValue(useMemo(() => zoom && { now, view }, [zoom, now, view]));
+  const scale = useMemo(() => shown && ruler && { ...shown, ruler }, [shown, ruler]);
+  const isLast = view.endAt >= now + HORIZON_MS;
   return (
     <section className="timeline" aria-label={t('jobs.timeline.title')}>
       <div className="timeline-tools">
         <div className="segments" role="group" aria-label={t('jobs.timeline.range')}>
-          {RANGES_IN_DAYS.map((count) => (
-            <button key={count} type="button" aria-pressed={count === days} onClick={() => setDays(count)}>
-              {count < 1
-                ? t('jobs.timeline.hours', { hours: String(count * 24) })
-                : t('jobs.timeline.days', { count })}
+          {RANGES_IN_HOURS.map((range) => (
+            <button
+              key={range}
+              type="button"
+              aria-pressed={range === hours}
+              onClick={() => setZoom({ hours: range, page: 0 })}
+            >
+              {range < 24
+                ? t('jobs.timeline.hours', { hours: String(range) })
+                : t('jobs.timeline.days', { count: range / 24 })}
             </button>
           ))}
         </div>
@@ -64,104 +79,91 @@ function Chart({ timelines, now }: Pick<Forecast, 'timelines'> & Readonly<{ now:
           <PauseDispatch />
           <DispatchSettingsButton />
         </div>
-        <p aria-hidden className="timeline-legend">
-          {LEGEND.map((kind) => (
-            <span key={kind}>
-              <i data-kind={kind} />
-              {t(`jobs.timeline.${kind}`)}
-            </span>
-          ))}
-          <span>
-            <RefreshCcw size={12} />
-            {t('jobs.timeline.spoolChange')}
-          </span>
-        </p>
+        <Legend />
       </div>
       <div className="card">
-        <div aria-hidden className="timeline-row timeline-axis">
-          <div className="timeline-track">
-            {scale.ticks.map((tick) => (
-              <span key={tick.startAt} data-kind="ticks" style={{ ...placeIn(scale.view, tick) }}>
-                <span>{formatTick(tick.startAt)}</span>
-              </span>
-            ))}
+        <div className="timeline-row timeline-axis">
+          <div className="timeline-pages">
+            <button
+              type="button"
+              className="button icon quiet"
+              aria-label={t('jobs.timeline.earlier')}
+              title={t('jobs.timeline.earlier')}
+              aria-disabled={page === 0}
+              onClick={() => setZoom({ hours, page: Math.max(0, page - 1) })}
+            >
+              <ChevronLeft size={16} />
+            </button>
+            <span aria-live="polite">
+              {new Date(view.startAt).toLocaleDateString(locale, {
+                weekday: 'short',
+                day: 'numeric',
+                month: 'short',
+              })}
+            </span>
+            <button
+              type="button"
+              className="button icon quiet"
+              aria-label={t('jobs.timeline.later')}
+              title={t('jobs.timeline.later')}
+              aria-disabled={isLast}
+              onClick={() => setZoom({ hours, page: isLast ? page : page + 1 })}
+            >
+              <ChevronRight size={16} />
+            </button>
+          </div>
+          <div ref={track} aria-hidden className="timeline-track">
+            {scale && <AxisLabels scale={scale} />}
           </div>
         </div>
-        <VirtualList as="ul" items={printers} getKey={String} rowHeight={39}>
-          {(id, position) => <Row printer={id} entries={timelines.get(id)} scale={scale} {...position} />}
-        </VirtualList>
+        {scale && <Rows timelines={timelines} shop={shop} scale={scale} />}
       </div>
       <p className="hint">{t('jobs.timeline.assumes')}</p>
     </section>
   );
-}
+});
 
-type RowProps = Readonly<{ printer: string; entries?: readonly TimelineEntry[]; scale: Scale }> & RowPosition;
-
-const Row = memo(function Row({ printer, entries = [], scale, ...position }: RowProps) {
-  const { printerName } = useTranslator();
-  const { view } = scale;
+const Rows = memo(function Rows({
+  timelines,
+  shop,
+  scale,
+}: Omit<ChartProps, 'now'> & Readonly<{ scale: Scale }>) {
+  const printers = printersInOrder(shop.printers).flatMap(({ id, retired }) => (retired ? [] : [id]));
   return (
-    <li {...position} className="timeline-row">
-      <a className="timeline-printer wrap" href={routeHref('printers', printer)}>
-        {printerName(printer)}
-      </a>
-      <div className="timeline-track">
-        {(['unstaffed', 'quiet', 'ticks'] as const).flatMap((kind) =>
-          scale[kind].map((period, n) => {
-            const style = placeIn(view, period);
-            return style && <span key={`${kind}${n}`} data-kind={kind} style={style} />;
-          }),
+    <div className="timeline-rows">
+      <Backdrop scale={scale} />
+      <VirtualList as="ul" items={printers} getKey={String} rowHeight={ROW_HEIGHT} shortList={SCREENFUL}>
+        {(id, position) => (
+          <TimelineRow printer={id} entries={timelines.get(id)} shop={shop} scale={scale} {...position} />
         )}
-        {entries.map(
-          (entry, n) =>
-            entry.startAt < view.endAt && <Bar key={n} printer={printer} entry={entry} view={view} />,
-        )}
-        {entries.length === 0 && <PrinterWait printer={printer} />}
-      </div>
-    </li>
+      </VirtualList>
+    </div>
   );
 });
 
-/** The width in rem that a name needs on two lines, beside this many icons. */
-function labelWidth(name: string, icons: number): number {
-  const longestWord = Math.max(...name.split(' ').map(({ length }) => length));
-  return ((name.length + longestWord) / 2) * 0.5 + 0.5 + icons * 1.1;
-}
-
-/** Opens its job. A short bar has no room for text, so its name and tooltip say everything. */
-function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
-  const { t, upcoming } = useTranslator();
-  const job = useRecord('jobs', entry.job);
-  const name = jobView(job)?.name ?? t('live.external');
-  const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
-  const changesSpool = entry.loads.some(({ link }) => !link);
-  const from = upcoming(entry.startAt, view.startAt);
-  const to = upcoming(entry.endAt, view.startAt);
-  const lines = [
-    name,
-    job?.customer,
-    t('jobs.timeline.times', { from, to }),
-    t(`jobs.timeline.${kind}`),
-    changesSpool && t('jobs.timeline.spoolChange'),
-    !entry.estimated && t('jobs.timeline.guess'),
-  ].filter(Boolean);
+/** It leaves out the hours that the shop has not set. */
+function Legend() {
+  const { t } = useTranslator();
+  const { staffedHours, quietHours } = useShopSettings();
+  const signs = {
+    running: <i data-kind="running" />,
+    planned: <i data-kind="planned" />,
+    late: <TriangleAlert size={13} className="timeline-late" />,
+    spoolChange: <RefreshCcw size={13} />,
+    unstaffed: staffedHours.length > 0 && <i data-kind="unstaffed" />,
+    quiet: quietHours.length > 0 && <i data-kind="quiet" />,
+  };
   return (
-    <a
-      className="timeline-bar"
-      href={job ? routeHref('jobs', job.id) : routeHref('printers', printer)}
-      data-kind={kind}
-      data-estimated={entry.estimated}
-      style={{
-        ...placeIn(view, entry),
-        fontSize: `${labelWidth(name, Number(entry.late) + Number(changesSpool))}rem`,
-      }}
-      title={lines.join('\n')}
-      aria-label={lines.join(', ')}
-    >
-      {entry.late && <TriangleAlert size={12} />}
-      {changesSpool && <RefreshCcw size={12} />}
-      <span>{name}</span>
-    </a>
+    <p aria-hidden className="timeline-legend">
+      {LEGEND.map(
+        (name) =>
+          signs[name] && (
+            <span key={name}>
+              {signs[name]}
+              {t(`jobs.timeline.${name}`)}
+            </span>
+          ),
+      )}
+    </p>
   );
 }

@@ -1,12 +1,5 @@
-import {
-  type CSSProperties,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  useState,
-} from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react';
+import { useSize } from '../../../lib/use-size.ts';
 import { usePageFocus } from '../../../shell/use-page-focus.ts';
 import { routeHref, wallHref } from '../../../shell/route.ts';
 import { isForScreen } from '../../../shell/use-shortcuts.ts';
@@ -90,22 +83,4 @@ function useWallKeys({ turn, pause, paused }: PageRotation): void {
     addEventListener('keydown', onKey);
     return () => removeEventListener('keydown', onKey);
   }, [turn, pause, paused]);
-}
-
-type Size = Readonly<{ width: number; height: number }>;
-
-/** Tracks an element's size in px. Null before the first layout. */
-function useSize(element: RefObject<HTMLElement | null>): Size | null {
-  const [size, setSize] = useState<Size | null>(null);
-  useLayoutEffect(() => {
-    if (element.current === null) return;
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry === undefined) return;
-      const { width, height } = entry.contentRect;
-      setSize({ width, height });
-    });
-    observer.observe(element.current);
-    return () => observer.disconnect();
-  }, [element]);
-  return size;
 }
