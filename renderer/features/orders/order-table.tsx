@@ -10,18 +10,18 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
-import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { formatContents } from './format-order.ts';
 import { OrderMenu } from './order-actions.tsx';
+import { OrderThumbnail } from './order-thumbnail.tsx';
 import { OrderFinish } from './order-times.tsx';
 import { customerReferenceOf, type OrderColumn, sortOrders, summariesOf } from './selectors.ts';
 
 const STACKED_GRID = `
   'order order price actions'
-  'state parts parts actions'
-  'due finish finish actions' / 7.5rem 1fr auto auto`;
+  'state parts parts parts'
+  'due finish finish finish' / 7rem 1fr auto auto`;
 
 export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
   const translator = useTranslator();
@@ -40,7 +40,7 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
       columns={columns}
       getKey={idOf}
       rowLabel={({ id, customer }) => t('orderScreens.row', { id, customer })}
-      rowHeight={42}
+      rowHeight={51}
       stackAt={50}
       stackedGrid={STACKED_GRID}
       order={order}
@@ -112,11 +112,10 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
 function Customer({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
   const products = useTable('products');
-  const { id, customer, items } = order;
-  const first = items.find(({ wanted }) => wanted > 0);
+  const { id, customer } = order;
   return (
     <div className="order-line-name">
-      <PartThumbnail part={first?.part} colour={first?.colour} />
+      <OrderThumbnail order={order} />
       <div>
         <p>
           <a href={routeHref('orders', id)}>{customer}</a>{' '}

@@ -14,8 +14,13 @@ import { formatBriefObstacle } from './format-order.ts';
 /**
  * The expected finish of an open order or what is in its way, or else the time at which it became ready.
  * @param brief names only the kind of obstacle, for a narrow column
+ * @param label stands before an expected finish
  */
-export function OrderFinish({ order, brief = false }: Readonly<{ order: Order; brief?: boolean }>) {
+export function OrderFinish({
+  order,
+  brief = false,
+  label,
+}: Readonly<{ order: Order; brief?: boolean; label?: string }>) {
   const translator = useTranslator();
   const now = useNow();
   const jobs = useTable('jobs');
@@ -32,7 +37,7 @@ export function OrderFinish({ order, brief = false }: Readonly<{ order: Order; b
     <>
       {finishAt !== null &&
         (order.state === 'open' ? (
-          <ExpectedFinish at={finishAt} approximate={approximate} />
+          <ExpectedFinish at={finishAt} approximate={approximate} label={label} />
         ) : (
           <Timestamp at={finishAt} />
         ))}

@@ -9,12 +9,13 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { JobThumbnail, PartThumbnail } from '../files/thumbnail.tsx';
+import { OrderThumbnail } from '../orders/order-thumbnail.tsx';
 import { PrintExtent } from '../prints/print-facts.tsx';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { formatReason } from '../prints/format-reason.ts';
 
-/** The picture of the print, job or part that an item is about, if any. */
+/** The picture of the print, job, late order or part that an item is about, if any. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const id = 'print' in item ? item.print?.id : undefined;
   const print = useRecord('prints', id);
@@ -22,7 +23,9 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
     'jobs',
     'job' in item ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
   );
+  const order = useRecord('orders', item.kind === 'lateOrder' ? item.subject.id : '');
   if (job) return <JobThumbnail job={job} />;
+  if (order) return <OrderThumbnail order={order} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
   return print && <PrintPhoto print={print} />;
 }

@@ -5,7 +5,7 @@ import { productName } from '#shared/contract/refusal-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { Elapsed } from '../../components/time.tsx';
+import { Deadline, Elapsed } from '../../components/time.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -44,7 +44,12 @@ export function LateOrder({ id }: Readonly<{ id: string }>) {
       <>
         <p>{joinFacts(customerReferenceOf(order) ?? id, formatContents(translator, { products }, order))}</p>
         <p className="muted today-finish">
-          <OrderFinish order={order} />
+          {order.dueAt !== null && (
+            <span>
+              {translator.t('orderScreens.columns.due')} <Deadline at={order.dueAt} short />{' '}
+            </span>
+          )}
+          <OrderFinish order={order} label={translator.t('jobs.columns.finish')} />
         </p>
       </>
     )
