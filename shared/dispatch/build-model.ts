@@ -45,9 +45,10 @@ const PAST_DAYS = 3;
 /** A printer whose print ended longer ago than this is no longer expected to go on with that job. */
 const JUST_PRINTED_MS = 0.75 * HOUR_MS;
 
-export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Generator<undefined, Model> {
-  const shop = copyRecords(input.shop);
-  const statuses = new Map(input.statuses);
+/** Given a model, it builds one in which nothing is booked, and shares the records and what is known about them. */
+export function* buildModel(input: PlanInput | Model): Generator<undefined, Model> {
+  const { now, halt, isOnline } = input;
+  const { shop, statuses, facts } = 'facts' in input ? input : snapshotOf(input);
   const settings = settingsOf(shop);
   const spools = new Map<Id, SpoolState>();
   for (const spool of activeInOrder(shop.spools)) {
@@ -62,7 +63,6 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
         holder: null,
       });
   }
-  const facts = new ShopFacts(shop, statuses);
   const staffed = periodsOf(
     settings.staffedHours,
     settings.timeZone,
@@ -85,6 +85,8 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
     const work: JobState = {
       job,
       position: jobs.size / queue.length,
+      priority: job.priority,
+      orderDueAt: job.orderDueAt,
       order: orderOf(job),
       isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
@@ -99,14 +101,20 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
       if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
       const automatic =
         isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
+      const choices = facts.choices(job, sample);
+      const { variant, ms, ejects, needs } = nextPlate({ facts, needsOf }, job, { group, automatic });
       work.fits.push({
         work,
         group,
         automatic,
-        choices: facts.choices(job, sample),
-        ...nextPlate({ facts, needsOf }, job, { group, automatic }),
-        urgency: null,
-        dates: null,
+        choices,
+        variant,
+        ms,
+        ejects,
+        needs,
+        claim: null,
+        isChanged: true,
+        isShort: null,
       });
     }
     enqueue(work);
@@ -142,6 +150,12 @@ function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) =>
       orderOf(job).isMoved = true;
   }
   return orderOf;
+}
+
+function snapshotOf(input: PlanInput) {
+  const shop = copyRecords(input.shop);
+  const statuses = new Map(input.statuses);
+  return { shop, statuses, facts: new ShopFacts(shop, statuses) };
 }
 
 const copyRecords = (shop: Records): Records => ({
@@ -202,7 +216,7 @@ function groupPrinters(
         printers: [],
         fits: new Map(),
         demand: new Map(),
-        measuredAt: null,
+        measured: { at: -Infinity, changes: 0 },
         ejectMs: { file: 0, snippet: 0 },
       };
       const last = lastPrint(printer);

@@ -7,11 +7,11 @@
  * not make the others less urgent on another.
  */
 import { sum, sumBy } from '../lib/arrays.ts';
-import { addTo } from '../lib/maps.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { TURNAROUND_MS } from './availability.ts';
+import { Backlog } from './backlog.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
-import { copiesOn, type Dates, type Fit, type Group, type JobState, type OrderState } from './model.ts';
+import { type Claim, copiesOn, type Fit, type Group, type JobState, type OrderState } from './model.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
@@ -26,9 +26,9 @@ const LAST_START_MS = 0.5 * HOUR_MS;
  * The most rounds of copies that are scheduled one by one. Further rounds are assumed to take the same average time.
  */
 const MAX_ROUNDS = 20;
-
-/** `ms` is the job's share of each printer's time. */
-type Claim = Readonly<{ fit: Fit; ms: number; ownMs: number; supplyMs: number }>;
+const LONG_QUEUE = 400;
+/** A rough measurement holds for this long, and until this share of the jobs has changed. */
+const ROUGH = { ms: 2 * HOUR_MS, share: 1 / 20 };
 
 const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
@@ -40,64 +40,56 @@ const printersLike = ({ work, ms, variant }: Fit) =>
       (other.group.printers.length * other.variant.partsPerPlate * ms) / (variant.partsPerPlate * other.ms),
   );
 
-/** Sets the `urgency` of a group's fits for the prints that start at `at`, unless it is known already. */
-export function measureSlack(staffed: readonly Period[], group: Group, at: number): void {
-  if (group.measuredAt === at) return;
-  group.measuredAt = at;
-  const supply = supplyOf(staffed, group, at);
-  const missed = missedOrders(staffed, group, at, supply.meanFreeAt);
-  let claims: Claim[] = [];
-  let priority = Infinity;
-  let totalMs = 0;
-  let undatedMs = 0;
-  for (const fit of group.fits.values()) {
-    const { job, order } = fit.work;
-    const rounds = copiesOn(fit) / printersLike(fit);
-    if (job.priority !== priority) {
-      shareSlack(claims, totalMs);
-      claims = [];
-      priority = job.priority;
-      totalMs = totalMs + undatedMs;
-      undatedMs = 0;
-    }
-    // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
-    if (job.orderDueAt === null) {
-      undatedMs += rounds * fit.ms;
-      continue;
-    }
-    if (missed.has(order)) {
-      fit.urgency = 'missed';
-      continue;
-    }
-    const { startBy, dueAt } = datesOf(staffed, fit, job.orderDueAt);
-    const ownMs = startBy - supply.meanFreeAt;
-    const claim = {
-      fit,
-      ms: rounds * (fit.ms + PAUSE_MS),
-      ownMs,
-      supplyMs: supply.until(dueAt),
-    };
-    claims.push(claim);
-    totalMs += claim.ms;
-    if (totalMs > claim.supplyMs) totalMs -= sacrificeLargest(claims);
-  }
-  shareSlack(claims, totalMs);
+/** Whether so many jobs wait that the forecast saves time on them. */
+export const hasLongQueue = ({ fits }: Group) => fits.size > LONG_QUEUE;
+
+/**
+ * Sets the claims of a group's fits for the prints that start at `at`, unless they are known already.
+ * @param isRough whether a recent measurement will do for a long queue
+ */
+export function measureSlack(staffed: readonly Period[], group: Group, at: number, isRough: boolean): void {
+  const { measured, fits } = group;
+  const isKnown =
+    isRough && hasLongQueue(group)
+      ? at - measured.at < ROUGH.ms && measured.changes < ROUGH.share * fits.size
+      : at === measured.at && measured.changes === 0;
+  if (!isKnown) measure(staffed, group, at);
 }
 
-/** The orders that cannot be on time. A person's move overrules this. */
-function missedOrders(
-  staffed: readonly Period[],
-  group: Group,
-  at: number,
-  meanFreeAt: number,
-): Set<OrderState> {
+/** It runs for most planned prints, so whatever does not depend on `at` belongs in `newClaim`. */
+function measure(staffed: readonly Period[], group: Group, at: number): void {
+  group.measured = { at, changes: 0 };
+  const supply = supplyOf(staffed, group, at);
+  const claims: Claim[] = [];
   const missed = new Set<OrderState>();
   for (const fit of group.fits.values()) {
-    const { job, order } = fit.work;
-    const isTight = job.orderDueAt !== null && datesOf(staffed, fit, job.orderDueAt).startBy < meanFreeAt;
-    if (isTight && !order.isMoved && !canFinish(staffed, fit.work, at)) missed.add(order);
+    const claim = claimOf(staffed, fit);
+    claims.push(claim);
+    // A person's move overrules that an order cannot be on time.
+    const isTight = claim.startBy < supply.meanFreeAt && !claim.order.isMoved;
+    if (isTight && !canFinish(staffed, fit.work, at)) missed.add(claim.order);
   }
-  return missed;
+  let backlog = new Backlog(0);
+  let priority: number | undefined;
+  let undatedMs = 0;
+  for (const claim of claims) {
+    if (claim.priority !== priority) {
+      backlog.shareSlack();
+      backlog = new Backlog(backlog.totalMs + undatedMs);
+      priority = claim.priority;
+      undatedMs = 0;
+    }
+    if (claim.dueAt === Infinity) {
+      undatedMs += claim.ms;
+      continue;
+    }
+    claim.isLate = missed.size > 0 && missed.has(claim.order);
+    if (claim.isLate) continue;
+    claim.ownMs = claim.startBy - supply.meanFreeAt;
+    claim.supplyMs = supply.until(claim.dueAt);
+    backlog.add(claim);
+  }
+  backlog.shareSlack();
 }
 
 /** The working time that a group's printers have, per printer. */
@@ -117,10 +109,25 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
 const latestEnd = (staffed: readonly Period[], { work, ejects }: Fit, dueAt: number) =>
   ejects || work.job.order === null ? dueAt : lastWithin(staffed, dueAt, 0);
 
+function claimOf(staffed: readonly Period[], fit: Fit): Claim {
+  if (fit.claim === null || fit.isChanged) fit.claim = newClaim(staffed, fit);
+  fit.isChanged = false;
+  return fit.claim;
+}
+
+const UNDATED = { startBy: Infinity, dueAt: Infinity };
+
+function newClaim(staffed: readonly Period[], fit: Fit): Claim {
+  // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
+  const { order, priority, orderDueAt } = fit.work;
+  const { startBy, dueAt } = orderDueAt === null ? UNDATED : datesOf(staffed, fit, orderDueAt);
+  const ms = (copiesOn(fit) / printersLike(fit)) * (orderDueAt === null ? fit.ms : fit.ms + PAUSE_MS);
+  return { order, priority, ms, startBy, dueAt, isLate: false, supplyMs: NaN, ownMs: NaN, sharedMs: NaN };
+}
+
 /** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
-function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
-  const { work, group, ms, needs, ejects } = fit;
-  if (fit.dates?.parts === work.waiting) return fit.dates;
+function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<Claim, 'startBy' | 'dueAt'> {
+  const { group, ms, needs, ejects } = fit;
   const printers = Math.max(
     1,
     Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)),
@@ -136,58 +143,27 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   const clock = (at: number) => workingTime(staffed, at, nightMs(group));
   const startBy = clock(dueAt) - ((clock(dueAt) - clock(startAt)) * rounds) / counted;
   const lastChance = clock(ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS));
-  fit.dates = {
-    parts: work.waiting,
-    startBy,
-    dueAt: lastChance + LAST_NIGHT_SHARE * (clock(dueAt) - lastChance),
-  };
-  return fit.dates;
+  return { startBy, dueAt: lastChance + LAST_NIGHT_SHARE * (clock(dueAt) - lastChance) };
 }
 
 /** Whether the waiting parts could be on time if every suitable printer took a plate as soon as it is free. */
-function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState, at: number): boolean {
+function canFinish(staffed: readonly Period[], { orderDueAt, fits, waiting }: JobState, at: number): boolean {
+  const dueAt = orderDueAt ?? Infinity;
+  if (dueAt < at) return false;
   let parts = 0;
   for (const fit of fits) {
     const { group, ms, ejects, variant } = fit;
-    let printers = group.printers;
-    for (
-      let endAt = latestEnd(staffed, fit, job.orderDueAt ?? Infinity);
-      printers.length > 0 && parts < waiting;
-    ) {
+    for (let endAt = latestEnd(staffed, fit, dueAt); ;) {
       const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
-      printers = printers.filter(({ freeAt }) => Math.max(at, freeAt) <= startAt);
-      parts += printers.length * variant.partsPerPlate;
+      if (startAt < at) break;
+      const before = parts;
+      for (const { freeAt } of group.printers) {
+        if (freeAt <= startAt) parts += variant.partsPerPlate;
+        if (parts >= waiting) return true;
+      }
+      if (parts === before) break;
       endAt = startAt - TURNAROUND_MS;
     }
   }
-  return parts >= waiting;
-}
-
-/** Removes the order that takes longest, as in Moore and Hodgson's rule for the fewest late jobs. Returns its time. */
-function sacrificeLargest(claims: Claim[]): number {
-  const totals = new Map<OrderState, number>();
-  for (const { fit, ms } of claims) addTo(totals, fit.work.order, ms);
-  let largest: OrderState | null = null;
-  let largestMs: number = 0;
-  for (const [order, ms] of totals)
-    if (ms >= largestMs && !order.isMoved) {
-      largest = order;
-      largestMs = ms;
-    }
-  if (totals.size === 1) return 0;
-  for (const claim of claims.splice(0))
-    if (claim.fit.work.order === largest) claim.fit.urgency = 'sacrificed';
-    else claims.push(claim);
-  return largestMs;
-}
-
-/** A job can spare no more than any job behind it, since it has to be printed first. */
-function shareSlack(claims: readonly Claim[], totalMs: number): void {
-  let sharedMs = Infinity;
-  let aheadMs = totalMs;
-  for (const { fit, ms, ownMs, supplyMs } of claims.toReversed()) {
-    sharedMs = Math.min(sharedMs, supplyMs - aheadMs);
-    aheadMs -= ms;
-    fit.urgency = { ownMs, sharedMs };
-  }
+  return false;
 }

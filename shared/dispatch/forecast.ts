@@ -26,12 +26,15 @@ import { awaitingSpool, isObserved, planStarts, shopWait } from './planner.ts';
 import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } from './supply.ts';
 import { previewStarts } from './preview.ts';
 import { Round } from './round.ts';
+import { Shortlists } from './shortlists.ts';
 import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
-import { awakeWait, hasPrint, nearestOf } from './waits.ts';
+import { awakeWait, hasPrint, nearestOf, printerWait } from './waits.ts';
 import { getOrAdd } from '../lib/maps.ts';
 
 export const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;
+/** This many prints are chosen from the whole queue, however long it is. Later ones may come from a shortlist. */
+const EXACT_PRINTS = 500;
 
 export type TimelineEntry = Readonly<{
   /** The print's job. Null for a print that was started at the printer. */
@@ -111,7 +114,7 @@ export function* agenda(input: PlanInput): Generator<undefined, Agenda> {
   const running = model.printers.filter(
     ({ freeAt, busyUntil }) => freeAt < Infinity && busyUntil > model.now,
   );
-  const tasks = yield* planTasks(input, model, next);
+  const tasks = yield* planTasks(model, next);
   for (const state of running.sort((a, b) => a.freeAt - b.freeAt)) {
     const round = new Round(model, 'predict', state.freeAt);
     yield* round.assign([state], (match) => bookNext(round, match, next));
@@ -135,14 +138,14 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
 }
 
 /** @param next receives the job of each printer that is not printing */
-function* planTasks(input: PlanInput, model: Model, next: Map<Id, NextJob>): Generator<undefined, Tasks> {
+function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, Tasks> {
   const starting = new Round(model, 'start', model.now);
   yield* starting.assign(yield* readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
   const left = partsLeft(model);
   const unconfirmed = idle.filter(({ printer }) => isAutomatic(printer) && isInService(model, printer));
-  const previews = unconfirmed.length > 0 ? yield* previewStarts(input) : undefined;
+  const previews = unconfirmed.length > 0 ? yield* previewStarts(model) : undefined;
 
   const round = new Round(model, 'prepare', model.now);
   const spoolChanges: SpoolChange[] = [];
@@ -159,9 +162,9 @@ function* planTasks(input: PlanInput, model: Model, next: Map<Id, NextJob>): Gen
     (match) => {
       const printer = match.printer.printer.id;
       const job = match.fit.work.job.id;
-      const unblocked = unblockedBy(match);
+      const unblocked = match.supplies.every(({ isLoaded }) => isLoaded) ? null : unblockedBy(match);
       const loads = bookNext(round, match, next);
-      if (loads.length > 0)
+      if (unblocked !== null)
         spoolChanges.push({ printer, job, loads, otherColour: hasOtherColour(match), ...unblocked });
       else if (needsManualStart(match)) starts.push({ printer, job });
     },
@@ -202,7 +205,8 @@ function resumesAt(model: Model, { printer, freeAt }: PrinterState): number {
 export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const model = yield* buildModel(input);
   const { now, settings, staffed } = model;
-  const { starts } = yield* planStarts(model);
+  const isAnyReady = model.printers.some(({ printer }) => printerWait(model, printer) === null);
+  const starts = isAnyReady ? (yield* planStarts(model)).starts : [];
   const awaited = yield* awaitingSpool(model);
   const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
   const timelines = new Map<Id, TimelineEntry[]>();
@@ -221,13 +225,18 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
     if (running)
       extras.set(running, { collectAt: collectionAt(model, state, running.endAt), sharedWith: [] });
     state.busyUntil = running?.endAt ?? -Infinity;
-    if (inService.has(state)) schedule(state, resumesAt(model, state));
+    schedule(state, inService.has(state) ? resumesAt(model, state) : Infinity);
   }
 
   let nextStartAt = shopWait(model)?.until ?? now;
   let prints = 0;
-  function* play(mode: 'start' | 'predict', at: number, printers: readonly PrinterState[]) {
-    const round = new Round(model, mode, at);
+  function* play(
+    mode: 'start' | 'predict',
+    at: number,
+    printers: readonly PrinterState[],
+    shortlists?: Shortlists,
+  ) {
+    const round = new Round(model, mode, at, shortlists);
     yield* round.assign(printers, (match) => {
       const {
         work: { job },
@@ -274,23 +283,41 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       busyUntil < now && !awaited.has(printer.id) && lastingWaits(model, printer).length === 0,
   );
   yield* play('start', Math.max(nextStartAt, now + UPLOAD_MS), following);
+  const shortlists = new Shortlists();
+  const hadTurn = new Set<PrinterState>();
   for (;;) {
-    const at = Math.min(now + HORIZON_MS, ...freeAt.values());
+    const { at, free } = nextFree(freeAt, now + HORIZON_MS);
     if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
       return {
         timelines,
         plates,
         ...(yield* summarise(model, timelines, extras, { horizon: at, inService, idle })),
       };
-    const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
     const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY_MS / 4 : at);
+    // A printer's next print is on the agenda too, so it is always chosen exactly.
+    const isExact = prints < EXACT_PRINTS || free.some((state) => !hadTurn.has(state));
     for (const state of free) {
+      hadTurn.add(state);
       schedule(state, state.group.fits.size === 0 ? Infinity : retryAt);
       idle.add(state);
     }
-    yield* play('predict', at, free);
+    yield* play('predict', at, free, isExact ? undefined : shortlists);
   }
+}
+
+/** The first time up to `horizon` at which printers are free, and those printers. */
+function nextFree(freeAt: ReadonlyMap<PrinterState, number>, horizon: number) {
+  let at = horizon;
+  let free: PrinterState[] = [];
+  freeAt.forEach((time, state) => {
+    if (time < at) {
+      at = time;
+      free = [];
+    }
+    if (time === at) free.push(state);
+  });
+  return { at, free };
 }
 
 /** When the parts of a print leave the printer, and the other jobs that get some if it is only planned. */

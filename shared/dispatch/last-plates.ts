@@ -28,10 +28,10 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
   const others = fits.filter(
     (one) => one !== fit && (one.automatic || !fit.automatic) && Math.min(copiesOn(one), copiesOn(fit)) === 1,
   );
-  if (others.length === 0) return [];
+  const available = others.map(rate).filter(({ printers }) => printers.length > 0);
+  if (available.length === 0) return [];
   const own = rate(fit);
-  return others
-    .map(rate)
+  return available
     .filter((other) => compare(other, own) < 0)
     .sort(compare)
     .flatMap((other) => other.printers.map((printer) => ({ printer, fit: other.fit })));

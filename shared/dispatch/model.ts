@@ -75,6 +75,9 @@ export type JobState = {
   job: Job;
   /** The job's relative place in the queue, from 0 (first) up to 1. */
   readonly position: number;
+  /** The job's own. A round reads them for every print, and the record is slow to reach. */
+  readonly priority: number;
+  readonly orderDueAt: number | null;
   readonly order: OrderState;
   /** Whether the job makes parts that nobody has ordered, and nobody has raised its priority. */
   readonly isStock: boolean;
@@ -88,24 +91,31 @@ export type JobState = {
 };
 
 /**
- * How long a job can wait and still be on time. It is in working time: staffed hours, plus the part of each night that
- * a printer fills on average.
+ * What a job asks of a group's printers, which holds until one of its plates is booked. It is in working time: staffed
+ * hours, plus the part of each night that a printer fills on average.
  */
-type Slack = Readonly<{
+export type Claim = Readonly<{
+  order: OrderState;
+  priority: number;
+  /** The job's share of each printer's time. */
+  ms: number;
+  /** When its first round of copies must start. Like `dueAt`, it is Infinity for a job without a date. */
+  startBy: number;
+  dueAt: number;
+}> &
+  Urgency;
+
+/** How long a job can wait and still be on time, as it was last measured. */
+type Urgency = {
+  /** Whether its order cannot be on time, or would then make smaller orders late. If so, it has no slack. */
+  isLate: boolean;
+  /** The time that each printer has until the job is due. */
+  supplyMs: number;
   /** The slack if the job had its printers to itself. */
   ownMs: number;
   /** The slack if all jobs of the same priority are to be on time. */
   sharedMs: number;
-}>;
-
-/**
- * A job's slack, or `missed` if its order cannot be on time, or `sacrificed` if meeting its date would make smaller
- * orders late.
- */
-type Urgency = Slack | 'missed' | 'sacrificed';
-
-/** A job's dates in working time, which hold while it has `parts` waiting. */
-export type Dates = Readonly<{ parts: number; startBy: number; dueAt: number }>;
+};
 
 /** The plate that a job's next copy would use on a group's printers. */
 type NextPlate = {
@@ -125,7 +135,14 @@ export type Fit = Readonly<{
   /** The plates that the printers choose among. */
   choices: readonly Variant[];
 }> &
-  NextPlate & { urgency: Urgency | null; dates: Dates | null };
+  NextPlate & {
+    /** Null until the group is first measured. */
+    claim: Claim | null;
+    /** Whether the waiting parts have changed since `claim` was made. */
+    isChanged: boolean;
+    /** Whether other jobs leave too little filament for the plate. Null until someone asks. */
+    isShort: boolean | null;
+  };
 
 /** The copies that are waiting, if the group's printers made them all. */
 export const copiesOn = ({ work, variant }: Fit) => Math.ceil(work.waiting / variant.partsPerPlate);
@@ -144,10 +161,10 @@ export type Group = Readonly<{
   demand: Map<Requirement, Work & { ejecting: Work }>;
   /** The longest that one of the printers takes to eject a part, by what ejects it. */
   ejectMs: { file: number; snippet: number };
-}> & {
-  /** The start time for which the `urgency` of the fits was computed. Null if it must be computed again. */
-  measuredAt: number | null;
-};
+}> & { measured: Measurement };
+
+/** The start time for which a group's claims were measured, and how many of its jobs have changed since. */
+export type Measurement = { readonly at: number; changes: number };
 
 export type PrinterState = Availability & {
   readonly printer: Printer;
@@ -218,7 +235,9 @@ export function enqueue(work: JobState): void {
   for (const fit of work.fits) {
     if (work.waiting > 0) fit.group.fits.set(work, fit);
     else fit.group.fits.delete(work);
-    fit.group.measuredAt = null;
+    fit.isChanged = true;
+    fit.isShort = null;
+    fit.group.measured.changes += 1;
     addDemand(fit, copiesOn(fit));
   }
 }

@@ -6,26 +6,26 @@ import type { Job } from '../domain/model.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
 import { contentOf } from '../domain/machines/slot-states.ts';
+import { getOrAdd } from '../lib/maps.ts';
 import { afterPrint } from './availability.ts';
+import { hasLongQueue, measureSlack } from './deadlines.ts';
 import { sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
-import { type Fit, type Model, type Need, type PrinterState, type SpoolState } from './model.ts';
+import { type Fit, type Model, type PrinterState, type SpoolState } from './model.ts';
 import { betterForRest, leavesRest } from './last-plates.ts';
 import { followingWork } from './night.ts';
 import { sharePlate } from './sharing.ts';
-import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
+import { isNearlyEmpty, POINTS, Scorer } from './score.ts';
+import { shortlistOf, type Shortlists } from './shortlists.ts';
+import { Spares } from './spares.ts';
 import {
-  demandMs,
   feeding,
   hasFilament,
   hasOtherColour,
-  isReported,
-  isUsable,
   load,
   type Load,
   loadedSpool,
   type Match,
-  reportedSlot,
   type Supply,
 } from './supply.ts';
 
@@ -45,12 +45,16 @@ export class Round {
   readonly #isStaffed: boolean;
   /** Caches, for each printer, whether a job that is not for stock could use it with a person's help. */
   readonly #isWanted = new Map<PrinterState, boolean>();
+  readonly #spares = new Map<PrinterState, Spares>();
+  readonly #shortlists: Shortlists | undefined;
 
-  constructor(model: Model, mode: Mode, at: number) {
+  /** @param shortlists lets the round choose roughly from a long queue */
+  constructor(model: Model, mode: Mode, at: number, shortlists?: Shortlists) {
+    this.#shortlists = shortlists;
     this.#model = model;
     this.#mode = mode;
     this.#at = at;
-    this.#scorer = new Scorer(model.staffed, at);
+    this.#scorer = new Scorer(model.staffed, at, shortlists !== undefined);
     this.#isStaffed = isWithin(model.staffed, at);
   }
 
@@ -77,7 +81,7 @@ export class Round {
 
   /** Compares the match with the first job in the queue that the printer could start. Call it before `book`. */
   explain({ printer, fit, supplies }: Match): Decision {
-    const first = [...printer.group.fits.values()].find((one) => this.#improve(printer, one, null)) ?? fit;
+    const first = printer.group.fits.values().find((one) => this.#improve(printer, one, null)) ?? fit;
     const decision = this.#scorer.explain(fit, printer, first);
     if (decision !== null || first === fit) return decision ?? 'next';
     const skipped = this.#improve(printer, first, null);
@@ -96,6 +100,7 @@ export class Round {
     printer.busyUntil = startAt + fit.ms;
     Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
     this.#isWanted.clear();
+    this.#spares.clear();
     fit.work.waitingSince = startAt;
     fit.work.order.isStarted = fit.work.job.order !== null;
     const isLast = fit.variant.partsPerPlate >= fit.work.waiting;
@@ -129,7 +134,27 @@ export class Round {
   }
 
   #bestJob(printer: PrinterState, best: Match | null): Match | null {
-    for (const fit of printer.group.fits.values()) best = this.#improve(printer, fit, best) ?? best;
+    const { group } = printer;
+    if (this.#shortlists === undefined || !hasLongQueue(group))
+      return this.#bestOf(printer, group.fits.values(), best);
+    measureSlack(this.#model.staffed, group, this.#at, true);
+    const ranking = this.#shortlists.ranking(printer, (fit) =>
+      this.#isShort(fit) ? null : this.#scorer.merit(fit, printer),
+    );
+    const isWaiting = ({ work }: Fit) => work.waiting > 0;
+    // A printer is left idle only if it can take no job at all.
+    return (
+      this.#bestOf(printer, shortlistOf(ranking), best) ??
+      this.#bestOf(
+        printer,
+        ranking.flatMap((kind) => kind.filter(isWaiting)),
+        null,
+      )
+    );
+  }
+
+  #bestOf(printer: PrinterState, fits: Iterable<Fit>, best: Match | null): Match | null {
+    for (const fit of fits) best = this.#improve(printer, fit, best) ?? best;
     return best;
   }
 
@@ -143,6 +168,7 @@ export class Round {
 
   /** Lets a free printer with a better plate for the job's last parts choose first. It may still prefer another job. */
   #withBetterPlate(free: ReadonlySet<PrinterState>, match: Match): Match {
+    if (free.size === 1) return match;
     const isLoaded = hasFilament(match.printer, match.fit);
     const canStart = (printer: PrinterState, fit: Fit) =>
       free.has(printer) && (!isLoaded || hasFilament(printer, fit));
@@ -185,10 +211,11 @@ export class Round {
         const isForNight = this.#scorer.beginsNight(fit, printer);
         if (score - (isForNight ? POINTS.nightChange : POINTS.spoolChange - POINTS.lastingChange) <= toBeat)
           return null;
-        if (!isReported(printer, need))
-          score -= isForNight ? POINTS.nightChange : changeCost(printer, need.requirement);
+        const spares = this.#sparesOf(printer);
+        if (!spares.isReported(need)) score -= isForNight ? POINTS.nightChange : spares.cost(need);
+        if (score <= toBeat || this.#isShort(fit)) return null;
         const taken = from === 'any' ? supplies : printer.slots.flatMap((one) => (one ? { spool: one } : []));
-        spool = score > toBeat ? this.#spareSpool(printer, need, taken) : undefined;
+        spool = spares.best(need, taken);
         if (spool === undefined) return null;
       }
       if (!need.requirement.get(spool)) score -= POINTS.otherColour;
@@ -236,10 +263,7 @@ export class Round {
     const { facts } = this.#model;
     const { job } = fit.work;
     if (this.#mode === 'predict')
-      return (
-        facts.allocation.coversNextCopy(job, fit.variant) &&
-        sensorBlockers(this.#model, job, printer).length === 0
-      );
+      return !this.#isShort(fit) && sensorBlockers(this.#model, job, printer).length === 0;
     const chosen = isReady
       ? []
       : supplies.flatMap(({ need, spool }) =>
@@ -254,34 +278,14 @@ export class Round {
     );
   }
 
-  /** Prefers a spool that is where the records say, then the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
-  #spareSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
-    const { requirement, mg } = need;
-    const isSomeReported = isReported(printer, need);
-    const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
-    let best: SpoolState | undefined;
-    let bestFlaws = Infinity;
-    let bestGap = Infinity;
-    for (const [spool, isColour] of requirement) {
-      if (spool.id === null) continue;
-      const { holder, leftMg } = spool;
-      const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
-      const isElsewhere = holder !== null && holder !== printer;
-      const flaws =
-        16 * Number(spool.mayBeLoaded === true) +
-        8 * Number(!isColour) +
-        4 * Number(isUnreported) +
-        2 * Number(isElsewhere) +
-        Number(leftMg < wantedMg);
-      const gap = Math.abs(leftMg - wantedMg);
-      if (leftMg < mg || (flaws - bestFlaws || gap - bestGap) >= 0 || !isUsable(printer, spool, taken))
-        continue;
-      if (isElsewhere && (holder.busyUntil > this.#at || demandMs(holder, spool) > 0)) continue;
-      best = spool;
-      bestFlaws = flaws;
-      bestGap = gap;
-    }
-    return best;
+  /** Whether a later round must leave the filament to other jobs. In the present, preflight decides that. */
+  #isShort(fit: Fit): boolean {
+    if (this.#mode !== 'predict') return false;
+    return (fit.isShort ??= !this.#model.facts.allocation.coversNextCopy(fit.work.job, fit.variant));
+  }
+
+  #sparesOf(printer: PrinterState): Spares {
+    return getOrAdd(this.#spares, printer, () => new Spares(printer, this.#at));
   }
 }
 

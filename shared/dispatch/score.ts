@@ -59,15 +59,17 @@ export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_M
 
 const weightOf = ({ printer }: PrinterState) => (printer.selfClearing ? SELF_CLEARING_WEIGHT : 1);
 
+const isAskedAgain = ({ work }: Fit, { again }: PrinterState) => again !== null && work.job.id === again;
+
 /** Whether the printer would go on without a person after this print. */
 const goesOn = ({ left }: PrinterState, { ejects }: Fit) => ejects && left.cycles > 0 && left.plates > 0;
 
 /** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
 export function changeCost({ group }: PrinterState, requirement: Requirement): number {
-  const equipped = group.printers.filter(({ slots }) =>
-    slots.some((spool) => spool && requirement.has(spool)),
-  );
-  const workMs = (group.demand.get(requirement)?.ms ?? 0) / (equipped.length + 1);
+  let equipped = 0;
+  for (const { slots } of group.printers)
+    if (slots.some((spool) => spool && requirement.has(spool))) equipped++;
+  const workMs = (group.demand.get(requirement)?.ms ?? 0) / (equipped + 1);
   return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY_MS);
 }
 
@@ -79,8 +81,11 @@ export class Scorer {
   readonly #staffed: readonly Period[];
   readonly #at: number;
   readonly #closesAt: number;
+  readonly #isRough: boolean;
 
-  constructor(staffed: readonly Period[], at: number) {
+  /** @param isRough as for `measureSlack` */
+  constructor(staffed: readonly Period[], at: number, isRough: boolean) {
+    this.#isRough = isRough;
     this.#staffed = staffed;
     this.#at = at;
     this.#closesAt = isWithin(staffed, at) ? (periodFrom(staffed, at)?.endAt ?? Infinity) : at;
@@ -88,12 +93,11 @@ export class Scorer {
 
   /** The points that do not depend on the time of day. */
   merit(fit: Fit, printer: PrinterState): number {
-    const { job, position, waitingSince, order, isStock } = fit.work;
+    const { priority, position, waitingSince, order, isStock } = fit.work;
     if (isStock) return POINTS.stock - position * POINTS.queueOrder;
-    if (job.id === printer.again) return POINTS.again;
+    if (isAskedAgain(fit, printer)) return POINTS.again;
     if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR_MS;
-    const points =
-      job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
+    const points = priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
     // A job that a person moved stays ahead of an order that has begun.
     return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
@@ -126,7 +130,7 @@ export class Scorer {
   explain(fit: Fit, printer: PrinterState, first: Fit): Decision | null {
     const { job, order, isStock } = fit.work;
     if (isStock) return 'stock';
-    if (job.id === printer.again) return 'again';
+    if (isAskedAgain(fit, printer)) return 'again';
     if (this.#hasWaited(fit, printer)) return 'waited';
     if (job.priority > 0) return 'priority';
     if (this.#duePoints(fit, printer) >= POINTS.dueSoon / 2) return 'due';
@@ -148,7 +152,7 @@ export class Scorer {
   }
 
   #isForced(fit: Fit, printer: PrinterState): boolean {
-    return !fit.work.isStock && (fit.work.job.id === printer.again || this.#hasWaited(fit, printer));
+    return !fit.work.isStock && (isAskedAgain(fit, printer) || this.#hasWaited(fit, printer));
   }
 
   /**
@@ -160,12 +164,11 @@ export class Scorer {
   }
 
   #duePoints(fit: Fit, printer: PrinterState): number {
-    if (fit.work.job.orderDueAt === null) return 0;
-    measureSlack(this.#staffed, fit.group, this.#at);
-    const { urgency } = fit;
-    if (urgency === null) return 0;
-    if (typeof urgency === 'string') return POINTS.late;
-    const { ownMs, sharedMs } = urgency;
+    if (fit.work.orderDueAt === null) return 0;
+    measureSlack(this.#staffed, fit.group, this.#at, this.#isRough);
+    if (fit.claim === null) return 0;
+    const { isLate, ownMs, sharedMs } = fit.claim;
+    if (isLate) return POINTS.late;
     return (
       weightOf(printer) * POINTS.urgent * shareOf(SLACK_MS.urgent, ownMs) +
       POINTS.crowded * shareOf(SLACK_MS.crowded, sharedMs) +

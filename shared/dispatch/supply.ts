@@ -42,11 +42,6 @@ export const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool
 export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
   present.some(({ content }, index) => content !== null && !slots[index]);
 
-/** Whether a suitable spool may only have to be linked. */
-export const isReported = (printer: PrinterState, need: Need) =>
-  hasUnlinkedSlot(printer) &&
-  [...need.requirement.keys()].some((spool) => reportedSlot(printer, need, spool) >= 0);
-
 export function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
   const { requirement, mg } = need;
   const slots = feeding(printer, need);

@@ -1,5 +1,6 @@
 /** The shop as preflight sees it. It caches what the queue would otherwise work out for every job and printer. */
 import { distinct, lowestBy, sumBy } from '../../lib/arrays.ts';
+import { getOrAdd } from '../../lib/maps.ts';
 import { Allocation, type Inventory, keepsSpools } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
 import { bestFor, chooseVariant, type Variant, variantsOfView } from '../jobs/variants.ts';
@@ -43,8 +44,7 @@ export class ShopFacts {
   readonly #statuses: Statuses | undefined;
   readonly #printers = new Map<Printer, PrinterFacts>();
   #allocation: Allocation | null = null;
-  readonly #checkers = new Map<Job, PlateChecker>();
-  readonly #compatibility = new Map<Job, Map<string, Compatibility>>();
+  readonly #checkers = new Map<Job, JobFacts>();
 
   /**
    * @param records must not change while the facts are in use
@@ -88,7 +88,9 @@ export class ShopFacts {
 
   /** The plates that the printer chooses among. */
   choices(job: Job, printer: Printer): readonly Variant[] {
-    return this.#checkerOf(job).choices(printer, this.about(printer).machine);
+    const { machine, profile } = this.about(printer);
+    const checker = this.#checkerOf(job);
+    return getOrAdd(checker.choicesByProfile, profile, () => checker.choices(printer, machine));
   }
 
   /** @param variant the plate to check, if not the one that the job's next copy would use */
@@ -96,18 +98,16 @@ export class ShopFacts {
     const { machine, profile } = this.about(printer);
     const checker = this.#checkerOf(job);
     if (variant !== undefined) return checker.check(variant, printer, machine);
-    const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
-    const found =
-      byProfile.get(profile) ??
-      checker.check(chooseVariant(checker.view, checker.choices(printer, machine)), printer, machine);
-    this.#compatibility.set(job, byProfile.set(profile, found));
-    return found;
+    return getOrAdd(checker.nextByProfile, profile, () =>
+      checker.check(chooseVariant(checker.view, this.choices(job, printer)), printer, machine),
+    );
   }
 
-  #checkerOf(job: Job): PlateChecker {
-    const checker = this.#checkers.get(job) ?? plateChecker(this.records, job);
-    this.#checkers.set(job, checker);
-    return checker;
+  #checkerOf(job: Job): JobFacts {
+    return getOrAdd(this.#checkers, job, () => {
+      const { view, check, choices } = plateChecker(this.records, job);
+      return { view, check, choices, choicesByProfile: new Map(), nextByProfile: new Map() };
+    });
   }
 }
 
@@ -120,7 +120,8 @@ const flawsOf = ({ blockers }: Compatibility) =>
     sumBy(distinct(blockers.map(severityOf)), (severity) => FLAWS[severity]),
   );
 
-type PlateChecker = ReturnType<typeof plateChecker>;
+type JobFacts = ReturnType<typeof plateChecker> &
+  Readonly<{ choicesByProfile: Map<string, readonly Variant[]>; nextByProfile: Map<string, Compatibility> }>;
 
 function plateChecker(library: Library, job: Job) {
   const view = viewJob(library, job);
