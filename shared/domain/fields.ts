@@ -3,6 +3,7 @@
  * commands, CSV columns (`columnsFor`) and form parsers (`formSchema`) are all derived from that list.
  */
 import { z } from 'zod';
+import { weakMemo } from '../lib/weak-memo.ts';
 import { Id } from './text.ts';
 
 /** The stored unit of a number that forms and CSV files show differently, such as milligrams shown as grams. */
@@ -98,12 +99,20 @@ export function valueType(schema: z.core.$ZodType): ValueType {
   return { scalar: schema as z.ZodType, isList: false, isNullable: false };
 }
 
+/** Filling a copy of a blank record is several times faster than adding the fields one by one. */
+const layoutOf = weakMemo((fields: FieldMap) => ({
+  blank: mapFields(fields, () => null),
+  entries: Object.entries(fields),
+}));
+
 /** Builds a record from the given values and the defaults. Properties that are not fields are dropped. */
 export function newRecord<F extends FieldMap>(fields: F, values: NewRecord<F>): RecordOf<F> {
   const given: Readonly<Record<string, unknown>> = values;
-  return mapFields(fields, (field, name) =>
-    given[name] === undefined ? defaultOf(field) : given[name],
-  ) as RecordOf<F>;
+  const { blank, entries } = layoutOf(fields);
+  const record: Record<string, unknown> = { ...blank };
+  for (const [name, field] of entries)
+    record[name] = given[name] === undefined ? defaultOf(field) : given[name];
+  return record as RecordOf<F>;
 }
 
 /** Picks the input fields of a record. */

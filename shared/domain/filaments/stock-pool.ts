@@ -84,14 +84,21 @@ export class StockPool {
 
   /** Searches breadth first for free filament, and returns the last step of the path. */
   #findPath(start: Demand): Step | null {
+    const direct = this.#stepToFree(start, null);
+    if (direct !== null) return direct;
     const reached = new Map<Demand, Step | null>([[start, null]]);
     for (const [demand, previous] of reached) {
-      const free = demand.find((filament) => this.freeMg(filament) > 0);
-      if (free !== undefined) return { filament: free, demand, previous };
+      const last = this.#stepToFree(demand, previous);
+      if (last !== null) return last;
       for (const filament of demand)
         for (const other of this.#taken.get(filament)?.keys() ?? [])
           if (!reached.has(other)) reached.set(other, { filament, demand, previous });
     }
+    return null;
+  }
+
+  #stepToFree(demand: Demand, previous: Step | null): Step | null {
+    for (const filament of demand) if (this.freeMg(filament) > 0) return { filament, demand, previous };
     return null;
   }
 

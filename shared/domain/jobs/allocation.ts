@@ -6,6 +6,7 @@
  */
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
+import { weakMemo } from '../../lib/weak-memo.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
 import { colourSuits, filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool, Table } from '../model.ts';
@@ -56,6 +57,13 @@ export type Shortfall = Readonly<{
 /** An amount to take from a filament's unreserved stock. */
 export type Draw = Readonly<{ filament: Id; mg: number }>;
 
+const requiredColour = ({ colour, colourRequired }: JobMaterial) => (colourRequired ? colour : null);
+
+/** Every start allocates for the whole queue, most of which is as it was for the last one. */
+const requirementKey = weakMemo((entry: JobMaterial) =>
+  wantedKey({ ...entry, colour: requiredColour(entry), colourRequired: true }),
+);
+
 export class Allocation {
   readonly #filaments: readonly Filament[];
   /** Unreserved milligrams by filament, before the allocation. */
@@ -94,14 +102,9 @@ export class Allocation {
     for (const job of [...jobs.values()].filter(needsAllocation).sort(inQueueOrder)) {
       const claims = this.#claimsFor(job);
       // The next copy comes first, or one material's later copies could starve another material.
-      for (const copies of [1, waitingCopies(job) - 1])
-        for (const claim of claims) {
-          if (exhausted.has(claim.requirement)) continue;
-          const takenMg = this.#pool.take(claim.requirement.filaments, copies * claim.perCopyMg);
-          if (takenMg < copies * claim.perCopyMg) exhausted.add(claim.requirement);
-          claim.coveredMg += takenMg;
-        }
-      this.#claims.push(...claims);
+      this.#cover(claims, 1, exhausted);
+      this.#cover(claims, waitingCopies(job) - 1, exhausted);
+      for (const claim of claims) this.#claims.push(claim);
       this.#claimsByJob.set(job.id, claims);
     }
   }
@@ -157,6 +160,17 @@ export class Allocation {
     return new Map([...this.#free].map(([filament, mg]) => [filament, mg - pool.freeMg(filament)]));
   }
 
+  /** @param exhausted the requirements for which nothing is left */
+  #cover(claims: readonly Claim[], copies: number, exhausted: Set<Requirement>): void {
+    if (copies === 0) return;
+    for (const claim of claims) {
+      if (exhausted.has(claim.requirement)) continue;
+      const takenMg = this.#pool.take(claim.requirement.filaments, copies * claim.perCopyMg);
+      if (takenMg < copies * claim.perCopyMg) exhausted.add(claim.requirement);
+      claim.coveredMg += takenMg;
+    }
+  }
+
   #claimsOf(job: Job): readonly Claim[] {
     return this.#claimsByJob.get(job.id) ?? [];
   }
@@ -175,14 +189,15 @@ export class Allocation {
   }
 
   #requirementOf(entry: JobMaterial, material: string): Requirement {
-    const colour = entry.colourRequired ? entry.colour : null;
-    const key = wantedKey({ ...entry, colour, colourRequired: true });
+    const key = requirementKey(entry);
+    const known = this.#requirements.get(key);
+    if (known !== undefined) return known;
     const suits = (filament: Filament) =>
       filamentSuits(entry, filament) ||
       [...(this.#trayColours.get(filament.id) ?? [])].some((hex) => suitsByTray(entry, filament, hex));
-    const requirement = this.#requirements.get(key) ?? {
+    const requirement = {
       material,
-      colour,
+      colour: requiredColour(entry),
       filaments: this.#filaments.filter(suits).map(({ id }) => id),
       printers: this.#unrecorded.flatMap(({ printer, content }) =>
         content.material === materialFamily(material) && colourSuits(entry, content) ? printer : [],

@@ -1,5 +1,6 @@
 /** Runs `allocate` for a part, and stores the result in its orders, its stock and its jobs. */
 import { sumBy } from '../../lib/arrays.ts';
+import { weakMemo } from '../../lib/weak-memo.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { closeJob } from '../jobs/handlers.ts';
@@ -56,7 +57,7 @@ export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
 
 /** A best seller has many items, but few colours, so each verdict is reached only once. */
 function filtersIn(draft: Draft) {
-  const filters = new Map<string, Pick<Claim, 'suits' | 'isUndecided'>>();
+  const filters = new Map<string, Required<Pick<Claim, 'suits' | 'isUndecided'>>>();
   return (item: OrderItem) => {
     const { fileId, plateIndex, material, colour, colours, held } = item;
     const decided = colour === null || colours?.includes(null) ? held[0] && stockKey(held[0]) : '';
@@ -75,6 +76,17 @@ function filtersIn(draft: Draft) {
   };
 }
 
+/** From this many items on, an order is indexed, since each of its parts asks for an item. */
+const MANY_ITEMS = 20;
+const itemsByJob = weakMemo(
+  ({ items }: Order) => new Map(items.flatMap((item) => item.jobs.map((job) => [job, item] as const))),
+);
+
+const itemOf = (order: Order, job: Id) =>
+  order.items.length < MANY_ITEMS
+    ? order.items.find(({ jobs }) => jobs.includes(job))
+    : itemsByJob(order).get(job);
+
 /** The items that have a job, a plate or a model to slice, in queue order. */
 function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: readonly Started[]) {
   const filterFor = filtersIn(draft);
@@ -84,14 +96,15 @@ function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: reado
       const asked = filterFor(item);
       // A first copy has decided the colours of the rest.
       const kept = job?.askedColours.length ? suiting(job.materials) : undefined;
-      const filter = kept ? { suits: (made: MadeOf) => asked.suits(made) && kept(made) } : asked;
-      return { order, item, job, takes, ...filter, lacks: Math.max(0, neededParts(order, item)) };
+      const suits = kept ? (made: MadeOf) => asked.suits(made) && kept(made) : asked.suits;
+      const lacks = Math.max(0, neededParts(order, item));
+      return { order, item, job, takes, suits, isUndecided: !kept && asked.isUndecided, lacks };
     });
   }
   const byJob = new Map<Id, ItemClaim>();
   function add(job: Job, isOpen: boolean): void {
     const order = draft.get('orders', job.order);
-    const item = order?.items.find((one) => one.jobs.includes(job.id));
+    const item = order && itemOf(order, job.id);
     if (order === undefined || item === undefined) return;
     // If an undo has brought back an item's earlier job, that one goes on.
     const main = isOpen && item.jobs.length === 1 ? job : liveJobs(draft, item.jobs)[0];
