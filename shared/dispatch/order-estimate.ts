@@ -1,7 +1,7 @@
 /** Answers "can we deliver by Friday?" by saving an order in a copy of the shop, and comparing the two forecasts. */
 import type { MissingPlates } from '../contract/orders.ts';
 import type { Principal } from '../domain/access/permissions.ts';
-import { apply } from '../domain/apply.ts';
+import { applySteps } from '../domain/apply.ts';
 import { type Command, CommandSchema } from '../domain/commands.ts';
 import type { Shortage } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
@@ -11,6 +11,7 @@ import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
 import { liveOrArchived } from '../domain/state/archives.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
+import type { Steps } from '../domain/steps.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { type Forecast, forecast } from './forecast.ts';
@@ -62,16 +63,16 @@ const NEXT_INDEX = 2 ** 40;
 /** A quote is estimated as if it were accepted now. Changes nothing, and yields often so that the caller can run it in time slices. */
 export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Estimated> {
   const shop = new ShopOverlay(input.shop);
-  const answer = run(shop, change, input);
+  const answer = yield* run(shop, change, input);
   if (!answer.ok) return answer;
   if (shop.orders.get(answer.id)?.state === 'quote') {
-    run(shop, { type: 'order.edit', id: answer.id, expiresAt: null }, input);
-    const accepted = run(shop, { type: 'order.accept', id: answer.id }, input);
+    yield* run(shop, { type: 'order.edit', id: answer.id, expiresAt: null }, input);
+    const accepted = yield* run(shop, { type: 'order.accept', id: answer.id }, input);
     if (!accepted.ok) return accepted;
   }
   // An estimate is for the slices that wait for a person's approval.
   for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
-    if (toSlice) run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
+    if (toSlice) yield* run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
   const order = liveOrArchived(shop, 'orders', answer.id);
   if (order === undefined) throw new TypeError('an accepted order is missing');
 
@@ -98,13 +99,13 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   };
 }
 
-function run(
+function* run(
   shop: ShopOverlay,
   command: Command,
   { now, principal }: Pick<EstimateInput, 'now' | 'principal'>,
-): CommandResult {
+): Steps<CommandResult> {
   const actor = { operator: '', workstation: '', ...(principal && { principal }) };
-  const { answer, changes, appends } = apply(shop, command, {
+  const { answer, changes, appends } = yield* applySteps(shop, command, {
     at: now,
     index: NEXT_INDEX,
     actor,
@@ -138,7 +139,7 @@ function* withFilament(
   const shop = new ShopOverlay(saved);
   for (const purchase of purchases) {
     const { data } = CommandSchema.safeParse(purchase);
-    if (data === undefined || !run(shop, data, { now: input.now }).ok) return null;
+    if (data === undefined || !(yield* run(shop, data, { now: input.now })).ok) return null;
   }
   return yield* scenarioOf(shop, input);
 }

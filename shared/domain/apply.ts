@@ -17,7 +17,7 @@ import { logActivity } from './activity/log.ts';
 import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State, TableName } from './model.ts';
 import { type CommandDefinition, forbidden, refuse } from './handler.ts';
-import { drain } from './steps.ts';
+import { drain, type Steps } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './undo/undo.ts';
 import { checkPrinterToken, guardPrinters, isBookkeeping, releaseLoadedSpools } from './bookkeeping/guard.ts';
@@ -56,7 +56,8 @@ type Hook = Readonly<{
   /** It runs only if the command, or an earlier hook, has changed one of these. */
   watches: readonly TableName[] | 'any';
   writes: readonly TableName[];
-  run: (draft: Draft, context: Context) => void;
+  /** One whose work grows with the command returns its steps. */
+  run: (draft: Draft, context: Context) => Steps | void;
 }>;
 
 /** How features react to an accepted command, so that its handler need not know them. They run once each, in this order. */
@@ -136,25 +137,26 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
 
 /** Applies a validated command. Does not mutate `state`. */
 export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
-  if (command.type === 'batch') return drain(applyBatch(state, command, meta));
+  return drain(applySteps(state, command, meta));
+}
+
+/** Like `apply`, but it yields often in a command for which `takesSteps` holds. `state` must not change until it finishes. */
+export function* applySteps(state: State, command: Command | InternalCommand, meta: Meta): Steps<Applied> {
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
   const draft = new Draft(state, meta.at);
-  const answer = runCommand(draft, command, meta);
+  const isBatch = command.type === 'batch';
+  const answer = yield* isBatch ? runBatch(draft, command, meta) : runCommand(draft, command, meta);
   // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
-  if (answer.ok && command.type !== 'activity.undo') drain(followUp(state, draft, meta, 1));
+  if (answer.ok && command.type !== 'activity.undo')
+    yield* followUp(state, draft, meta, isBatch ? command.commands.length : 1);
   return finalise(draft, answer);
 }
 
-/** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
-export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
-  const draft = new Draft(state, meta.at);
-  const answer = yield* runBatch(draft, batch, meta);
-  if (answer.ok) yield* followUp(state, draft, meta, batch.commands.length);
-  return finalise(draft, answer);
-}
+export const takesSteps = ({ type }: Command | InternalCommand): boolean =>
+  type === 'batch' || 'steps' in ALL_COMMANDS[type];
 
 /** Queues the notifications for accepted commands, and archives old jobs and orders. */
-function* followUp(state: State, draft: Draft, meta: Meta, commands: number): Generator<undefined, void> {
+function* followUp(state: State, draft: Draft, meta: Meta, commands: number): Steps {
   if (state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
   yield* archiveFinished(draft, commands);
 }
@@ -199,21 +201,28 @@ export function withActivityRange<R extends Accepted>(result: R, appends: readon
   return first === undefined ? result : { ...result, activityRange: [first - 1, first - 1 + ids.length] };
 }
 
-function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
+function* runCommand(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  meta: Meta,
+): Steps<CommandResult> {
   draft.beginCommand(submitterOf(draft.access, meta.actor.principal));
-  const answer = dispatch(draft, command, meta);
+  const answer = yield* dispatch(draft, command, meta);
   if (!answer.ok) return answer;
   const context = { command, meta, isUndo: command.type === 'activity.undo' };
-  for (const { watches, run } of Object.values(HOOKS))
-    if (watches === 'any' || draft.hasTouched(watches)) run(draft, context);
+  for (const { watches, run } of Object.values(HOOKS)) {
+    if (watches !== 'any' && !draft.hasTouched(watches)) continue;
+    const steps = run(draft, context);
+    if (steps) yield* steps;
+  }
   return answer;
 }
 
 /** Stops at the first refusal, which fails the whole batch. */
-function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<undefined, CommandResult> {
+function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Steps<CommandResult> {
   const ids: Id[] = [];
   for (const [position, command] of commands.entries()) {
-    const answer = runCommand(draft, command, { position, ...meta });
+    const answer = yield* runCommand(draft, command, { position, ...meta });
     if (!answer.ok) return refuse({ code: 'inBatch', params: { at: position, refusal: answer.refusal } });
     ids.push(answer.id);
     yield;
@@ -221,15 +230,17 @@ function* runBatch(draft: Draft, { commands }: Batch, meta: Meta): Generator<und
   return { ok: true, id: ids[0] ?? '', ids };
 }
 
-function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): CommandResult {
+function* dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: Meta): Steps<CommandResult> {
   const { type, ...body } = command;
   const { principal } = meta.actor;
   const missing = principal === undefined ? null : missingPermission(draft.access, principal, type);
   if (missing !== null) return forbidden(missing);
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
-  const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
+  const { handle, steps } = ALL_COMMANDS[type] as unknown as CommandDefinition;
   const answer =
-    checkNamed(draft, type, body) ?? checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
+    checkNamed(draft, type, body) ??
+    checkPrinterToken(draft, command, meta) ??
+    (steps ? yield* steps(draft, body, meta) : handle(draft, body, meta));
   if (!answer.ok) return answer;
   const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? checkChanged(draft);
   return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;

@@ -4,6 +4,7 @@ import type { CommandResult, Meta, Refusal } from './results.ts';
 import type { Draft } from './state/draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';
 import type { Entities } from './model.ts';
+import { drain, type Steps } from './steps.ts';
 import { Id } from './text.ts';
 import type { Permission } from './access/permissions.ts';
 
@@ -30,7 +31,9 @@ export type CommandOptions = Readonly<{
  * runs on every workstation and must be deterministic; if it refuses, the draft is discarded.
  */
 export type CommandDefinition<S extends z.ZodObject = z.ZodObject> = CommandOptions &
-  Readonly<{ schema: S; handle: (draft: Draft, body: z.output<S>, meta: Meta) => CommandResult }>;
+  Readonly<{ schema: S; handle: Handler<S, CommandResult>; steps?: Handler<S, Steps<CommandResult>> }>;
+
+type Handler<S extends z.ZodObject, R> = (draft: Draft, body: z.output<S>, meta: Meta) => R;
 
 /** The type keeps the exact permission, so that the compiler knows which commands a submitter can send. */
 export function command<S extends z.ZodObject, P extends Permission | null>(
@@ -39,6 +42,15 @@ export function command<S extends z.ZodObject, P extends Permission | null>(
   handle: CommandDefinition<S>['handle'],
 ): CommandDefinition<S> & Readonly<{ permission: P }> {
   return { ...options, schema, handle };
+}
+
+/** A command whose work grows with its body. Its handler yields often, so that a large one is applied in time slices. */
+export function steppedCommand<S extends z.ZodObject, P extends Permission | null>(
+  options: CommandOptions & Readonly<{ permission: P }>,
+  schema: S,
+  steps: Handler<S, Steps<CommandResult>>,
+): CommandDefinition<S> & Readonly<{ permission: P }> {
+  return { ...options, schema, steps, handle: (draft, body, meta) => drain(steps(draft, body, meta)) };
 }
 
 /** The body of a command that acts on one record. */

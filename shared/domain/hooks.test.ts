@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { HOOKS } from './apply.ts';
 import { Draft } from './state/draft.ts';
+import { drain } from './steps.ts';
 import { commandLogs } from './testing/commands.ts';
 import { connectedLogs, outcomeLogs, usageLogs } from './testing/connected.ts';
 import { libraryLogs } from './testing/library-logs.ts';
@@ -22,7 +23,8 @@ function watchHooks(): Set<string> {
     vi.spyOn(hook, 'run').mockImplementation((draft, context) => {
       const touched = new Set(draft.touched().map(({ table }) => table));
       for (const writer of writers) writer.mockClear();
-      run(draft, context);
+      const steps = run(draft, context);
+      if (steps) drain(steps);
       for (const table of writers.flatMap(({ mock }) => mock.calls.map(([written]) => written))) {
         if (!writes.includes(table)) faults.add(`${name} writes ${table}`);
         if (watches !== 'any' && !watches.some((one) => touched.has(one)))

@@ -1,6 +1,7 @@
 /** Computes the before and after values that the activity log records for display and undo. */
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Steps } from '../steps.ts';
 import { type EntityTable, isEntityTable, viewFieldsOf } from '../entities.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Id } from '../text.ts';
@@ -16,7 +17,7 @@ const isDerived = (table: LoggedTable, name: string) => viewFieldsOf(table)[name
 export type View = (table: LoggedTable, record: object) => object;
 
 /** Returns the changes made by the current command. */
-export function collectChanges(draft: Draft, view: View): readonly ActivityChange[] {
+export function* collectChanges(draft: Draft, view: View): Steps<ActivityChange[]> {
   const changes: ActivityChange[] = [];
   for (const { table, id, before } of draft.touched()) {
     if (!isEntityTable(table)) continue;
@@ -28,6 +29,7 @@ export function collectChanges(draft: Draft, view: View): readonly ActivityChang
     if (before === undefined)
       changes.push({ after: withoutDerived(table, view(table, after)), before: null, id, table });
     else changes.push(...diffRecord(table, id, view(table, before), view(table, after)));
+    yield;
   }
   return changes;
 }

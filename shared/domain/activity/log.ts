@@ -5,17 +5,18 @@ import type { Meta } from '../results.ts';
 import type { InternalCommand, SingleCommand } from '../commands.ts';
 import { orderTableOf, subjectOf } from './orders.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Steps } from '../steps.ts';
 
 /** Logs an accepted command, unless it changed nothing. */
-export function logActivity(
+export function* logActivity(
   draft: Draft,
   command: SingleCommand | InternalCommand,
   { at, actor }: Meta,
   view: View,
-): void {
+): Steps {
   const { event } = draft;
   if (event === 'unlogged') return;
-  const changes = [...collectChanges(draft, view)];
+  const changes = yield* collectChanges(draft, view);
   // An empty change makes the event appear in the printer's history.
   if (event !== null && !changes.some(({ table }) => table === 'printers'))
     changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });

@@ -13,12 +13,14 @@ import {
   isResult,
   notFound,
   refuse,
+  steppedCommand,
 } from '../handler.ts';
 import { cancelWithPrints } from '../prints/handlers.ts';
 import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
+import { drain, type Steps } from '../steps.ts';
 import { type Id, Note } from '../text.ts';
 import { withCurrentPart } from './choices.ts';
 import { supplyItem, trySupplyItem } from './supply.ts';
@@ -45,12 +47,12 @@ const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => l
  * Stores an order, and finds the parts that it lacks.
  * @param before its items before an edit. Parts that were missing from an item stay so, unless more are wanted now.
  */
-export function supplyOrder(
+export function* supplyOrder(
   draft: Draft,
   given: Order,
   meta: Meta,
   before: readonly OrderItem[] = [],
-): CommandResult {
+): Steps<CommandResult> {
   // An undo can bring back a line for a part that has a new version by now.
   const order = withLatestVersions(draft, given, meta);
   const items: OrderItem[] = [];
@@ -59,12 +61,13 @@ export function supplyOrder(
     const supplied = isRaised ? supplyItem(draft, order, item, meta) : item;
     if (isResult(supplied)) return supplied;
     items.push(supplied);
+    yield;
   }
   draft.put('orders', { ...order, items });
   return accept(order.id);
 }
 
-export const createOrder = command(
+export const createOrder = steppedCommand(
   {
     permission: 'jobs.submit',
     summary:
@@ -77,7 +80,7 @@ export const createOrder = command(
       .optional()
       .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
   }),
-  (draft, { id: requestedId, lines, quote, ...fields }, meta) => {
+  function* (draft, { id: requestedId, lines, quote, ...fields }, meta) {
     const { externalId, currency, setupCents, discountCents, refundedCents, feeCents, taxPercent } = fields;
     const prices = lines.map(({ priceCents }) => priceCents ?? null);
     const isShops =
@@ -89,7 +92,7 @@ export const createOrder = command(
     if (requestedId !== undefined && draft.isTaken('orders', requestedId))
       return duplicateId('orders', requestedId);
     if (fields.priority > 0 && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
-    const contents = resolveLines(draft, lines, { lines: [], items: [] });
+    const contents = yield* resolveLines(draft, lines, { lines: [], items: [] });
     if ('code' in contents) return refuse(contents);
     const { principal } = meta.actor;
     const order = newRecord(orderFields, {
@@ -106,29 +109,29 @@ export const createOrder = command(
       createdAt: meta.at,
     });
     draft.put('orders', order);
-    return supplyOrder(draft, order, meta);
+    return yield* supplyOrder(draft, order, meta);
   },
 );
 
-export const editOrder = command(
+export const editOrder = steppedCommand(
   {
     permission: 'jobs.manage',
     summary: 'Update an order. Its jobs follow, and running prints finish.',
   },
   editSchema(orderFields).extend({ lines: EditedLines.optional() }),
-  (draft, { id, lines, ...fields }, meta) => {
+  function* (draft, { id, lines, ...fields }, meta) {
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
-    const contents = lines === undefined ? { lines: order.lines } : resolveLines(draft, lines, order);
+    const contents = lines === undefined ? { lines: order.lines } : yield* resolveLines(draft, lines, order);
     if ('code' in contents) return refuse(contents);
-    return updateOrder(draft, order, { ...order, ...omitUndefined(fields), ...contents }, meta);
+    return yield* updateOrder(draft, order, { ...order, ...omitUndefined(fields), ...contents }, meta);
   },
 );
 
 const quantitiesOf = ({ lines }: Order) => lines.map(({ id, quantity }) => [id, quantity]);
 
 /** Replaces an order with its edited version, and passes the changes on to its jobs. */
-export function updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): CommandResult {
+export function* updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): Steps<CommandResult> {
   if (isClosed(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
   const { id, customer, dueAt, priority, externalId } = edited;
   const other = findByExternalId(draft, externalId);
@@ -141,7 +144,7 @@ export function updateOrder(draft: Draft, order: Order, edited: Order, meta: Met
       ...(priority !== order.priority && { priority }),
     });
   if (customer !== order.customer) renameCustomer(draft, edited);
-  return supplyOrder(draft, edited, meta, order.items);
+  return yield* supplyOrder(draft, edited, meta, order.items);
 }
 
 /** Includes finished jobs, since reports group them by customer. */
@@ -221,7 +224,7 @@ export const acceptQuote = command(
     const items = quote.items.map((item) => withCurrentPart(draft, item));
     const order: Order = { ...quote, state: 'open', dueAt, items };
     draft.put('orders', order);
-    const result = supplyOrder(draft, order, meta);
+    const result = drain(supplyOrder(draft, order, meta));
     if (result.ok) resolveSkusOf(draft, draft.get('orders', id) ?? order, meta);
     return result;
   },
@@ -250,7 +253,7 @@ export const requeueOrder = command(
     for (const job of jobsOf(draft, order)) if (job.held) edit(draft, 'jobs', job.id, holdFields(false));
     // An item that lacks parts is treated as if they had just been ordered.
     const before = order.items.map((item) => ({ ...item, wanted: item.wanted - neededParts(order, item) }));
-    return supplyOrder(draft, order, meta, before);
+    return drain(supplyOrder(draft, order, meta, before));
   },
 );
 

@@ -5,6 +5,7 @@ import { omitUndefined } from '../fields.ts';
 import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Steps } from '../steps.ts';
 import { type Id, sameText } from '../text.ts';
 import { findPart, isVersionOf, libraryOf, lookUpPart } from '../parts/plates.ts';
 import {
@@ -80,13 +81,13 @@ const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
 export const NO_PROGRESS = { wanted: 0, held: [], jobs: [], fixedCost: NO_FIXED_COST };
 
 /** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */
-export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine[]): Contents => ({
-  lines,
-  items: items.map((item) => ({
-    ...item,
-    wanted: item.perUnit * (lines.find(({ id }) => id === item.line)?.quantity ?? 0),
-  })),
-});
+export function withLines(items: readonly OrderItem[], lines: readonly OrderLine[]): Contents {
+  const quantities = new Map(lines.map(({ id, quantity }) => [id, quantity]));
+  return {
+    lines,
+    items: items.map((item) => ({ ...item, wanted: item.perUnit * (quantities.get(item.line) ?? 0) })),
+  };
+}
 
 const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line' | 'name' | 'perUnit'>) => ({
   ...NO_PROGRESS,
@@ -252,7 +253,11 @@ function unitsOf(old: OrderLine | undefined, { texts, values: given }: LineInput
 }
 
 /** Returns the order's lines and items after a create or edit command. */
-export function resolveLines(draft: Draft, given: readonly LineInput[], order: Contents): Contents | Refusal {
+export function* resolveLines(
+  draft: Draft,
+  given: readonly LineInput[],
+  order: Contents,
+): Steps<Contents | Refusal> {
   const unclaimed = new Map(order.lines.map((line) => [line.id, line]));
   const lines: OrderLine[] = [];
   const items = [...order.items];
@@ -271,6 +276,7 @@ export function resolveLines(draft: Draft, given: readonly LineInput[], order: C
       lines.push(storeKey === undefined ? expanded.line : { ...expanded.line, storeKey });
       items.push(...expanded.items);
     }
+    yield;
   }
   return withLines(items, lines);
 }

@@ -17,6 +17,7 @@ import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs
 import { BOX, type OrderShop } from '../testing/orders.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { Draft } from '../state/draft.ts';
+import { drain } from '../steps.ts';
 import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
@@ -147,7 +148,7 @@ function expectSettled(shop: OrderShop): void {
   for (const order of shop.orders.values().filter(isActive)) draft.put('orders', order);
   for (const table of ['parts', 'prints', 'printers'] as const)
     for (const record of shop[table].values()) draft.put(table, record);
-  settle(draft, new Set(), metaOf(1e6), false);
+  drain(settle(draft, new Set(), metaOf(1e6), false));
   for (const { table, id, entity } of draft.changes()) expect(entity).toEqual(shop[table].get(id));
 }
 

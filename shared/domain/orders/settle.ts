@@ -13,6 +13,7 @@ import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart, byQuotedPart } from '../state/keys.ts';
+import type { Steps } from '../steps.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
 import { bookBoughtParts } from './bought.ts';
@@ -40,7 +41,7 @@ import { getOrAdd } from '../../lib/maps.ts';
  * @param changed the parts whose plates the command has changed
  * @param isUndo whether the command was an undo
  */
-export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
+export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): Steps {
   const library = changed.size > 0 ? libraryBefore(draft) : undefined;
   for (const part of changed)
     if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part)))
@@ -51,12 +52,15 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
   const orders = touchedOrders(draft);
   for (const order of ordersToFollow(draft, changed)) getOrAdd(orders, order.id, () => order);
   for (const [id, before] of orders) balanceOrder(draft, id, before, meta, isUndo);
+  yield;
 
   const parts = affectedParts(draft);
   const started = parts.size > 0 ? startedPlates(draft) : undefined;
   const edits: ItemEdits = new Map();
-  for (const [id, before] of parts)
+  for (const [id, before] of parts) {
     coverPart(draft, id, started?.get(id) ?? [], hasFallen(before, draft.get('parts', id)), edits, meta);
+    yield;
+  }
   for (const [id, edited] of edits) {
     const order = draft.get('orders', id) as Order;
     getOrAdd(orders, id, () => order);

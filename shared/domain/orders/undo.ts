@@ -11,6 +11,7 @@ import { getPart, latestVersion, libraryOf } from '../parts/plates.ts';
 import type { Part } from '../parts/schema.ts';
 import { negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
+import { drain } from '../steps.ts';
 import type { Id } from '../text.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
@@ -65,7 +66,9 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
     return refuse({ code: 'orderState', params: { order: id, state: order.state } });
   const restored = { ...order, ...before, ...withLines(order.items, before.lines ?? order.lines) };
   const isReopened = !isOrdered(order) && isActive(restored);
-  const result = isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, order, restored, meta);
+  const result = drain(
+    isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, order, restored, meta),
+  );
   const stored = draft.get('orders', id);
   // A product may have been added in the meantime.
   if (result.ok && stored !== undefined && isActive(stored)) resolveSkusOf(draft, stored, meta);

@@ -14,6 +14,7 @@ import { findByExternalId, liveJobs, shopsExternalId } from '../orders/lookup.ts
 import { isActive, neededParts, type Order, orderFields, type OrderSource } from '../orders/schema.ts';
 import type { Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { drain } from '../steps.ts';
 import { bySource } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { adoptLines, followLines } from './changes.ts';
@@ -118,7 +119,7 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
     remember(draft, store, order, given, facts);
     return isChanged || source === null ? 'conflict' : null;
   }
-  const contents = resolveLines(draft, lines, order);
+  const contents = drain(resolveLines(draft, lines, order));
   if ('code' in contents) return contents;
   const isRenamed = source !== null && given.customer !== '' && given.customer !== source.customer;
   const edited: Order = {
@@ -135,7 +136,7 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   };
   if (!isSameValue(edited, stored)) {
     const from: Order = isReinstated ? { ...order, state: 'open', items: [] } : order;
-    const result = updateOrder(draft, from, edited, meta);
+    const result = drain(updateOrder(draft, from, edited, meta));
     if (!result.ok) return result.refusal;
     // A product may have been added while it was cancelled.
     if (isReinstated) resolveSkusOf(draft, draft.get('orders', order.id) ?? edited, meta);

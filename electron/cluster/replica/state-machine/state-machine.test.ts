@@ -15,6 +15,8 @@ import {
 } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 import { type ApplyResult, StateMachine } from './state-machine.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { order } from '#shared/domain/testing/orders.ts';
 import { ADMIN, PEOPLE, user, VIEWER } from '#shared/domain/testing/people.ts';
 import { toProposal } from '../wire.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
@@ -250,6 +252,32 @@ describe('StateMachine', () => {
       }),
       { numRuns: fuzzRuns(50) },
     );
+  });
+
+  it('prepares a long order line by line, and reaches the same state', () => {
+    const lines = Array.from({ length: 40 }, () => ({ fileId: fileId('lid'), quantity: 1 }));
+    const [plain, prepared] = [new StateMachine(), new StateMachine()];
+    const log = logOf([
+      { type: 'open', session: 'a:1', node: 'a' },
+      { type: 'run', session: 'a:1', seq: 1, low: 1, command: file('lid') },
+      {
+        type: 'run',
+        session: 'a:1',
+        seq: 2,
+        low: 1,
+        key: 'order',
+        command: CommandSchema.parse(order('O1', lines)),
+      },
+    ]);
+    const steps = log.map((entry) => {
+      const { length } = [...prepared.prepare(entry)];
+      expect(prepared.digest).toBe(plain.digest);
+      expect(prepared.apply(entry)).toEqual(plain.apply(entry));
+      return length;
+    });
+    expect(prepared.shop.jobs.size).toBe(lines.length);
+    expect(steps.at(-1)).toBeGreaterThan(3 * lines.length);
+    expect(state(prepared)).toEqual(state(plain));
   });
 
   it('maintains a digest equal to one recomputed from its records', async () => {

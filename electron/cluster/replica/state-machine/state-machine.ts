@@ -5,7 +5,8 @@
 import {
   type Applied as Done,
   apply as applyCommand,
-  applyBatch,
+  applySteps,
+  takesSteps,
   withActivityRange,
 } from '#shared/domain/apply.ts';
 import { canonical } from '#shared/domain/canonical.ts';
@@ -68,12 +69,12 @@ export type ApplyResult = Readonly<{
 /** The state as of one index, to be written as snapshot records. */
 export type FrozenState = Readonly<{ meta: SnapshotMeta; records: Iterable<string> }>;
 
-/** Entry length in characters from which it may be a batch. Each command in a batch may create 100 spools. */
+/** Entry length in characters from which it may be a batch or a long order. Each command in a batch may create 100 spools. */
 const LARGE_ENTRY_CHARS = 1_000;
 /** Whether the entry is worth passing through `prepare`. */
 const isLarge = ({ payload }: Entry): boolean =>
   payload.kind === 'command' && payload.data.length >= LARGE_ENTRY_CHARS;
-/** A command's precomputed effects, and its hash if it has an idempotency key. */
+/** A command's precomputed effects, and its hash if it is a batch with an idempotency key. */
 type Precomputed = Readonly<{ done: Done; hash: string | undefined }>;
 /** An entry that was decoded, and possibly evaluated, ahead of `apply`. */
 type Prepared = Readonly<{ entry: Entry; envelope: Envelope; precomputed?: Precomputed }>;
@@ -169,17 +170,18 @@ export class StateMachine {
     if (index !== this.#index + 1 || payload.kind !== 'command' || !isLarge(entry)) return;
     const envelope = yield* decodeEnvelopeInSteps(payload.data);
     this.#prepared = { entry, envelope };
-    if (envelope.body.type !== 'run' || envelope.body.command.type !== 'batch') return;
+    if (envelope.body.type !== 'run') return;
+    const { key, command } = envelope.body;
+    if (isRosterCommand(command) || !takesSteps(command)) return;
     yield;
     const meta = this.#metaOf(index, envelope.at, envelope.body);
-    const done = yield* applyBatch(this.#tables, envelope.body.command, meta);
+    const done = yield* applySteps(this.#tables, command, meta);
     for (const name of ARCHIVES) {
       const records = done.appends.filter(({ archive }) => archive === name).map(({ entity }) => entity);
       yield* (this.#archives[name] as SegmentedArchive<ArchiveName>).write(records);
     }
     yield* this.#digest.reserve(done.changes.length + done.appends.length);
-    const { key, command } = envelope.body;
-    const hash = key === undefined ? undefined : yield* batchHashSteps(command);
+    const hash = key !== undefined && command.type === 'batch' ? yield* batchHashSteps(command) : undefined;
     this.#prepared = { entry, envelope, precomputed: { done, hash } };
     yield;
   }
