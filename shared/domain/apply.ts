@@ -51,13 +51,15 @@ export type Applied = Readonly<{
 
 type Context = Readonly<{ command: SingleCommand | InternalCommand; meta: Meta; isUndo: boolean }>;
 
+type Reaction<R> = (draft: Draft, context: Context) => R;
+
 /** `hooks.test.ts` checks both lists. */
 type Hook = Readonly<{
   /** It runs only if the command, or an earlier hook, has changed one of these. */
   watches: readonly TableName[] | 'any';
   writes: readonly TableName[];
   /** One whose work grows with the command returns its steps. */
-  run: (draft: Draft, context: Context) => Steps | void;
+  run: Reaction<void> | Reaction<Steps>;
 }>;
 
 /** How features react to an accepted command, so that its handler need not know them. They run once each, in this order. */

@@ -256,7 +256,8 @@ describe('StateMachine', () => {
 
   it('prepares a long order line by line, and reaches the same state', () => {
     const lines = Array.from({ length: 40 }, () => ({ fileId: fileId('lid'), quantity: 1 }));
-    const [plain, prepared] = [new StateMachine(), new StateMachine()];
+    const plain = new StateMachine();
+    const prepared = new StateMachine();
     const log = logOf([
       { type: 'open', session: 'a:1', node: 'a' },
       { type: 'run', session: 'a:1', seq: 1, low: 1, command: file('lid') },
