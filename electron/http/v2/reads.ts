@@ -1,5 +1,5 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
-import { z } from 'zod';
+import type { z } from 'zod';
 import { AttentionList } from '#shared/attention/response.ts';
 import { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
 import { PrinterJournal, SpoolLedger } from '#shared/contract/journal.ts';

@@ -94,6 +94,8 @@ export async function startWorkstation(checkout: string, directory: string): Pro
       cliMs += (await readProbe(cli, 'exit')).cpuMs;
     },
     cliMs: () => cliMs,
-    [Symbol.asyncDispose]: async () => void (await child.kill('SIGTERM')),
+    async [Symbol.asyncDispose]() {
+      await child.kill('SIGTERM');
+    },
   };
 }
