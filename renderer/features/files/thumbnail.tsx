@@ -1,13 +1,13 @@
 import { thumbnailPath } from '#shared/contract/uploads.ts';
 import type { Job, LibraryFile } from '#shared/domain/model.ts';
-import { colourCount, findPart, findPlate, platesOf } from '#shared/domain/parts/plates.ts';
+import { findPart, findPlate, platesOf } from '#shared/domain/parts/plates.ts';
 import type { PlateRef } from '#shared/domain/parts/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { partOfPlate, useLibrary } from './parts.ts';
 import { Picture } from './picture.tsx';
 import { colourOfJob, shadeOf } from './printed-colour.ts';
 
-/** A name or `#rrggbb`, in which the part is shown. A plate of several colours keeps the slicer's. */
+/** A name or `#rrggbb`, in which the part is shown. A plate of several filaments keeps the slicer's. */
 type Coloured = Readonly<{ colour?: string | null | undefined }>;
 
 type ThumbnailProps = Coloured &
@@ -26,7 +26,8 @@ export function Thumbnail({ file: given, plateIndex = null, colour }: ThumbnailP
     return mesh?.thumbnails.length ? mesh : undefined;
   });
   const hex = useReplica(({ tables }) => shadeOf(tables, colour));
-  const isMulticolour = colourCount((plate ?? (given && findPlate(given, plateIndex)))?.filaments) > 1;
+  // A second material may be an inlay just as well as supports.
+  const isMulticolour = ((plate ?? (given && findPlate(given, plateIndex)))?.filaments.length ?? 0) > 1;
   return (
     <Picture
       source={file ? thumbnailPath(file.id, plate?.index ?? 1) : null}
