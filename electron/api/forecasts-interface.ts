@@ -1,7 +1,7 @@
 /** The workstation's planning, as its readers use it. A result is null if planning has failed. */
+import type { AttentionPlan } from '#shared/attention/plan.ts';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import type { TimedEstimate, TimedForecast } from '#shared/dispatch/answers.ts';
-import type { Agenda } from '#shared/dispatch/forecast.ts';
 import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
 import type { Principal } from '#shared/domain/access/permissions.ts';
 import type { Id } from '#shared/domain/text.ts';
@@ -16,8 +16,8 @@ export type Forecasts = Readonly<{
   forecastOf: (jobs: readonly Id[]) => Promise<SharedForecast | null>;
   /** The last forecast that anybody asked for, if it is still kept. Computes nothing. */
   latest: () => SharedForecast | null;
-  /** As up to date as `forecast`. */
-  agenda: () => Promise<Agenda | null>;
+  /** The next steps and the stock that is low. As up to date as `forecast`. */
+  agenda: () => Promise<Pick<AttentionPlan, 'agenda' | 'stock'> | null>;
   /** The plates that would make an open order finish sooner. Also null if there are none. */
   advice: (order: Id) => Promise<MissingPlates | null>;
   /** @param principal who would save the order */

@@ -27,15 +27,7 @@ const NO_FORECASTS: Forecasts = {
   forecast: () => Promise.resolve(NOTHING),
   forecastOf: () => Promise.resolve(NOTHING),
   latest: () => null,
-  agenda: () =>
-    Promise.resolve({
-      spoolChanges: [],
-      starts: [],
-      stalls: new Map(),
-      next: new Map(),
-      unfit: [],
-      held: new Map(),
-    }),
+  agenda: () => Promise.resolve({}),
   advice: () => Promise.resolve(null),
   estimate: () => Promise.reject(new Unavailable(NO_SHOP_MESSAGE)),
 };

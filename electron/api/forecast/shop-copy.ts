@@ -1,7 +1,8 @@
 /** A copy of the shop's records, and the questions that it answers by planning. */
+import { type AttentionPlan, lowStock } from '#shared/attention/plan.ts';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import type { TimedForecast } from '#shared/dispatch/answers.ts';
-import { type Agenda, agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { agenda, forecast } from '#shared/dispatch/forecast.ts';
 import { missingPlates } from '#shared/dispatch/missing-plates.ts';
 import type { PlanInput } from '#shared/dispatch/model.ts';
 import { type Estimated, estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
@@ -25,7 +26,7 @@ export type Question = Readonly<
 
 export type Answers = Readonly<{
   forecast: TimedForecast;
-  agenda: Agenda;
+  agenda: Pick<AttentionPlan, 'agenda' | 'stock'>;
   advice: MissingPlates | null;
   estimate: Estimated;
 }>;
@@ -42,7 +43,7 @@ export class ShopCopy {
     if ('around' in question) {
       const { offline, ...around } = question.around;
       const input = { ...around, shop: this.#shop, isOnline: (id: Id) => !offline.includes(id) };
-      if (question.ask === 'agenda') return yield* agenda(input);
+      if (question.ask === 'agenda') return { agenda: yield* agenda(input), stock: lowStock(input.shop) };
       this.#last = { input, result: { ...(yield* forecast(input)), now: input.now } };
       return this.#last.result;
     }

@@ -1,7 +1,7 @@
 /** `GET /api/v2/attention`: everything that needs a person. */
 import { attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline, formatItem } from '#shared/attention/messages.ts';
-import { hasDueJobs, lowStock, nothingLate } from '#shared/attention/plan.ts';
+import { hasDueJobs, nothingLate } from '#shared/attention/plan.ts';
 import type { AttentionList } from '#shared/attention/response.ts';
 import { can } from '#shared/domain/access/permissions.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
@@ -12,13 +12,12 @@ import { translatorFor } from './errors.ts';
 export async function readAttention(workstation: AuthorizedWorkstation): Promise<AttentionList> {
   workstation.require('shop.view');
   const { forecasts } = workstation;
-  const [lateness, agenda] = await Promise.all([
+  const [lateness, steps] = await Promise.all([
     hasDueJobs(workstation.shop) ? forecasts.forecast() : nothingLate(liveInput(workstation).now),
     forecasts.agenda(),
   ]);
-  const stock = lowStock(workstation.shop);
   await exclusiveTurn();
-  const plan = { lateness, agenda, stock, hasFailed: lateness === null || agenda === null };
+  const plan = { ...steps, lateness, hasFailed: lateness === null || steps === null };
   const input = liveInput(workstation);
   const translator = translatorFor(input.shop);
   const items = attentionItems({
