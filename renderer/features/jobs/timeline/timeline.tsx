@@ -8,6 +8,7 @@ import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
 import { useReplica, useShopSettings } from '../../../store/replica/replica-store.ts';
 import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
 import { PauseDispatch } from '../../dispatch/pause-dispatch.tsx';
+import { useForecastStatus } from '../../dispatch/forecast-store.ts';
 import { useForecast } from '../../dispatch/plan-store.ts';
 import { AxisLabels, Backdrop } from './axis.tsx';
 import type { TimelineShop } from './runs.ts';
@@ -38,7 +39,9 @@ export function Timeline() {
       })),
     ),
   );
-  if (forecast === null) return <p className="muted">{t('jobs.timeline.planning')}</p>;
+  const hasFailed = useForecastStatus((status) => status.hasFailed);
+  if (forecast === null)
+    return <p className="muted">{t(hasFailed ? 'attention.titles.noForecast' : 'jobs.timeline.planning')}</p>;
   return <Chart timelines={forecast.timelines} now={forecast.now} shop={shop} />;
 }
 
