@@ -93,14 +93,15 @@ function Bar({ printer, job, run, place, scale: { now, view, ruler } }: BarProps
   const plates = run.plates > 1 && t('jobs.timeline.plates', { plates: number(run.plates) });
   const width = place.width * ruler.width - PADDING;
   const hasIcons = (late || changesSpool) && width >= ICONS - PADDING / 2;
-  const details = [joinFacts(owner, plates), owner, job?.order ?? ''];
+  const about = joinFacts(owner, plates);
+  const details = [about, owner, job?.order ?? ''];
   const label = labelFor(name, details, hasIcons ? width - ICONS : width, ruler.measure);
   const [first, second] = label.name;
   const lines = [
     name,
-    owner,
+    // Voice control needs the accessible name to begin with what is shown.
+    about.startsWith(label.detail) ? about : joinFacts(label.detail, job?.customer, plates),
     formatMaterial(translator, { colour: hex }),
-    plates,
     t('jobs.timeline.times', { from: upcoming(run.startAt, now), to: upcoming(run.endAt, now) }),
     t(isRunning ? 'jobs.timeline.running' : 'jobs.timeline.planned'),
     late && t('jobs.timeline.late'),
@@ -133,7 +134,7 @@ function Bar({ printer, job, run, place, scale: { now, view, ruler } }: BarProps
             {first}
             {second && <br />}
             {name.slice(first.length)}
-          </bdi>
+          </bdi>{' '}
           {label.detail !== '' && <span>{label.detail}</span>}
         </span>
       )}
