@@ -101,7 +101,7 @@ export function authorize(
   const submitter = () => submitterOf(workstation.shop, principal);
   const ownShop = () => submitterView(workstation.shop, principalId(principal));
   const library = () => (submitter() === null ? workstation.library : submitterLibrary(workstation, ownShop));
-  const outlooks = () => ownOutlooks(workstation, ownShop().index.openJobs());
+  const outlooks = () => ownOutlooks(workstation, [...ownShop().jobs.keys()]);
   const forecasts = (permission: Permission = 'shop.view') => {
     demand(permission);
     return workstation.forecasts;
