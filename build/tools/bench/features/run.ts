@@ -14,7 +14,7 @@ const ENOUGH_MS = 500;
 /** Its stall is the longest after the first answer. */
 export const START = 'Start';
 
-export type Run = Readonly<{
+type Run = Readonly<{
   checkout: string;
   /** A copy of the shop, which the run changes. */
   directory: string;

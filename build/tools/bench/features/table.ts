@@ -3,7 +3,7 @@ import { formatTable, number } from '../report.ts';
 import type { Figures } from './measure.ts';
 
 /** By the name of the feature. */
-export type Results = ReadonlyMap<string, Figures>;
+type Results = ReadonlyMap<string, Figures>;
 
 const cell = (value: number | undefined) => (value === undefined ? '' : number.format(value));
 const ratio = (own: Figures, other: Figures | undefined) => cell(other && own.cpuMs / other.cpuMs);

@@ -20,7 +20,7 @@ const MAX_CLI_MS = 25_000;
 export class TooSlow extends Error {}
 
 /** `cpuMs` counts all threads since the start, and `stallMs` is the longest since the previous reading. */
-export type Reading = Readonly<{ cpuMs: number; stallMs: number }>;
+type Reading = Readonly<{ cpuMs: number; stallMs: number }>;
 
 async function readProbe(child: RunningProcess, id: string): Promise<Reading> {
   const [, cpuMs, stallMs] = await child.waitForOutput(
