@@ -16,7 +16,7 @@ it("brings a submitter's job forward as soon as they have withdrawn the one befo
     spool('S1'),
   ])
     expect(await solo.execute(command as CommandInput)).toMatchObject({ ok: true });
-  expect(await solo.execute(file('hook') as CommandInput, { principal: SUBMITTER })).toMatchObject({
+  expect(await solo.execute(file('hook'), { principal: SUBMITTER })).toMatchObject({
     ok: true,
   });
   const submitter = authorize(solo, SUBMITTER);

@@ -10,13 +10,13 @@ let asked: (PromiseWithResolvers<Results['forecast']> & { params: unknown })[];
 beforeEach(() => {
   vi.useFakeTimers();
   asked = [];
-  connectForecast({
-    request(_, params) {
-      const reply = Promise.withResolvers<Results['forecast']>();
-      asked.push({ ...reply, params });
-      return reply.promise;
-    },
-  });
+  const request = (_name: string, params: unknown) => {
+    const reply = Promise.withResolvers<Results['forecast']>();
+    asked.push({ ...reply, params });
+    return reply.promise;
+  };
+  // Comparing it with every kind of request is too much for the compiler.
+  connectForecast({ request: request as never });
   useReplica.setState({ index: 1 });
   return async () => {
     for (const { resolve } of asked) resolve(null);

@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import { create } from 'zustand';
 import type { SessionState } from '#shared/contract/access.ts';
 import { type Allows, allowsFor } from '#shared/contract/requirements.ts';
-import { findUser, OWNER, type Principal, requiresSignIn } from '#shared/domain/access/permissions.ts';
+import { findUser, requiresSignIn } from '#shared/domain/access/permissions.ts';
 import { usePickedPerson } from '../preferences/person-store.ts';
 import { useReplica, useTable } from '../replica/replica-store.ts';
 
@@ -46,12 +46,6 @@ export function acceptSession(next: SessionState): boolean {
 }
 
 export const useIdentity = () => useAuth(({ session }) => session?.identity ?? null);
-
-/** Who this page's commands come from. */
-export function currentPrincipal(): Principal {
-  const { kind = 'owner', id = null } = useAuth.getState().session?.identity ?? {};
-  return kind === 'owner' || id === null ? OWNER : { kind, id };
-}
 
 export const useRequiresSignIn = (): boolean => useReplica(({ tables }) => requiresSignIn(tables));
 
