@@ -1,4 +1,5 @@
 /** Runs the features in one shop on one checkout. */
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { median } from '#electron/test/support/statistics.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Refused } from './api.ts';
@@ -19,7 +20,7 @@ type Run = Readonly<{
   /** A copy of the shop, which the run changes. */
   directory: string;
   shape: Shape;
-  /** Whether a refusal only means that the checkout lacks a feature. */
+  /** Whether a feature that fails stays blank, because an earlier checkout may lack it or be too slow. */
   mayLack: boolean;
   /** The start of the path of each CPU profile, if they are wanted. */
   profiles: string | undefined;
@@ -97,7 +98,8 @@ export async function runFeatures(
       await measureFeature(feature).then(
         (figures) => record(feature.name, figures),
         (error: unknown) => {
-          if (!(mayLack && error instanceof Refused)) throw error;
+          if (!mayLack) throw error;
+          if (!(error instanceof Refused)) console.error(`${feature.name}: ${errorMessage(error)}`);
         },
       );
   } finally {
