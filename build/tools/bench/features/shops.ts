@@ -136,6 +136,7 @@ async function addHistory(api: Api, shape: Shape): Promise<void> {
       return [
         { type: 'job.start', id, printer: `P${n}`, spool: `S${n}`, cleared: true },
         { type: 'job.finish', id },
+        { type: 'printer.clear', id: `P${n}` },
       ];
     });
     await api.batch([...prints, ...orders.map((n) => ({ type: 'order.deliver', id: `H${n}` }))], 90);
