@@ -1,5 +1,5 @@
-import { createServer } from 'node:net';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { createServer, Socket } from 'node:net';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Address } from '../transport/types.ts';
 import { isReachable } from './dial-back.ts';
 
@@ -31,7 +31,9 @@ describe('isReachable', () => {
   });
 
   it('times out if packets are dropped', async () => {
-    // A documentation network (RFC 5737), which is either silent or unroutable.
-    expect(await isReachable([{ host: '192.0.2.1', port: 7100 }], OWN_PORT, 50)).toBe(false);
+    const open = await startServer();
+    const connect = vi.spyOn(Socket.prototype, 'connect').mockReturnThis();
+    onTestFinished(() => connect.mockRestore());
+    expect(await isReachable([open], OWN_PORT, 50)).toBe(false);
   });
 });
