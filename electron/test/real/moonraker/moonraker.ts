@@ -50,6 +50,9 @@ export async function startMoonraker(programs: Programs, temporary: string, more
   const url = `http://127.0.0.1:${port}`;
   await mkdir(join(home, 'config'));
   await mkdir(join(home, 'gcodes'));
+  // Without this file, Moonraker downloads it.
+  await mkdir(join(home, 'misc'));
+  await writeFile(join(home, 'misc', 'usb.ids'), '');
   await writeFile(
     join(home, 'config', 'moonraker.conf'),
     `[server]
