@@ -106,6 +106,9 @@ it('puts trouble first, filters by it, and opens a job', async () => {
   await expectOrder(page, 'HELD');
   await button(page, 'On hold').click();
   await button(jobOf(page, 'J-C'), 'Start').click();
+  // Its row moves to the running jobs.
+  await expectOrder(page, 'HELD A HIGH B D');
+  await button(jobOf(page, 'J-C'), 'Finish').waitFor();
   await expectText(jobOf(page, 'J-B'), 'Waiting for MK4S-1');
   await jobOf(page, 'J-C').getByRole('link').click();
   await page.getByRole('heading', { level: 1, name: 'J-C.gcode' }).waitFor();
