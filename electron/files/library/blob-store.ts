@@ -239,17 +239,19 @@ function assertFits(bytes: number, { freeBytes, floorBytes }: DiskSpace): void {
 
 let spareBlock: Buffer | undefined;
 
-/** Lends a block. A new one for each of many small files would cause a full garbage collection every few dozen files. */
-function borrowBlock(): Disposable & Readonly<{ block: Buffer }> {
+/**
+ * Lends a block, to be put back in `spareBlock`. A new one for each of many small files would cause a full garbage
+ * collection every few dozen files.
+ */
+function borrowBlock(): Buffer {
   const block = spareBlock ?? Buffer.allocUnsafe(BLOCK_BYTES);
   spareBlock = undefined;
-  return { block, [Symbol.dispose]: () => void (spareBlock = block) };
+  return block;
 }
 
 /** Regroups chunks into blocks of `BLOCK_BYTES`. Each block is valid only until the next is requested. */
 async function* inBlocks(source: Chunks): AsyncGenerator<Uint8Array> {
-  using loan = borrowBlock();
-  const { block } = loan;
+  const block = borrowBlock();
   let filled = 0;
   for await (let rest of source) {
     while (rest.length > 0) {
@@ -261,6 +263,7 @@ async function* inBlocks(source: Chunks): AsyncGenerator<Uint8Array> {
     }
   }
   if (filled > 0) yield block.subarray(0, filled);
+  spareBlock = block;
 }
 
 const openBlob = (path: string, signal?: AbortSignal): Promise<FileHandle> =>
@@ -269,8 +272,7 @@ const openBlob = (path: string, signal?: AbortSignal): Promise<FileHandle> =>
 /** Closes the file. */
 async function hashFile(handle: FileHandle, signal?: AbortSignal): Promise<Hash> {
   const hash = createHash('sha256');
-  using loan = borrowBlock();
-  const { block } = loan;
+  const block = borrowBlock();
   try {
     for (;;) {
       signal?.throwIfAborted();
@@ -279,6 +281,7 @@ async function hashFile(handle: FileHandle, signal?: AbortSignal): Promise<Hash>
       hash.update(block.subarray(0, bytesRead));
     }
   } finally {
+    spareBlock = block;
     await handle.close();
   }
 }
