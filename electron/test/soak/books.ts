@@ -156,11 +156,13 @@ export function checkGrams(farm: Farm, books: Books) {
     }
   let usedMg = 0;
   let worstMg = 0;
-  for (const reel of farm.reels.keys()) {
+  for (const [reel, { remainingMm }] of farm.reels) {
     const runs = farm.runs.filter((run) => takenMg(run, reel) > 0);
     const taken = Math.round(sum(runs.map((run) => takenMg(run, reel))));
     const { remainingMg = NaN, reservedMg } = books.spools.find(({ id }) => id === reel) ?? {};
-    const errorMg = Math.abs(SPOOL_MG - remainingMg - taken);
+    // A run-out empties the reel, and whoever changes it says so.
+    const isEmpty = remainingMm === 0 && remainingMg === 0;
+    const errorMg = isEmpty ? 0 : Math.abs(SPOOL_MG - remainingMg - taken);
     if (!(errorMg <= sum(runs.map(toleranceMg))) || reservedMg !== 0)
       problems.push(`${reel} lost ${taken} mg, but has ${remainingMg} left and ${reservedMg} reserved`);
     usedMg = usedMg + taken;
