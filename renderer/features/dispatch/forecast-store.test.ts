@@ -16,7 +16,8 @@ beforeEach(() => {
     return reply.promise;
   };
   // Comparing it with every kind of request is too much for the compiler.
-  connectForecast({ request: request as never });
+  const client: unknown = { request };
+  connectForecast(client as Parameters<typeof connectForecast>[0]);
   useReplica.setState({ index: 1 });
   return async () => {
     for (const { resolve } of asked) resolve(null);
