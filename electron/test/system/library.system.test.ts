@@ -55,7 +55,9 @@ it('keeps a file available through crashes and damage, and leaves nothing behind
   // Workstation 3 cleans up and catches up on its own.
   await shop.start(3);
   await until('a third copy', async () => (await holders(3))?.length === 3);
-  expect([await stored(2), await stored(3)]).toEqual([[ID], [ID]]);
+  // If workstation 1 was killed before its scan had ended, the others scan the file and store its usage profile.
+  for (const number of [2, 3])
+    await expect.poll(() => stored(number)).toBeOneOf([[ID], [ID, profileName(ID, 1)]]);
 
   await writeFile(join(directory(2), ID), '!', { flag: 'r+' });
   expect(await served(2)).toBe(ID);
