@@ -33,12 +33,16 @@ afterAll(() => bus.stop());
 const waitForVisibility = (app: RunningApp, visible: boolean) =>
   until(visible ? 'the window' : 'no window', async () => (await isWindowVisible(app)) === visible);
 
-/** Starts a single-workstation app in the given directory. */
-async function startSoloApp(data: string, env: Record<string, string>): Promise<RunningApp> {
+/** Starts an app in the given directory. By default, it creates a shop of its own. */
+async function startSoloApp(
+  data: string,
+  env: Record<string, string>,
+  shopArgs = ['--create', 'A'],
+): Promise<RunningApp> {
   const [http, peerPort] = await freePorts(2);
   const listenArgs = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
   const app = runApp({
-    args: [INSPECT_FLAG, '--data', data, '--create', 'A', ...listenArgs],
+    args: [INSPECT_FLAG, '--data', data, ...shopArgs, ...listenArgs],
     env,
   });
   await app.ready();
@@ -57,8 +61,9 @@ describe('tray icon in a shop of three', () => {
   });
   afterAll(() => shop.stopAll());
 
-  it('shows the starting state until there is a quorum', async () => {
-    recordIcon('starting', await item.waitFor('starting', ({ tooltip }) => /start/i.test(tooltip)));
+  it('names the workstations that it waits for until there is a quorum', async () => {
+    const snapshot = await item.waitFor('reading only', ({ tooltip }) => tooltip.includes('Read-only'));
+    expect(snapshot.tooltip).toContain('waiting for Workstation 2 or Workstation 3');
   });
 
   it('shows the healthy state with all three running', async () => {
@@ -97,6 +102,19 @@ describe('tray icon in a shop of three', () => {
     await shop.startAll();
     await item.waitFor('healthy', ({ icon }) => icon.argb.toString('base64') === pixels.get('healthy'));
   });
+});
+
+// A member shows this icon only for the first two seconds, which can be over before its window is open.
+it('shows the starting icon on a computer without a shop', async () => {
+  const before = panel.registrations();
+  const app = await startSoloApp(await createTempDir(), { DBUS_SESSION_BUS_ADDRESS: bus.address }, []);
+  await until('its icon', () => panel.registrations() > before);
+  const item = await panel.item();
+  recordIcon(
+    'starting',
+    await item.waitFor('no shop', ({ tooltip }) => tooltip.includes('not part of a shop')),
+  );
+  await app.kill('SIGTERM');
 });
 
 describe('tray menu', () => {
