@@ -13,7 +13,7 @@ import type { OpenChannel } from '../../net/channel.ts';
 import type { Transport } from '../../net/transport.ts';
 import { useLanguage } from '../preferences/language-store.ts';
 import { type Answer, requestFailed } from '../request-client.ts';
-import { acceptSession, endSession, useAuth } from './auth-store.ts';
+import { acceptSession, deferReload, endSession, useAuth } from './auth-store.ts';
 
 /** No method rejects. Signing in or out reloads the page. */
 export type AccessClient = Readonly<{
@@ -48,7 +48,7 @@ async function changeIdentity(
 
 export function createAccessClient(transport: Pick<Transport, 'request'>, inApp: boolean): AccessClient {
   return {
-    signIn: (credential) => changeIdentity(browserSession.signIn(credential)),
+    signIn: (credential) => changeIdentity(deferReload(browserSession.signIn(credential))),
     unlock: (params) => changeIdentity(transport.request('session', params)),
     signOut: () =>
       changeIdentity(inApp ? transport.request('session', { action: 'signOut' }) : browserSession.signOut()),

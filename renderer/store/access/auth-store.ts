@@ -28,11 +28,23 @@ export const useAuth = create<Auth>()(() => ({
   linkError: null,
 }));
 
+let signingIn: Promise<unknown> = Promise.resolve();
+
+/**
+ * Holds back reloading until a browser's sign-in has been answered. The workstation ends the old session first, and a
+ * reload would abort the answer that carries the new cookie.
+ * @param request must not reject
+ */
+export function deferReload<T>(request: Promise<T>): Promise<T> {
+  signingIn = request;
+  return request;
+}
+
 /** Clears and reloads the page after a change of identity. */
 export function endSession(): void {
   if (useAuth.getState().ended) return;
   useAuth.setState({ ended: true });
-  location.reload();
+  void signingIn.then(() => location.reload());
 }
 
 /** Stores the session. Returns false, and reloads, if it is no longer the one that this page started with. */
