@@ -46,6 +46,14 @@ export async function openPrinterShop(options?: ShopOptions) {
   const expectStatus = async (id: string, fields: object) => {
     for (const at of running()) await expect.poll(() => status(id, at), PATIENT).toMatchObject(fields);
   };
+  /** Reads both records each time, because a better reading can replace the one that ended the print. */
+  const expectCharged = (print: string, spool: string) =>
+    expect
+      .poll(async () => {
+        const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print}`));
+        return usedMg + RECORDS.spools.parse(await send('GET', `/spools/${spool}`)).remainingMg;
+      }, PATIENT)
+      .toBe(SPOOL_MG);
   const ownerOf = async (id: string) => {
     const { owner } = await status(id);
     const number = shop.numbers.find((candidate) => shop.id(candidate) === owner);
@@ -80,10 +88,22 @@ export async function openPrinterShop(options?: ShopOptions) {
       await expectRecord(`/prints/${print}`, { outcome });
       const { usedMg } = RECORDS.prints.parse(await send('GET', `/prints/${print}`));
       if (outcome === 'done') expect(usedMg).toBeGreaterThan(0);
-      await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
+      await expectCharged(print, spool);
       await expectRecord(`/printers/${id}`, { state: 'plate' });
     }
     return { job, expectEnding };
   }
-  return { shop, frozen, running, send, execute, expectRecord, connect, expectStatus, ownerOf, printFile };
+  return {
+    shop,
+    frozen,
+    running,
+    send,
+    execute,
+    expectRecord,
+    expectCharged,
+    connect,
+    expectStatus,
+    ownerOf,
+    printFile,
+  };
 }

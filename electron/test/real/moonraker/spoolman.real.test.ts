@@ -8,7 +8,7 @@ import { gcode, startKlipperPrinter } from './moonraker.ts';
 const programs = managePrograms();
 
 it('charges a print from Mainsail once, although Moonraker reports it too', async () => {
-  const { shop, send, execute, connect, expectStatus, expectRecord } = await openPrinterShop({
+  const { shop, send, execute, connect, expectStatus, expectRecord, expectCharged } = await openPrinterShop({
     workstations: 1,
   });
   const { token } = z
@@ -29,9 +29,9 @@ it('charges a print from Mainsail once, although Moonraker reports it too', asyn
   await expectRecord('/prints', { items: [{ outcome: 'done' }] });
   const read = async () =>
     z.object({ items: z.tuple([RECORDS.prints]) }).parse(await send('GET', '/prints')).items[0];
-  const { usedMg, reportedSpools } = await read();
+  const { id: print, usedMg, reportedSpools } = await read();
   expect(reportedSpools).toMatchObject([{ spool }]);
   // 100 mm of PLA.
   expect(usedMg).toBeCloseTo(300, -1.5);
-  await expectRecord(`/spools/${spool}`, { remainingMg: SPOOL_MG - usedMg });
+  await expectCharged(print, spool);
 });
