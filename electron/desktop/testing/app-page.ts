@@ -3,9 +3,12 @@ import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import type { RunningApp } from '../../test/support/app-process.ts';
+import { type Inspected, waitForLoad } from './main-process.ts';
 
 /** Connects to the window's current page. */
-export async function connectToPage(app: Pick<RunningApp, 'devTools'>): Promise<Page> {
+export async function connectToPage(app: Inspected & Pick<RunningApp, 'devTools'>): Promise<Page> {
+  // If Playwright connects during a navigation, it can miss the new page and wait for it forever.
+  await waitForLoad(app);
   const browser = await chromium.connectOverCDP(await app.devTools());
   onTestFinished(() => browser.close());
   const [context] = browser.contexts();

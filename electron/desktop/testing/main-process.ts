@@ -2,6 +2,10 @@
 import { WebSocket } from 'ws';
 import { z } from 'zod';
 import type { RunningApp } from '../../test/support/app-process.ts';
+import { until } from '../../test/support/until.ts';
+
+/** A process that runs the app with `INSPECT_FLAG`, and may start it again. */
+export type Inspected = Pick<RunningApp, 'waitForOutput'>;
 
 /** Enables the inspector. Packaged builds do not allow it. */
 export const INSPECT_FLAG = '--inspect=0';
@@ -20,12 +24,10 @@ const InspectorResponse = z.object({
  * lost, along with all later ones, which stalls every socket and stream. The expression is therefore deferred
  * to its own event loop turn.
  */
-export async function evalInMain(
-  app: Pick<RunningApp, 'waitForOutput'>,
-  expression: string,
-): Promise<unknown> {
+export async function evalInMain(app: Inspected, expression: string): Promise<unknown> {
   const deferred = `((require) => new Promise(setImmediate).then(() => (${expression})))(require)`;
-  const [, address = ''] = await app.waitForOutput(/Debugger listening on (ws:\S+)/);
+  // The last address is that of the latest start.
+  const [, address = ''] = await app.waitForOutput(/^.*Debugger listening on (ws:\S+)/s);
   const socket = new WebSocket(address);
   try {
     return await new Promise((resolve, reject) => {
@@ -53,10 +55,16 @@ export async function evalInMain(
 const WINDOW = `require('electron').BrowserWindow.getAllWindows()[0]`;
 
 /** Closes the window as a user would. */
-export async function closeWindow(app: Pick<RunningApp, 'waitForOutput'>): Promise<void> {
+export async function closeWindow(app: Inspected): Promise<void> {
   await evalInMain(app, `${WINDOW}.close()`);
 }
 
-export async function isWindowVisible(app: Pick<RunningApp, 'waitForOutput'>): Promise<boolean> {
+export async function isWindowVisible(app: Inspected): Promise<boolean> {
   return z.boolean().parse(await evalInMain(app, `${WINDOW}.isVisible()`));
+}
+
+/** Resolves once the window has a page and is not loading another. */
+export async function waitForLoad(app: Inspected): Promise<void> {
+  const isLoaded = `${WINDOW}.webContents.getURL() !== '' && !${WINDOW}.webContents.isLoading()`;
+  await until('a loaded page', async () => z.boolean().parse(await evalInMain(app, isLoaded)));
 }

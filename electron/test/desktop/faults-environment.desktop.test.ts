@@ -52,6 +52,7 @@ describe('a file that another program has open', () => {
       await app.kill();
     });
     const writer = await open(pipe, 'w');
+    onTestFinished(() => writer.close());
     const error = `{ code: 'EBUSY', path: 'log/1.db' }`;
     await evalInMain(
       app,
