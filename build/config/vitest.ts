@@ -24,13 +24,14 @@ const ISOLATED = [
 ];
 
 /** Keeps test workstations away from the developer's own workstations and browser. */
-const env = {
-  PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}`),
+const envOf = (suite: string) => ({
+  // Workstations are looked up here by port, and a suite with its own network can have the same ports as another.
+  PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}-${suite}`),
   PRINTRAFT_TOKEN: '',
   BROWSER: 'none',
   // Saves a fifth of each workstation's start.
   NODE_COMPILE_CACHE: join(root, 'node_modules', '.cache', 'node'),
-};
+});
 
 const FIX_SEED = 'build/tools/test/seed-setup.ts';
 /** These tests fill a small young generation very often. */
@@ -97,7 +98,7 @@ export default defineConfig({
       define: { __BUILD__: JSON.stringify('test'), __VERSION__: JSON.stringify('0.0.0-test') },
       test: {
         name,
-        env,
+        env: envOf(name),
         sequence: { groupOrder: groupOrder + 1 },
         setupFiles: [FIX_SEED],
         isolate: false,
