@@ -83,18 +83,17 @@ describe('IPC messages', () => {
 
   it('ignores messages for closed or unknown sessions', async () => {
     const received = await evaluate(`new Promise((done) => {
-      let old = 0;
       raw.send('viewer:open', 'old');
-      printraft.listen(() => undefined);
-      raw.send('viewer:send', 'old', 'no json');
-      raw.send('viewer:send', 'never', 'no json');
       let errors = 0;
       printraft.listen((text) => {
-        if (!text.includes('"error"')) return;
+        // The UI's own requests also arrive in this session, and are refused for another reason.
+        if (!text.includes('must be JSON')) return;
         errors += 1;
         // Any replies to the earlier messages would have arrived first.
         setTimeout(() => done(errors), 500);
       });
+      raw.send('viewer:send', 'old', 'no json');
+      raw.send('viewer:send', 'never', 'no json');
       printraft.send('no json');
     })`);
     expect(received).toBe(1);
