@@ -118,6 +118,15 @@ const createToken = (open: string, submit: string): Partial<Scene> => ({
   act: steps(press(open), ({ field }) => field('Name').fill('iPad'), press(submit)),
 });
 
+/** Opens the folded section that holds this text. Sections can appear in any order. */
+const unfold =
+  (text: string) =>
+  ({ page, translate }: PageDriver) =>
+    page
+      .locator('details', { has: page.getByText(translate(text), { exact: true }) })
+      .locator('summary')
+      .click();
+
 const SETTINGS = { stage: 'people', screen: 'settings/people' } as const;
 const section = (name: SettingsSection) => ({ ...SETTINGS, screen: `settings/${name}` });
 const openUserMenu = steps(signInAs('Ben'), press('Signed in as Ben'));
@@ -155,7 +164,7 @@ export const ACCESS: readonly Scene[] = [
   {
     name: 'access-port',
     ...section('integrations'),
-    act: steps(({ page }) => page.locator('main summary').first().click(), press('Change port')),
+    act: steps(unfold('Change port'), press('Change port')),
   },
   { name: 'access-token', ...section('integrations'), ...createToken('New token', 'Create token') },
   { name: 'access-pair', ...section('integrations'), ...createToken('Pair a tablet', 'Show QR code') },
