@@ -1,4 +1,4 @@
-/** Types for the parts of dns-js 0.2.1 that discovery uses. */
+/** Types for the parts of dns-js that discovery uses. */
 declare module 'dns-js' {
   /** A question or a record. The type determines which optional fields are present. */
   export interface PacketRecord {

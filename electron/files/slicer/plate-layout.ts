@@ -1,5 +1,5 @@
 /** Where the objects of a 3MF's plate lie. */
-import { PNG } from 'pngjs';
+import { PNG, type PNGWithMetadata } from 'pngjs';
 import { z } from 'zod';
 import {
   MAX_OBJECTS,
@@ -57,7 +57,7 @@ function isCheapToDecode(png: Buffer): boolean {
   return png.lastIndexOf('IHDR') === 12 && !isInterlaced && Math.max(width, height) <= MAX_SIDE_PIXELS;
 }
 
-function decode(picture: Buffer): PNG | null {
+function decode(picture: Buffer): PNGWithMetadata | null {
   try {
     return isCheapToDecode(picture) ? PNG.sync.read(picture) : null;
   } catch {
