@@ -1,6 +1,6 @@
 /** Reads a line's `meta_data`, which has its variation's attributes and whatever plugins have added. */
 import { z } from 'zod';
-import type { OrderedValue } from '#shared/domain/orders/option-schema.ts';
+import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
 import { decodeEntities, withoutPrice } from '#shared/domain/stores/values.ts';
 
 const Shown = z.string().optional().catch(undefined);

@@ -1,5 +1,5 @@
 /** Puts an item into words, for the screens, the tray, notifications and the API. */
-import type { Destinations } from '../domain/orders/destinations.ts';
+import type { Destinations } from '../domain/inventory/destinations.ts';
 import { formatBlocker, formatBlockers, formatMaterial } from '../contract/blocker-messages.ts';
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
@@ -7,7 +7,7 @@ import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
-import { titleOf } from '../domain/orders/title.ts';
+import { titleOf } from '../domain/catalogue/title.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';

@@ -1,6 +1,6 @@
 /** Asks for the model of a printer that has not reported one. The files that wait suggest the answers. */
 import { waitingCopies } from '../domain/jobs/schema.ts';
-import { variantsOf } from '../domain/jobs/variants.ts';
+import { jobPlatesOf } from '../domain/jobs/plates.ts';
 import { UNKNOWN_MODEL } from '../domain/machines/common-models.ts';
 import { isGenericModel } from '../domain/machines/models.ts';
 import { uploadFormat } from '../domain/machines/sliced-for.ts';
@@ -17,7 +17,7 @@ function waitingPlates(shop: Shop) {
   const plates = [...shop.jobs.values()]
     .filter((job) => job.completedAt === null && waitingCopies(job) > 0)
     .flatMap((job) =>
-      variantsOf(shop, job).flatMap(({ printerModel, fileId }) =>
+      jobPlatesOf(shop, job).flatMap(({ printerModel, fileId }) =>
         printerModel === null ? [] : { job, printerModel, format: shop.files.get(fileId)?.format },
       ),
     );

@@ -11,7 +11,7 @@ import { obstacleOf } from '../domain/ejection/rules.ts';
 import { dueTasks } from '../domain/maintenance/due.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';
 import { asIfOn, shutdownOf } from '../domain/machines/power.ts';
-import { destinationsOf } from '../domain/orders/destinations.ts';
+import { destinationsOf } from '../domain/inventory/destinations.ts';
 import { customersOf } from '../domain/orders/plate-customers.ts';
 import { SETUP_PROBLEMS } from '../domain/printers/connection-schema.ts';
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';

@@ -1,7 +1,7 @@
 /** Asks whether new files are a part for other printers, the same shape again, or a new version of it. */
 import type { SingleInput } from '../domain/commands.ts';
 import { isOwned, waitingCopies } from '../domain/jobs/schema.ts';
-import { variantsOf } from '../domain/jobs/variants.ts';
+import { jobPlatesOf } from '../domain/jobs/plates.ts';
 import type { Job, Shop } from '../domain/model.ts';
 import { type OrderItem, partsToSlice } from '../domain/orders/schema.ts';
 import { isInMaterial, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
@@ -191,7 +191,7 @@ function workOf(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, match: Match, jo
   for (const versions of revisions) {
     const outdated: Job[] = [];
     for (const plate of versions) {
-      const own = jobs.filter((job) => variantsOf(shop, job).some((used) => isSamePlate(used, plate)));
+      const own = jobs.filter((job) => jobPlatesOf(shop, job).some((used) => isSamePlate(used, plate)));
       for (const job of own)
         if (cameWithFile(job) && outdated.some(({ createdAt }) => createdAt <= job.createdAt)) extra.add(job);
       if (plate !== versions.at(-1)) outdated.push(...own.filter((job) => isWaiting(job) && !extra.has(job)));

@@ -1,5 +1,5 @@
 /** What a workstation's planning answers, and the form in which a forecast travels to a window. */
-import type { Variant } from '../domain/jobs/variants.ts';
+import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Id } from '../domain/text.ts';
 import { getOrAdd } from '../lib/maps.ts';
 import type { Forecast, TimelineEntry } from './forecast.ts';
@@ -10,31 +10,32 @@ import type { Outlook } from './outlook.ts';
 export type TimedForecast = Forecast & Readonly<{ now: number }>;
 export type TimedEstimate = Readonly<{ estimated: Estimated; now: number }>;
 
-/** Plain JSON. Thousands of prints share a few plates, so `plates` has positions in `variants`. */
+/** Plain JSON. Thousands of prints share a few plates, so `plates` has positions in `jobPlates`. */
 export type PackedForecast = Pick<TimedForecast, 'late' | 'now'> &
   Readonly<{
     timelines: readonly (readonly [Id, readonly TimelineEntry[]])[];
     jobs: readonly (readonly [Id, Outlook])[];
     plates: readonly (readonly [Id, readonly number[]])[];
-    variants: readonly Variant[];
+    jobPlates: readonly JobPlate[];
   }>;
 
 export function packForecast({ timelines, jobs, plates, late, now }: TimedForecast): PackedForecast {
-  const variants: Variant[] = [];
+  const jobPlates: JobPlate[] = [];
   const positions = new Map<string, number>();
-  const known = new Map<Variant, number>();
-  const add = (variant: Variant) => {
-    // A variant may be a whole job.
-    const { fileId, plateIndex, printerModel, nozzleUm, estimateSeconds, partsPerPlate, materials } = variant;
+  const known = new Map<JobPlate, number>();
+  const add = (jobPlate: JobPlate) => {
+    // A plate may be a whole job.
+    const { fileId, plateIndex, printerModel, nozzleUm, estimateSeconds, partsPerPlate, materials } =
+      jobPlate;
     const plate = { fileId, plateIndex, printerModel, nozzleUm, estimateSeconds, partsPerPlate, materials };
-    const own = { ...plate, ...(variant.jobTools && { jobTools: variant.jobTools }) };
-    return getOrAdd(positions, JSON.stringify(own), () => variants.push(own) - 1);
+    const own = { ...plate, ...(jobPlate.jobTools && { jobTools: jobPlate.jobTools }) };
+    return getOrAdd(positions, JSON.stringify(own), () => jobPlates.push(own) - 1);
   };
   return {
     timelines: [...timelines],
     jobs: [...jobs],
     plates: Array.from(plates, ([job, planned]) => [job, planned.map((one) => getOrAdd(known, one, add))]),
-    variants,
+    jobPlates,
     late,
     now,
   };
@@ -44,13 +45,13 @@ export const unpackForecast = ({
   timelines,
   jobs,
   plates,
-  variants,
+  jobPlates,
   late,
   now,
 }: PackedForecast): TimedForecast => ({
   timelines: new Map(timelines),
   jobs: new Map(jobs),
-  plates: new Map(plates.map(([job, positions]) => [job, positions.flatMap((at) => variants[at] ?? [])])),
+  plates: new Map(plates.map(([job, positions]) => [job, positions.flatMap((at) => jobPlates[at] ?? [])])),
   late,
   now,
 });

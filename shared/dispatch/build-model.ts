@@ -102,13 +102,13 @@ export function* buildModel(input: PlanInput | Model): Generator<undefined, Mode
       const automatic =
         isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
       const choices = facts.choices(job, sample);
-      const { variant, ms, ejects, needs } = nextPlate({ facts, needsOf }, job, { group, automatic });
+      const { jobPlate, ms, ejects, needs } = nextPlate({ facts, needsOf }, job, { group, automatic });
       work.fits.push({
         work,
         group,
         automatic,
         choices,
-        variant,
+        jobPlate,
         ms,
         ejects,
         needs,

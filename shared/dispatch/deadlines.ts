@@ -33,11 +33,11 @@ const ROUGH = { ms: 2 * HOUR_MS, share: 1 / 20 };
 const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
 /** How many of the group's printers would make parts as fast as all of the job's printers do, each with its own plate. */
-const printersLike = ({ work, ms, variant }: Fit) =>
+const printersLike = ({ work, ms, jobPlate }: Fit) =>
   sumBy(
     work.fits,
     (other) =>
-      (other.group.printers.length * other.variant.partsPerPlate * ms) / (variant.partsPerPlate * other.ms),
+      (other.group.printers.length * other.jobPlate.partsPerPlate * ms) / (jobPlate.partsPerPlate * other.ms),
   );
 
 /** Whether so many jobs wait that the forecast saves time on them. */
@@ -152,13 +152,13 @@ function canFinish(staffed: readonly Period[], { orderDueAt, fits, waiting }: Jo
   if (dueAt < at) return false;
   let parts = 0;
   for (const fit of fits) {
-    const { group, ms, ejects, variant } = fit;
+    const { group, ms, ejects, jobPlate } = fit;
     for (let endAt = latestEnd(staffed, fit, dueAt); ;) {
       const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
       if (startAt < at) break;
       const before = parts;
       for (const { freeAt } of group.printers) {
-        if (freeAt <= startAt) parts += variant.partsPerPlate;
+        if (freeAt <= startAt) parts += jobPlate.partsPerPlate;
         if (parts >= waiting) return true;
       }
       if (parts === before) break;

@@ -3,7 +3,7 @@
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
 import { isOwned } from '../domain/jobs/schema.ts';
-import type { Variant } from '../domain/jobs/variants.ts';
+import type { JobPlate } from '../domain/jobs/plates.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
@@ -58,7 +58,7 @@ export type Forecast = Readonly<{
   /** Each printer's running and planned prints in order of time, by printer id. */
   timelines: ReadonlyMap<Id, readonly TimelineEntry[]>;
   /** The plate of each planned print, by job id. */
-  plates: ReadonlyMap<Id, readonly Variant[]>;
+  plates: ReadonlyMap<Id, readonly JobPlate[]>;
   /** The outlook of each open job, by job id. Every screen and the API take expected finish and lateness from here. */
   jobs: ReadonlyMap<Id, Outlook>;
   /** The jobs that are late, earliest due date first. */
@@ -210,7 +210,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const awaited = yield* awaitingSpool(model);
   const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
   const timelines = new Map<Id, TimelineEntry[]>();
-  const plates = new Map<Id, Variant[]>();
+  const plates = new Map<Id, JobPlate[]>();
   const extras = new Map<TimelineEntry, Extra>();
   const freeAt = new Map<PrinterState, number>();
   const schedule = (state: PrinterState, at: number) =>
@@ -241,7 +241,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       const {
         work: { job },
         automatic,
-        variant,
+        jobPlate,
         ms,
       } = match.fit;
       const startAt = automatic ? nextOutside(quiet, Math.max(at, nextStartAt)) : at;
@@ -259,7 +259,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
         startAt,
         endAt,
         late,
-        estimated: variant.estimateSeconds !== null,
+        estimated: jobPlate.estimateSeconds !== null,
         automatic: automatic && isUnaided && loads.length === 0,
         byHand: !automatic,
         loads,
@@ -267,7 +267,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       timeline.push(entry);
       extras.set(entry, { collectAt, sharedWith: match.printer.sharedWith });
       const ofJob = plates.get(job.id) ?? [];
-      ofJob.push(variant);
+      ofJob.push(jobPlate);
       plates.set(job.id, ofJob);
       schedule(match.printer, match.printer.freeAt);
       idle.delete(match.printer);

@@ -1,5 +1,5 @@
 /** Which printer should make a job's last parts, when its plates differ. Times are epoch milliseconds. */
-import { costOfPlates } from '../domain/jobs/variants.ts';
+import { costOfPlates } from '../domain/jobs/plates.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { nextWithin } from './hours.ts';
 import { copiesOn, type Fit, type Model, type PrinterState } from './model.ts';
@@ -21,7 +21,7 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
       endAt = (one.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + one.ms;
     if (job.order !== null && !one.ejects) endAt = nextWithin(staffed, endAt);
     const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
-    return { fit: one, printers, lateMs, cost: costOfPlates(one.variant, one.choices, waiting) };
+    return { fit: one, printers, lateMs, cost: costOfPlates(one.jobPlate, one.choices, waiting) };
   }
   type Rating = ReturnType<typeof rate>;
   const compare = (a: Rating, b: Rating) => a.lateMs - b.lateMs || a.cost - b.cost;
@@ -42,12 +42,12 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
  * the other printer turns to something else, so the job never waits behind other work.
  */
 export function leavesRest(model: Model, fit: Fit, at: number): boolean {
-  const { work, variant } = fit;
-  if (variant.partsPerPlate <= work.waiting || work.fits.length === 1) return false;
+  const { work, jobPlate } = fit;
+  if (jobPlate.partsPerPlate <= work.waiting || work.fits.length === 1) return false;
   const isOnJob = ({ lastJob, freeAt }: PrinterState) =>
     lastJob === work.job.id && freeAt >= at && freeAt < Infinity;
   if (!model.printers.some(isOnJob)) return false;
   const goesOn: IsAvailable = (printer, other) =>
-    isOnJob(printer) && other.variant.partsPerPlate < variant.partsPerPlate && hasFilament(printer, other);
+    isOnJob(printer) && other.jobPlate.partsPerPlate < jobPlate.partsPerPlate && hasFilament(printer, other);
   return betterForRest(model, fit, at, goesOn).length > 0;
 }

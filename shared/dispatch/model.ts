@@ -1,6 +1,6 @@
 /** A working copy of the shop, in which the planner books prints. */
 import { ejectionObstacle } from '../domain/ejection/rules.ts';
-import type { Variant } from '../domain/jobs/variants.ts';
+import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Filament, Job, Printer, Shop } from '../domain/model.ts';
 import type { ShopFacts } from '../domain/preflight/facts.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
@@ -119,7 +119,7 @@ type Urgency = {
 
 /** The plate that a job's next copy would use on a group's printers. */
 type NextPlate = {
-  variant: Variant;
+  jobPlate: JobPlate;
   /** The time that it takes, with its ejection. */
   ms: number;
   /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
@@ -133,7 +133,7 @@ export type Fit = Readonly<{
   group: Group;
   automatic: boolean;
   /** The plates that the printers choose among. */
-  choices: readonly Variant[];
+  choices: readonly JobPlate[];
 }> &
   NextPlate & {
     /** Null until the group is first measured. */
@@ -145,7 +145,7 @@ export type Fit = Readonly<{
   };
 
 /** The copies that are waiting, if the group's printers made them all. */
-export const copiesOn = ({ work, variant }: Fit) => Math.ceil(work.waiting / variant.partsPerPlate);
+export const copiesOn = ({ work, jobPlate }: Fit) => Math.ceil(work.waiting / jobPlate.partsPerPlate);
 
 export type Work = { ms: number; mg: number; copies: number };
 export const noWork = (): Work => ({ ms: 0, mg: 0, copies: 0 });
@@ -203,11 +203,11 @@ export function nextPlate(
   { group, automatic }: Pick<Fit, 'group' | 'automatic'>,
 ): NextPlate {
   const { requirements } = facts.compatibility(job, group.sample);
-  const { variant, file, tools } = requirements;
+  const { jobPlate, file, tools } = requirements;
   const ejects = ejectionObstacle(group.sample, requirements, NO_LIMITS) === null;
   const ejectMs = file?.ejects ? group.ejectMs.file : ejects ? group.ejectMs.snippet : 0;
-  const printMs = variant.estimateSeconds ? variant.estimateSeconds * 1_000 : DEFAULT_PRINT_MS;
-  return { variant, ms: printMs + ejectMs, ejects: automatic && ejects, needs: needsOf(tools) };
+  const printMs = jobPlate.estimateSeconds ? jobPlate.estimateSeconds * 1_000 : DEFAULT_PRINT_MS;
+  return { jobPlate, ms: printMs + ejectMs, ejects: automatic && ejects, needs: needsOf(tools) };
 }
 
 /**

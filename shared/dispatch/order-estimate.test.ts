@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type CommandInput, CommandSchema } from '../domain/commands.ts';
-import { summariseOrder } from '../domain/orders/summary.ts';
+import { summariseOrder } from '../domain/costing/summary.ts';
 import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';

@@ -7,7 +7,7 @@ import type { Shortage } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
 import type { Shop, State } from '../domain/model.ts';
 import { goodPartsOf, type Order } from '../domain/orders/schema.ts';
-import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
+import { type OrderSummary, summariseOrder } from '../domain/costing/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
 import { liveOrArchived } from '../domain/state/archives.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';

@@ -1,7 +1,7 @@
 /** When an order will be ready, whether that is too late, and what is in the way. */
 import type { Job, Shop } from '../domain/model.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order } from '../domain/orders/schema.ts';
-import { titleOf } from '../domain/orders/title.ts';
+import { titleOf } from '../domain/catalogue/title.ts';
 import type { Library } from '../domain/parts/plates.ts';
 import { slicingStep } from '../domain/slicing/tasks.ts';
 import { type Id } from '../domain/text.ts';

@@ -232,7 +232,7 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
   if (halt) return { code: halt };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
-  if (!fits.some(({ variant }) => facts.allocation.coversNextCopy(job, variant)))
+  if (!fits.some(({ jobPlate }) => facts.allocation.coversNextCopy(job, jobPlate)))
     return { code: 'shortfall' };
   const hasSpool = fits.some((fit) => fit.group.printers.some((one) => hasFilament(one, fit)));
   if (hasSpool && jobs.get(job.id)?.isStock) return { code: 'stock' };

@@ -103,7 +103,7 @@ export class Round {
     this.#spares.clear();
     fit.work.waitingSince = startAt;
     fit.work.order.isStarted = fit.work.job.order !== null;
-    const isLast = fit.variant.partsPerPlate >= fit.work.waiting;
+    const isLast = fit.jobPlate.partsPerPlate >= fit.work.waiting;
     printer.sharedWith = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
     for (const { need, spool } of supplies) {
@@ -119,7 +119,7 @@ export class Round {
   }
 
   /** Returns the job with the colours that starting the copy will fix. */
-  #withColours({ printer: { printer }, fit: { work, variant }, supplies }: Match): Job {
+  #withColours({ printer: { printer }, fit: { work, jobPlate }, supplies }: Match): Job {
     const { facts } = this.#model;
     const { job } = work;
     if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return job;
@@ -130,7 +130,7 @@ export class Round {
     // Among several loaded spools, it is preflight that chooses.
     const isDecided = this.#mode !== 'predict' && supplies.every(({ isLoaded }) => isLoaded);
     const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
-    return keepColours(job, variant, '', content);
+    return keepColours(job, jobPlate, '', content);
   }
 
   #bestJob(printer: PrinterState, best: Match | null): Match | null {
@@ -281,7 +281,7 @@ export class Round {
   /** Whether a later round must leave the filament to other jobs. In the present, preflight decides that. */
   #isShort(fit: Fit): boolean {
     if (this.#mode !== 'predict') return false;
-    return (fit.isShort ??= !this.#model.facts.allocation.coversNextCopy(fit.work.job, fit.variant));
+    return (fit.isShort ??= !this.#model.facts.allocation.coversNextCopy(fit.work.job, fit.jobPlate));
   }
 
   #sparesOf(printer: PrinterState): Spares {

@@ -9,7 +9,7 @@ import type { Match } from './supply.ts';
 
 function madeBy({ fit, supplies }: Match): MadeOf {
   return madeOf(
-    fit.variant.materials.map((entry) => {
+    fit.jobPlate.materials.map((entry) => {
       const filament = supplies.find(({ need }) => need.tools.includes(entry.tool))?.spool.filament;
       const content = filament?.material ? contentOf(filament) : null;
       return content?.colour ? { ...entry, colour: content.colour, hex: content.hex } : entry;
@@ -35,9 +35,9 @@ function suits({ materials, anyColour, order }: Job, made: MadeOf, isWhole: bool
  * @returns the other jobs that get parts
  */
 export function sharePlate(model: Model, match: Match, job: Job): Id[] {
-  const { work, variant } = match.fit;
-  const own = job.stockKey === null ? Math.min(work.waiting, variant.partsPerPlate) : 0;
-  let spares = variant.partsPerPlate - own;
+  const { work, jobPlate } = match.fit;
+  const own = job.stockKey === null ? Math.min(work.waiting, jobPlate.partsPerPlate) : 0;
+  let spares = jobPlate.partsPerPlate - own;
   const served: Id[] = [];
   let made: MadeOf | undefined;
   for (const other of work.peers) {

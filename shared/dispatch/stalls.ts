@@ -54,7 +54,7 @@ export function* findStalls(
   const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job);
   function claim(job: Job | undefined, printer: Printer): void {
     if (job)
-      addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.variant.partsPerPlate);
+      addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.jobPlate.partsPerPlate);
   }
   for (const { printer } of printers) claim(preparedOn(printer), printer);
 

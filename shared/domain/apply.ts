@@ -27,8 +27,9 @@ import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { viewRecord } from './jobs/figures.ts';
-import { followParts } from './orders/choices.ts';
-import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
+import { followParts } from './orders/follow-parts.ts';
+import { followProducts } from './orders/follow-products.ts';
+import { checkOwnedEdit, reviewOutput } from './inventory/output.ts';
 import { adoptPlates, adoptUpload } from './parts/files.ts';
 import { changedParts, libraryOf } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
@@ -64,6 +65,11 @@ type Hook = Readonly<{
 
 /** How features react to an accepted command, so that its handler need not know them. They run once each, in this order. */
 export const HOOKS: Readonly<Record<string, Hook>> = {
+  followProducts: {
+    watches: ['products'],
+    writes: ['orders', 'parts', 'jobs', 'spools', 'printers', 'counters'],
+    run: (draft, { meta }) => followProducts(draft, meta),
+  },
   reviewSlots: {
     watches: ['prints', 'printers'],
     writes: ['prints', 'spools', 'printers'],

@@ -44,7 +44,7 @@ import {
   editOrder,
   requeueOrder,
 } from './orders/handlers.ts';
-import { createProduct, editProduct, restoreProduct, retireProduct } from './orders/product-handlers.ts';
+import { createProduct, editProduct, restoreProduct, retireProduct } from './catalogue/handlers.ts';
 import { importOrder, importPart, importProduct } from './orders/imports.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
@@ -65,8 +65,8 @@ import { saveSetting } from './spoolman/settings.ts';
 import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
-import { answerProduct } from './orders/answers.ts';
-import { countPart } from './orders/stock.ts';
+import { answerProduct } from './catalogue/answers.ts';
+import { countPart } from './inventory/stock.ts';
 import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, receivePart, setPlate } from './parts/handlers.ts';
 import { revisePart } from './parts/versions.ts';
@@ -88,7 +88,7 @@ import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
 import { recordEnergy } from './power/energy.ts';
 import { recordPower, savePlug, wakePrinter } from './power/handlers.ts';
-import { editShopSettings } from './orders/shop-colours.ts';
+import { editShopSettings } from './inventory/shop-colours.ts';
 import { confirmClock } from './settings/handlers.ts';
 import {
   createToken,

@@ -12,7 +12,8 @@ export { type Change, type Entities, PUBLIC_TABLES, type TableName, TABLES } fro
 export { type Filament, type Material, MATERIALS } from './filaments/schema.ts';
 export type { LibraryFile } from './files/schema.ts';
 export { type Job, JOB_STATUSES, type JobMaterial, type JobStatus, type JobView } from './jobs/schema.ts';
-export type { Order, Product } from './orders/schema.ts';
+export type { Product } from './catalogue/schema.ts';
+export type { Order } from './orders/schema.ts';
 export type { Part } from './parts/schema.ts';
 export { type Printer } from './printers/schema.ts';
 export type { Print, PrintMaterial } from './prints/schema.ts';

@@ -1,6 +1,6 @@
 /** A customer is charged what the printed parts of their orders cost. The stock bears the rest of what was printed for orders and for stock. */
 import type { Order, State } from '../domain/model.ts';
-import { type Amount, costOfPrintedParts } from '../domain/orders/summary.ts';
+import { type Amount, costOfPrintedParts } from '../domain/costing/summary.ts';
 import { allOrders } from './history.ts';
 import type { Span } from './period.ts';
 

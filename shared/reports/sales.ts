@@ -4,7 +4,7 @@ import { goodPartsOn } from '../domain/jobs/parts.ts';
 import type { Order, State } from '../domain/model.ts';
 import { feeOf, labourOf, priceOf } from '../domain/orders/charges.ts';
 import { goodPartsOf, type OrderItem, type OrderLine } from '../domain/orders/schema.ts';
-import { type Amount, costOfOrder, costsOfLine } from '../domain/orders/summary.ts';
+import { type Amount, costOfOrder, costsOfLine } from '../domain/costing/summary.ts';
 import { findPart } from '../domain/parts/plates.ts';
 import { printingSpan } from '../domain/prints/cost.ts';
 import { estimateOf } from '../domain/prints/duration.ts';

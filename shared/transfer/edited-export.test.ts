@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { SHEET_NAMES, type SheetName } from '../contract/import-export.ts';
 import { type CommandInput, CommandSchema } from '../domain/commands.ts';
 import { newRecord } from '../domain/fields.ts';
-import { productFields } from '../domain/orders/schema.ts';
+import { productFields } from '../domain/catalogue/schema.ts';
 import type { Tables } from '../domain/state/tables.ts';
 import { fieldHash, fingerprint } from './sheets/export-code.ts';
 import { SHEETS } from './sheets/index.ts';

@@ -3,17 +3,17 @@
  * `VASE (Size:Large)`, and an answer made that an alias of a product, perhaps with a colour.
  */
 import { z } from 'zod';
-import { MAIN_COLOUR, optionsOf } from '../domain/orders/configure.ts';
-import { isCalled, isColourName, isSpelt, nameAt } from '../domain/orders/option-names.ts';
+import { MAIN_COLOUR, optionsOf } from '../domain/catalogue/configure.ts';
+import { isCalled, isColourName, isSpelt, nameAt } from '../domain/catalogue/option-names.ts';
 import {
   type OptionValue,
   type OrderedValue,
   PLAIN_OPTION,
   PLAIN_VALUE,
   type ProductOption,
-} from '../domain/orders/option-schema.ts';
-import { withValueParts } from '../domain/orders/option-parts.ts';
-import { MAX_PRODUCT_PARTS, type Product } from '../domain/orders/schema.ts';
+} from '../domain/catalogue/option-schema.ts';
+import { withValueParts } from '../domain/catalogue/option-parts.ts';
+import { MAX_PRODUCT_PARTS, type Product } from '../domain/catalogue/schema.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { parseOptions } from '../domain/stores/values.ts';
 

@@ -1,7 +1,7 @@
 /** The library's background work: carries out the `plan`, and looks for damaged copies. */
 import { dependsOnPlaces } from '#shared/domain/ejection/reach.ts';
 import { MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
+import { fileIdsOf } from '#shared/domain/jobs/plates.ts';
 import type { Change, LibraryFile } from '#shared/domain/model.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';

@@ -16,7 +16,7 @@ import {
 import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
+import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
 import { withMeanPrices } from '#shared/domain/prints/job-cost.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';

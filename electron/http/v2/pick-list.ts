@@ -1,8 +1,8 @@
 /** `GET /api/v2/pick-list` adds up what to fetch for several orders. */
 import { z } from 'zod';
 import type { State } from '#shared/domain/model.ts';
-import { byUrgency } from '#shared/domain/orders/booking.ts';
-import { LineValue } from '#shared/domain/orders/option-schema.ts';
+import { byUrgency } from '#shared/domain/inventory/booking.ts';
+import { LineValue } from '#shared/domain/catalogue/option-schema.ts';
 import { MAX_PACKED_ORDERS, pickList } from '#shared/domain/orders/pick-list.ts';
 import { StockEntry } from '#shared/domain/parts/schema.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';

@@ -9,7 +9,7 @@ import { jobBlock } from '#shared/domain/preflight/automatic.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
-import { ShopFacts, type Statuses, variantFor } from '#shared/domain/preflight/facts.ts';
+import { ShopFacts, type Statuses, jobPlateFor } from '#shared/domain/preflight/facts.ts';
 import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
@@ -60,7 +60,7 @@ export function startBlockers(shop: Shop, statuses: Statuses | undefined, comman
   const printer = shop.printers.get(body?.printer ?? job?.printer);
   if (!body || !job || !printer) return [];
   const result = preflight(new ShopFacts(shop, statuses), job, printer, {
-    chosen: choicesOf(variantFor(shop, job, printer), body),
+    chosen: choicesOf(jobPlateFor(shop, job, printer), body),
   });
   return [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers].filter(
     ({ code }) => !(body.cleared && code === NEEDS_CLEARING),

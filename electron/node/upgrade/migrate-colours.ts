@@ -1,7 +1,7 @@
 /** Fixes the material and colours of format 12's active orders, and puts the main colour of stock first. */
 import { colourMatches } from '#shared/domain/filaments/matching.ts';
 import type { LibraryFile, Order, Part, Print } from '#shared/domain/model.ts';
-import { wantedBy, withFixedColours } from '#shared/domain/orders/colours.ts';
+import { wantedBy, withFixedColours } from '#shared/domain/catalogue/colours.ts';
 import { isActive } from '#shared/domain/orders/schema.ts';
 import { type Library, platesOf } from '#shared/domain/parts/plates.ts';
 import { isSamePlate, type MadeOf, refOf } from '#shared/domain/parts/schema.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { configure, optionContext } from '#shared/domain/orders/configure.ts';
-import { skusOf } from '#shared/domain/orders/schema.ts';
+import { configure, optionContext } from '#shared/domain/catalogue/configure.ts';
+import { skusOf } from '#shared/domain/catalogue/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { parseOptions } from '#shared/domain/stores/values.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';

@@ -1,5 +1,5 @@
 /** Turns format 12's answers about SKUs into options, and gives the shop the items that its stores left out. */
-import { type Product, skusOf } from '#shared/domain/orders/schema.ts';
+import { type Product, skusOf } from '#shared/domain/catalogue/schema.ts';
 import { DEFAULT_SETTINGS } from '#shared/domain/settings/schema.ts';
 import { withAddedFields } from '#shared/domain/state/added-fields.ts';
 import { bySku } from '#shared/domain/state/keys.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { costOfOrder } from '#shared/domain/orders/summary.ts';
+import { costOfOrder } from '#shared/domain/costing/summary.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 import { migrate } from './migrate.ts';
 import { load, snapshotRecords } from './testing/snapshot-records.ts';

@@ -2,7 +2,7 @@
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { acceptanceKey, isHard } from '#shared/domain/preflight/blockers.ts';
-import { ShopFacts, variantFor } from '#shared/domain/preflight/facts.ts';
+import { ShopFacts, jobPlateFor } from '#shared/domain/preflight/facts.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
@@ -21,7 +21,7 @@ export function checkLiveStart(
   const printer = shop.printers.get(job?.printer ?? body?.printer);
   // A repeated request finds its own print running.
   if (!body || job?.completedAt !== null || !printer?.connection || printer.print !== null) return null;
-  const options = { chosen: choicesOf(variantFor(shop, job, printer), body) };
+  const options = { chosen: choicesOf(jobPlateFor(shop, job, printer), body) };
   const recorded = preflight(new ShopFacts(shop), job, printer, options).blockers.map(acceptanceKey);
   const live = preflight(new ShopFacts(shop, statuses), job, printer, options);
   // The attempt waits for a printer that is offline, as it is during a change of owner.

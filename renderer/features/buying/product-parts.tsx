@@ -3,7 +3,7 @@ import { useId, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { Part, Product } from '#shared/domain/model.ts';
-import { PartsPerProduct } from '#shared/domain/orders/schema.ts';
+import { PartsPerProduct } from '#shared/domain/catalogue/schema.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { amount, blankAsNull, WHOLE } from '../../components/forms/parse-input.ts';

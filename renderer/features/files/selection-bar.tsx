@@ -1,6 +1,6 @@
 import { Boxes, FolderInput, ListPlus, Merge, PackagePlus, Tag, Trash2, X } from 'lucide-react';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
-import { MAX_PRODUCT_PARTS } from '#shared/domain/orders/schema.ts';
+import { MAX_PRODUCT_PARTS } from '#shared/domain/catalogue/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';

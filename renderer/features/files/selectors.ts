@@ -2,7 +2,7 @@
 import type { Health } from '#shared/contract/health.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
-import { materialsOf } from '#shared/domain/jobs/variants.ts';
+import { materialsOf } from '#shared/domain/jobs/plates.ts';
 import { ownModelName } from '#shared/domain/machines/models.ts';
 import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';

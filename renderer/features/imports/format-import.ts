@@ -10,7 +10,7 @@ import {
 } from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { titleOf } from '#shared/domain/orders/title.ts';
+import { titleOf } from '#shared/domain/catalogue/title.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import { fieldName, formatFieldValue } from '../../lib/format-field.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

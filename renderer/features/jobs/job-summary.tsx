@@ -1,4 +1,4 @@
-import { variantFor } from '#shared/domain/preflight/facts.ts';
+import { jobPlateFor } from '#shared/domain/preflight/facts.ts';
 import { unrecordedIn } from '#shared/domain/machines/slot-states.ts';
 import type { Job, Print } from '#shared/domain/model.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
@@ -28,26 +28,26 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   const translator = useTranslator();
   const printer = useRecord('printers', printerId);
   const library = useLibrary();
-  const variant = printer === undefined ? jobView(job) : variantFor(library, job, printer);
+  const jobPlate = printer === undefined ? jobView(job) : jobPlateFor(library, job, printer);
   const known = spools.flatMap((one): ShownMaterial | [] => {
     if (one.spool) return one;
     const filament = printer && unrecordedIn(printer)[(one.slot ?? 0) - 1];
     return filament ? { ...one, spool: null, material: filament.material, colour: filament.colour } : [];
   });
   const materials: readonly ShownMaterial[] =
-    known.length > 0 && known.length === spools.length ? known : variant.materials;
+    known.length > 0 && known.length === spools.length ? known : jobPlate.materials;
   const chosen = spools.map(({ tool, spool, slot }) => ({
     tool,
     spool: spool ?? undefined,
     slot: slot ?? undefined,
   }));
   const colour = useReplica(({ tables }) =>
-    print ? colourOfPrint(tables, print) : colourOfStart(tables, variant, printerId, chosen),
+    print ? colourOfPrint(tables, print) : colourOfStart(tables, jobPlate, printerId, chosen),
   );
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
-      <PlateThumbnail plate={print ?? variant} colour={colour} />
+      <PlateThumbnail plate={print ?? jobPlate} colour={colour} />
       <p className="file" title={jobView(job).name}>
         <a href={routeHref('jobs', job.id)}>
           <FileName file={jobView(job).name} />

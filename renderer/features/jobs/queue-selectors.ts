@@ -1,7 +1,7 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
 import { formatBlocker, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { NextJob } from '#shared/dispatch/forecast.ts';
-import { variantFor } from '#shared/domain/preflight/facts.ts';
+import { jobPlateFor } from '#shared/domain/preflight/facts.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { recordBlockers } from '#shared/domain/preflight/availability.ts';
@@ -120,7 +120,7 @@ function formatSubstitution(translator: Translator, shop: QueueShop, id: string,
   const printer = shop.printers.get(place.printer);
   if (!job || !printer) return '';
   const facts = factsOf(shop);
-  const texts = variantFor(shop, job, printer).materials.flatMap(({ tool, colour }) => {
+  const texts = jobPlateFor(shop, job, printer).materials.flatMap(({ tool, colour }) => {
     const { spool = null, slot = null } = place.spools.find((one) => one.tool === tool) ?? {};
     const found = facts.finder.get(spool);
     const content = found ? contentOf(found.filament) : facts.about(printer).slots[(slot ?? 0) - 1]?.content;

@@ -1,6 +1,6 @@
 /** The colours that an order or a product asks for, and those that its parts really have. */
 import type { Product, Shop } from '#shared/domain/model.ts';
-import { usableBy, wantedBy } from '#shared/domain/orders/colours.ts';
+import { usableBy, wantedBy } from '#shared/domain/catalogue/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';

@@ -2,9 +2,9 @@
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { OrderObstacle } from '#shared/dispatch/order-outlook.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { buyersTexts, type OrderedValue } from '#shared/domain/orders/option-schema.ts';
+import { buyersTexts, type OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
-import { titleOf } from '#shared/domain/orders/title.ts';
+import { titleOf } from '#shared/domain/catalogue/title.ts';
 import { coloursOf } from '#shared/domain/parts/schema.ts';
 import { isolateRtl } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
-import type { LineSummary } from '#shared/domain/orders/summary.ts';
+import type { LineSummary } from '#shared/domain/costing/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,8 +1,8 @@
 /** What a buyer chose or typed, on the screens that follow an order. */
 import type { Shop } from '#shared/domain/model.ts';
-import type { LineValue } from '#shared/domain/orders/option-schema.ts';
+import type { LineValue } from '#shared/domain/catalogue/option-schema.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
-import { titleOf } from '#shared/domain/orders/title.ts';
+import { titleOf } from '#shared/domain/catalogue/title.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { formatBuyersText, formatValue } from './format-order.ts';
 

@@ -1,6 +1,6 @@
 import { CircleSlash, Download, ListPlus, PackageX, Pencil, Printer, Truck } from 'lucide-react';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
-import type { OrderSummary } from '#shared/domain/orders/summary.ts';
+import type { OrderSummary } from '#shared/domain/costing/summary.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';

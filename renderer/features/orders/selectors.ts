@@ -5,7 +5,7 @@ import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
 import { orderMatches } from '#shared/domain/orders/search.ts';
-import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
+import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';

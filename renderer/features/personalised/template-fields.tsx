@@ -1,6 +1,6 @@
 /** A product's template in its form: adding one, and saying which option fills which parameter. */
 import { useWatch } from 'react-hook-form';
-import type { OptionKind } from '#shared/domain/orders/option-schema.ts';
+import type { OptionKind } from '#shared/domain/catalogue/option-schema.ts';
 import type { Library } from '#shared/domain/parts/plates.ts';
 import { parametersOf } from '#shared/domain/templates/parameters.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';

@@ -3,14 +3,14 @@ import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { Shop } from '#shared/domain/model.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
+import { hasUnknownSku } from '#shared/domain/orders/schema.ts';
 import {
-  hasUnknownSku,
   MAX_PRODUCT_PARTS,
   PartsPerProduct,
   type Product,
   productFields,
-} from '#shared/domain/orders/schema.ts';
-import { titleOf } from '#shared/domain/orders/title.ts';
+} from '#shared/domain/catalogue/schema.ts';
+import { titleOf } from '#shared/domain/catalogue/title.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';

@@ -1,6 +1,6 @@
 import { Archive, ArchiveRestore, Box, ClipboardList, Pencil } from 'lucide-react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import type { Product } from '#shared/domain/orders/schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { inEachColour } from '#shared/domain/orders/colours.ts';
+import { inEachColour } from '#shared/domain/catalogue/colours.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { countsFor, findProducts, type ProductFilter } from './selectors.ts';

@@ -1,9 +1,9 @@
 /** The stock of products, and the rows of their list. */
 import { jobPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
-import { inColours, inEachColour } from '#shared/domain/orders/colours.ts';
-import { alternativesOf } from '#shared/domain/orders/configure.ts';
-import type { Product } from '#shared/domain/orders/schema.ts';
+import { inColours, inEachColour } from '#shared/domain/catalogue/colours.ts';
+import { alternativesOf } from '#shared/domain/catalogue/configure.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey, take, withEntries } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';

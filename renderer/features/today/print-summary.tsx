@@ -1,7 +1,7 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { formatDestinations } from '#shared/attention/messages.ts';
 import type { Print } from '#shared/domain/model.ts';
-import { destinationsOf } from '#shared/domain/orders/destinations.ts';
+import { destinationsOf } from '#shared/domain/inventory/destinations.ts';
 import { customersOf } from '#shared/domain/orders/plate-customers.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';

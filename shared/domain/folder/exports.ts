@@ -11,7 +11,7 @@ import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { holdFields, isOwned, type Job, plateOf, waitingCopies } from '../jobs/schema.ts';
-import { variantsOf } from '../jobs/variants.ts';
+import { jobPlatesOf } from '../jobs/plates.ts';
 import { putPlate, replacePlate } from '../parts/handlers.ts';
 import { entryOf, latestRevision, type LibraryPlate, libraryOf, partOf, withFile } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PartPlate, type PlateRef, refOf } from '../parts/schema.ts';
@@ -106,7 +106,7 @@ const isFromFolder = (job: Job) => job.submittedBy === null && !isOwned(job);
 
 const usesPlate = (draft: Draft, job: Job, plate: PlateRef) =>
   job.completedAt === null &&
-  variantsOf(libraryOf(draft), job).some((variant) => isSamePlate(variant, plate));
+  jobPlatesOf(libraryOf(draft), job).some((jobPlate) => isSamePlate(jobPlate, plate));
 
 const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
   usesPlate(draft, job, plate) && (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading));

@@ -4,7 +4,7 @@ import { connect, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { partOfFiles } from '../testing/parts.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { variantFor } from '../preflight/facts.ts';
+import { jobPlateFor } from '../preflight/facts.ts';
 
 const WHITE = '#ffffff';
 const RED = '#ff0000';
@@ -139,7 +139,7 @@ describe('copies', () => {
       start('XL'),
     );
     expect(required(shop)).toEqual(['#0a2989', 'Black']);
-    const { materials } = variantFor(shop, shop.job('J'), shop.printer('XL'));
+    const { materials } = jobPlateFor(shop, shop.job('J'), shop.printer('XL'));
     expect(materials.map(({ colour }) => colour)).toEqual(['Black', '#0a2989']);
   });
 });

@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
 import { isOwned, type Job, type JobMaterial, type JobView, plateOf } from './schema.ts';
-import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
+import { askedMaterials, jobToolsOf, statedColour, type JobPlate } from './plates.ts';
 
 type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
 
@@ -130,20 +130,20 @@ export function followShop<J extends Job>(draft: Draft, job: J): J {
  * Makes the colours in which a copy starts required for the rest. A colour that a person accepts for a later copy, or
  * for an order, is an exception, and changes nothing.
  * @param job as it was before the start
- * @param contentOf what one of the variant's tools prints from
+ * @param contentOf what one of the plate's tools prints from
  */
 export function keepColours<J extends Job>(
   job: J,
-  variant: Variant,
+  jobPlate: JobPlate,
   print: Id,
   contentOf: (tool: number) => Content | null,
 ): J {
   const isFirst = job.runningParts + job.goodParts === 0 && !isOwned(job);
-  const jobTools = jobToolsOf(variant);
+  const jobTools = jobToolsOf(jobPlate);
   const askedColours = [...job.askedColours];
   const materials = job.materials.map((entry) => {
     const { tool, colour, colourRequired, spool } = entry;
-    const content = contentOf(variant.materials[jobTools.indexOf(tool)]?.tool ?? -1);
+    const content = contentOf(jobPlate.materials[jobTools.indexOf(tool)]?.tool ?? -1);
     if (spool !== null || !content?.colour) return entry;
     if (colourRequired && (!isFirst || hasColour(colour ?? '', content))) return entry;
     if (!askedColours.some((asked) => asked.tool === tool))

@@ -4,7 +4,7 @@ import { file, fileId, plate } from '../testing/files.ts';
 import { partOfFiles } from '../testing/parts.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { waitingJob } from '../preflight/suggest.ts';
-import { variantFor } from '../preflight/facts.ts';
+import { jobPlateFor } from '../preflight/facts.ts';
 
 const G = 1_000;
 const filament = (fields: Partial<PlateFilament>): PlateFilament => ({
@@ -140,7 +140,7 @@ describe('a part with a plate for each printer model', () => {
       partOfFiles('clip', 'clips', 'two'),
       create('clips', { colour: 'Black' }),
     );
-    expect(variantFor(shop, shop.job('J'), shop.printer('Mini')).materials).toMatchObject([
+    expect(jobPlateFor(shop, shop.job('J'), shop.printer('Mini')).materials).toMatchObject([
       { tool: 0, material: 'PETG', colourRequired: false },
       { tool: 3, material: 'PLA', colour: 'Black', colourRequired: true, weightMg: 7 },
     ]);

@@ -38,12 +38,12 @@ import {
   jobToolsOf,
   materialsOf,
   type PartialMaterial,
-  type Variant,
+  type JobPlate,
   bestFor,
-  chooseVariant,
-  variantOf,
-  variantsOf,
-} from './variants.ts';
+  chooseJobPlate,
+  toJobPlate,
+  jobPlatesOf,
+} from './plates.ts';
 
 /** `ID:PLATE`, for form values and keys. */
 export const formatPlateRef = ({ fileId, plateIndex }: PlateRef) => `${fileId}:${plateIndex}`;
@@ -191,11 +191,11 @@ function hasOwnColour(draft: Draft, job: JobView): (entry: JobMaterial) => boole
     colour !== (stated.get(tool) ?? null) || job.askedColours.some((asked) => asked.tool === tool);
 }
 
-/** Makes a variant the job's own plate. */
-function withVariant(draft: Draft, job: JobView, variant: Variant): JobView {
-  const { jobTools: _, materials, ...fields } = variant;
-  const tools = jobToolsOf(variant);
-  const { fileId, plateIndex } = variant;
+/** Makes a plate the job's own plate. */
+function withJobPlate(draft: Draft, job: JobView, jobPlate: JobPlate): JobView {
+  const { jobTools: _, materials, ...fields } = jobPlate;
+  const tools = jobToolsOf(jobPlate);
+  const { fileId, plateIndex } = jobPlate;
   return withFigures(libraryOf(draft), {
     ...job,
     ...fields,
@@ -221,9 +221,9 @@ export function countingFor(
 /** Gives a job that is assigned to a printer the plate for that printer, so that it reserves what that plate needs. */
 export function withPrintersPlate(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
-  const variant = printer ? chooseVariant(job, bestFor(variantsOf(libraryOf(draft), job), printer)) : job;
-  if (variant === job) return job;
-  const next = withVariant(draft, countingFor(draft, job, variant), variant);
+  const jobPlate = printer ? chooseJobPlate(job, bestFor(jobPlatesOf(libraryOf(draft), job), printer)) : job;
+  if (jobPlate === job) return job;
+  const next = withJobPlate(draft, countingFor(draft, job, jobPlate), jobPlate);
   return { ...next, copies: Math.min(MAX_COPIES, requiredCopies(next, [...draft.printsOf(job.id)])) };
 }
 
@@ -262,10 +262,10 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
   // The colours of an order or of stock are what was asked for.
   const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
-  const variant = variantOf(job, inOwnMaterial(library, job, plate), keepsColour);
+  const jobPlate = toJobPlate(job, inOwnMaterial(library, job, plate), keepsColour);
   return withPrintersPlate(
     draft,
-    withVariant(draft, isRevision ? job : countingFor(draft, job, variant), variant),
+    withJobPlate(draft, isRevision ? job : countingFor(draft, job, jobPlate), jobPlate),
   );
 }
 

@@ -38,7 +38,7 @@ import {
 import { Id } from '../text.ts';
 import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } from './files.ts';
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
-import { askedMaterials } from './variants.ts';
+import { askedMaterials } from './plates.ts';
 import { resolveCopies } from './parts.ts';
 import { checkJobAccess } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';

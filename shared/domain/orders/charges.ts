@@ -4,7 +4,8 @@ import { edit } from '../handler.ts';
 import { FEE_STORES, type Settings } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { NO_FIXED_CHARGES, type Order, type OrderLine, type Product } from './schema.ts';
+import { NO_FIXED_CHARGES, type Order, type OrderLine } from './schema.ts';
+import type { Product } from '../catalogue/schema.ts';
 
 /** What was paid, after discounts and refunds. If a line has no price, `cents` is what is known. */
 export function priceOf({ lines, setupCents, discountCents, refundedCents }: Order) {

@@ -8,7 +8,7 @@ import { madeOf, suiting } from '../parts/stock.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { order, OrderShop, product } from '../testing/orders.ts';
 import { partOfFiles } from '../testing/parts.ts';
-import { wantedBy } from './colours.ts';
+import { wantedBy } from '../catalogue/colours.ts';
 
 const NAMES = ['a', 'b', 'c', 'd', 'e'];
 const name = fc.constantFrom(...NAMES);

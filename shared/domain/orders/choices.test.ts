@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { startStopwatch } from '../../testing/stopwatch.ts';
 import type { CommandInput } from '../commands.ts';
 import type { PlateFilament } from '../files/schema.ts';
-import { fileIdsOf } from '../jobs/variants.ts';
+import { fileIdsOf } from '../jobs/plates.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { part, partOfFiles, plateFile } from '../testing/parts.ts';

@@ -3,7 +3,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import { isOwned } from '../jobs/schema.ts';
+import { findOwnedJob } from '../inventory/owned-jobs.ts';
 import type { Job, Part, Print } from '../model.ts';
 import { getPart, type Library } from '../parts/plates.ts';
 import { countOf, type Stock } from '../parts/stock.ts';
@@ -68,12 +68,6 @@ export function withHeld(item: OrderItem, held: Stock): OrderItem {
   const parts = countOf(held);
   if (parts >= fixedCost.parts) return { ...item, held };
   return { ...item, held, fixedCost: { ...shareOf(fixedCost, parts, fixedCost.parts), parts } };
-}
-
-/** The job, even if it is archived, provided that it prints for an order or for stock. */
-export function findOwnedJob(draft: Draft, id: Id | null): Job | undefined {
-  const job = draft.getLiveOrArchived('jobs', id);
-  return job && isOwned(job) ? job : undefined;
 }
 
 function costOf(draft: Draft, print: Print, job: Job): BookedCost | null {

@@ -12,7 +12,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
-import { checkChoice } from './choices.ts';
+import { checkChoice } from '../catalogue/choices.ts';
 import { activeOrder, isStarted } from './handlers.ts';
 import { NO_PROGRESS, withLines } from './lines.ts';
 import { type OwnItem, ownItems, withLikelyTexts, withOwnPart } from './own-parts.ts';

@@ -22,10 +22,11 @@ import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { drain, type Steps } from '../steps.ts';
 import { type Id, Note } from '../text.ts';
-import { withCurrentPart } from './choices.ts';
+import { withCurrentPart } from '../catalogue/choices.ts';
 import { supplyItem, trySupplyItem } from './supply.ts';
-import { byPart, bySku } from '../state/keys.ts';
-import { findByExternalId, liveJobs } from './lookup.ts';
+import { byPart } from '../state/keys.ts';
+import { findByExternalId } from './lookup.ts';
+import { liveJobs } from '../inventory/owned-jobs.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
 import {
   isActive,
@@ -268,10 +269,4 @@ export function resolveSkusOf(draft: Draft, order: Order, meta: Meta): void {
     position < order.items.length ? item : trySupplyItem(draft, order, item, meta, order.needsApproval),
   );
   edit(draft, 'orders', order.id, { lines, items: supplied });
-}
-
-/** Call it when a product has gained these SKUs. */
-export function resolveSkus(draft: Draft, skus: readonly string[], meta: Meta): void {
-  for (const sku of skus)
-    for (const order of draft.find('orders', bySku(sku))) resolveSkusOf(draft, order, meta);
 }

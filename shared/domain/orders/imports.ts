@@ -30,31 +30,28 @@ import {
   TemplateSource,
 } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
-import { BoughtParts } from './bought.ts';
-import { ChoiceInput, withCurrentPart } from './choices.ts';
-import { withFixedColours } from './colours.ts';
+import { BoughtParts } from '../catalogue/bought-parts.ts';
+import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
+import { withFixedColours } from '../catalogue/colours.ts';
 import { resolveSkusOf } from './handlers.ts';
-import { keepApart } from './add-job.ts';
+import { keepApart } from '../inventory/add-job.ts';
 import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
-import { OptionsInput, toOption } from './option-input.ts';
-import { LineValue, MAX_OPTIONS, ValueInput } from './option-schema.ts';
-import { saveProduct } from './product-handlers.ts';
+import { OptionsInput, toOption } from '../catalogue/option-input.ts';
+import { LineValue, MAX_OPTIONS, ValueInput } from '../catalogue/option-schema.ts';
+import { saveProduct } from '../catalogue/handlers.ts';
+import { Colour, MAX_PRODUCT_PARTS, productFields, Sku } from '../catalogue/schema.ts';
 import {
-  Colour,
   FixedCharges,
   isActive,
   MAX_ORDER_LINES,
-  MAX_PRODUCT_PARTS,
   NO_FIXED_CHARGES,
   NO_FIXED_COST,
   ORDER_STATES,
   orderFields,
   type OrderItem,
-  productFields,
-  Sku,
 } from './schema.ts';
-import { MadeOfInput } from './stock.ts';
+import { MadeOfInput } from '../inventory/stock.ts';
 
 /** The longest lists that a command can have. */
 const MAX_ITEMS = MAX_ORDER_LINES;
@@ -172,15 +169,11 @@ export const importProduct = command(
     options: OptionsInput.default([]),
     retired: z.boolean().default(false),
   }),
-  (draft, product, meta) => {
+  (draft, product) => {
     if (draft.isTaken('products', product.id)) return duplicateId('products', product.id);
     const part = unknownPart(draft, [...product.parts, ...product.boughtParts]);
     return part === null
-      ? saveProduct(
-          draft,
-          newRecord(productFields, { ...product, options: product.options.map(toOption) }),
-          meta,
-        )
+      ? saveProduct(draft, newRecord(productFields, { ...product, options: product.options.map(toOption) }))
       : notFound('parts', part);
   },
 );

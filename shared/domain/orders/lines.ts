@@ -20,12 +20,12 @@ import {
   refOf,
 } from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
-import { ChoiceInput, fillInWeight, resolveChoice } from './choices.ts';
-import { fixedBy, parseColours, wantedBy } from './colours.ts';
-import { configure, optionContextIn, optionsOf } from './configure.ts';
-import { isSpelt } from './option-names.ts';
-import { ValuesInput } from './option-schema.ts';
-import { listingText, TEXT_SHARES, valuesByUnit } from './listed-texts.ts';
+import { ChoiceInput, fillInWeight, resolveChoice } from '../catalogue/choices.ts';
+import { fixedBy, parseColours, wantedBy } from '../catalogue/colours.ts';
+import { configure, optionContextIn, optionsOf } from '../catalogue/configure.ts';
+import { isSpelt } from '../catalogue/option-names.ts';
+import { ValuesInput } from '../catalogue/option-schema.ts';
+import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
 import { isIgnored } from './lookup.ts';
 import { personalise } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
@@ -36,8 +36,8 @@ import {
   type Order,
   type OrderItem,
   type OrderLine,
-  Sku,
 } from './schema.ts';
+import { Sku } from '../catalogue/schema.ts';
 
 const Line = ChoiceInput.extend({
   sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),

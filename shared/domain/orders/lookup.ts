@@ -1,8 +1,6 @@
-import type { Job, Order, State } from '../model.ts';
-import { runningPrints } from '../prints/lookup.ts';
+import type { Order, State } from '../model.ts';
 import { Draft } from '../state/draft.ts';
 import { byExternalId, bySku } from '../state/keys.ts';
-import type { Id } from '../text.ts';
 import { sameText } from '../text.ts';
 
 /** The order with this external id, live or archived, without a scan. */
@@ -31,11 +29,3 @@ export function shopsExternalId(shop: Draft | State, externalId: string): string
 export const isIgnored = (draft: Draft, sku: string): boolean =>
   draft.settings.ignoredSkus.some((ignored) => sameText(ignored, sku)) &&
   draft.find('products', bySku(sku)).length === 0;
-
-/** Whether the job is open, and not waiting for its printers to stop so that it can be cancelled. */
-export const isLive = (draft: Draft, job: Job) =>
-  job.completedAt === null &&
-  (job.running === 0 || !runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob));
-
-export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
-  ids.flatMap((id) => draft.get('jobs', id) ?? []).filter((job) => isLive(draft, job));

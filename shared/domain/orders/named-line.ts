@@ -3,7 +3,7 @@ import { lowestBy } from '../../lib/arrays.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Library } from '../parts/plates.ts';
 import { awaitsFile } from '../parts/schema.ts';
-import { buyersTexts } from './option-schema.ts';
+import { buyersTexts } from '../catalogue/option-schema.ts';
 import { ownItems, withLikelyTexts } from './own-parts.ts';
 import { hasUnknownSku, isActive, type Order, type OrderLine } from './schema.ts';
 

@@ -21,8 +21,8 @@ import { drain } from '../steps.ts';
 import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
-import { minimumsOf } from './stock.ts';
-import { isUndecided, usableBy } from './colours.ts';
+import { minimumsOf } from '../inventory/stock.ts';
+import { isUndecided, usableBy } from '../catalogue/colours.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);

@@ -4,10 +4,11 @@ import { defaultPlate, libraryOf, mainMaterial } from '../parts/plates.ts';
 import { type Part, partFields } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import type { ChosenPart } from './configure.ts';
-import { mayBeText } from './option-names.ts';
-import { buyersTexts, type OrderedValue } from './option-schema.ts';
-import { hasUnknownSku, type Order, type OrderItem, type OrderLine, type Product } from './schema.ts';
+import type { ChosenPart } from '../catalogue/configure.ts';
+import { mayBeText } from '../catalogue/option-names.ts';
+import { buyersTexts, type OrderedValue } from '../catalogue/option-schema.ts';
+import { hasUnknownSku, type Order, type OrderItem, type OrderLine } from './schema.ts';
+import type { Product } from '../catalogue/schema.ts';
 
 type Origin = Pick<NonNullable<Part['personal']>, 'of' | 'position'>;
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { clearPlate } from '../testing/connected.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { printer, spool } from '../testing/shop-fixture.ts';
-import { destinationsOf } from './destinations.ts';
+import { destinationsOf } from '../inventory/destinations.ts';
 import { pickList } from './pick-list.ts';
 
 it('adds up lines for the same thing, and the bought parts of all', () => {

@@ -4,7 +4,7 @@ import type { Shop } from '../model.ts';
 import { stockKey, withEntries } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 import { boughtPartsNeeded } from './bought.ts';
-import { buyersTexts } from './option-schema.ts';
+import { buyersTexts } from '../catalogue/option-schema.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
 
 /** The most orders on one pick list. */

@@ -4,17 +4,18 @@ import { getOrAdd } from '../../lib/maps.ts';
 import type { Shop } from '../model.ts';
 import { bySku } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
-import { configure, optionContext, type Unknown } from './configure.ts';
-import { nameKey, valueKey } from './option-names.ts';
-import type { OptionKind, OrderedValue } from './option-schema.ts';
-import { hasUnknownSku, isActive, type OrderLine, type Product, skusOf } from './schema.ts';
+import { configure, optionContext, type Unknown } from '../catalogue/configure.ts';
+import { nameKey, valueKey } from '../catalogue/option-names.ts';
+import type { OptionKind, OrderedValue } from '../catalogue/option-schema.ts';
+import { hasUnknownSku, isActive, type OrderLine } from './schema.ts';
+import { type Product, skusOf } from '../catalogue/schema.ts';
 import {
   type OptionSuggestion,
   optionSuggester,
   type Suggestion,
   suggestValue,
   type ValueSuggestion,
-} from './suggestions.ts';
+} from '../catalogue/suggestions.ts';
 
 type Asked =
   /** No product has this SKU. Answer with `product.create`, the `skus` of `product.answer`, or `store.ignore`. */

@@ -5,7 +5,7 @@ import { RejectReason } from '../prints/rejects.ts';
 import { Count, Parts } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { asDelivered } from './booking.ts';
+import { asDelivered } from '../inventory/booking.ts';
 import { countPrinted, withHeld } from './cost.ts';
 import { goodPartsOf, type Order } from './schema.ts';
 

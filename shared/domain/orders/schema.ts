@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { BoughtQuantity, DeliveredPart } from '../parts/bought-schema.ts';
-import { Name, PartChoice, StockEntry } from '../parts/schema.ts';
+import { PartChoice, StockEntry } from '../parts/schema.ts';
 import { BookedCost } from '../prints/usage-schema.ts';
-import { Count, Currency, Parts, Percent, Price, Priority, StockCount, Timestamp } from '../quantities.ts';
-import { LineValue, ProductOption } from './option-schema.ts';
+import { Count, Currency, Percent, Price, Priority, Timestamp } from '../quantities.ts';
+import { LineValue } from '../catalogue/option-schema.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['quote', 'open', 'ready', 'delivered', 'cancelled'] as const;
@@ -14,14 +14,6 @@ export type OrderState = (typeof ORDER_STATES)[number];
 export const MAX_ORDER_LINES = 1_000;
 /** How long a quote is valid, unless it says otherwise. */
 export const QUOTE_DAYS = 30;
-export const MAX_PRODUCT_PARTS = 20;
-export const MAX_SKU = 255;
-
-/** A stock-keeping unit. SKUs are compared without regard to letter case. */
-export const Sku = requiredLine(MAX_SKU);
-export const Colour = requiredLine(80);
-export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');
-
 /** What the customer asked for: a product, a part, or a SKU that no product has yet. */
 export const OrderLine = PartChoice.extend({
   id: Count.meta({ description: 'Unique within the order.' }),
@@ -227,49 +219,6 @@ export const orderFields = {
 /** What one customer has asked for. Read its figures with `summariseOrder`. */
 export type Order = RecordOf<typeof orderFields>;
 
-export const productFields = {
-  id: managed(z.string()),
-  sku: input(Sku, { csv: ['SKU'] }),
-  name: input(Name, { csv: ['Name'] }),
-  priceCents: input(Price.nullable().default(null), { unit: 'cents', csv: ['Price'] }),
-  minimumStock: input(StockCount.default(0), {
-    description: 'Jobs of the lowest priority keep parts for this many in stock, in each of its colours.',
-    csv: ['Minimum stock'],
-  }),
-  labourMinutes: input(Count.max(100_000, 'must be at most 100000').default(0), {
-    description: 'The work by hand that one takes, such as cleaning, assembly and packing.',
-    csv: ['Labour (minutes)', 'labor (minutes)'],
-  }),
-  aliases: input(z.array(Sku).max(100, 'must be at most 100').default([]), {
-    description: 'Other SKUs that mean this product.',
-    csv: ['Other SKUs'],
-  }),
-  colours: input(z.array(Colour).max(50, 'must be at most 50').default([]), {
-    description:
-      "The colours in which it is sold. A line's colour goes to the parts that have none of their own.",
-    csv: ['Colours', 'colors'],
-  }),
-  checkPictures: input(z.boolean().default(true), {
-    description: 'A part that is made from its template waits until a person has approved its picture.',
-    csv: ['Check pictures'],
-  }),
-  /** Commands set this through `resolveParts`. */
-  parts: managed(z.array(PartChoice.extend({ quantity: Count }).readonly()), {
-    description: 'How many of each part one product takes.',
-  }),
-  boughtParts: managed(z.array(BoughtQuantity).default([]), {
-    description: 'How many of each bought part one product takes.',
-  }),
-  /** Commands set this through `toOption`. */
-  options: managed(z.array(ProductOption).default([]), {
-    description: 'What a buyer can choose or type, and what that changes.',
-  }),
-  retired: managed(z.boolean().default(false)),
-  createdAt: managed(z.number(), { unit: 'epochMs' }),
-};
-
-export type Product = RecordOf<typeof productFields>;
-
 /** Whether the order is still in the shop: open or ready. */
 export const isActive = ({ state }: Pick<Order, 'state'>) => state === 'open' || state === 'ready';
 
@@ -282,13 +231,6 @@ export const isOrdered = ({ state }: Pick<Order, 'state'>) => state !== 'quote' 
 /** @param now epoch milliseconds */
 export const isExpired = ({ state, expiresAt }: Pick<Order, 'state' | 'expiresAt'>, now: number) =>
   state === 'quote' && expiresAt !== null && expiresAt < now;
-
-/** Every SKU that means the product. */
-export const skusOf = ({ sku, aliases, options }: Pick<Product, 'sku' | 'aliases' | 'options'>): string[] => [
-  sku,
-  ...aliases,
-  ...options.flatMap(({ values }) => values.flatMap(({ skus }) => skus)),
-];
 
 /** Whether the line waits for an answer about its product, or about one of its values. */
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>

@@ -15,12 +15,13 @@ import type { Draft } from '../state/draft.ts';
 import { byPart, byQuotedPart } from '../state/keys.ts';
 import type { Steps } from '../steps.ts';
 import { type Id, inIdOrder } from '../text.ts';
-import { bookArchivedRejects, bookPrint, byUrgency } from './booking.ts';
+import { bookArchivedRejects, bookPrint, byUrgency } from '../inventory/booking.ts';
 import { bookBoughtParts } from './bought.ts';
 import { fixCharges } from './charges.ts';
-import { withCurrentPart } from './choices.ts';
-import { bookCost, findOwnedJob, withFixedCost, withHeld } from './cost.ts';
-import { coverPart, type ItemEdits, startedPlates } from './cover.ts';
+import { withCurrentPart } from '../catalogue/choices.ts';
+import { bookCost, withFixedCost, withHeld } from './cost.ts';
+import { findOwnedJob } from '../inventory/owned-jobs.ts';
+import { coverPart, type ItemEdits, startedPlates } from '../inventory/cover.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
@@ -30,7 +31,7 @@ import {
   type Order,
   type OrderItem,
 } from './schema.ts';
-import { addStock, restock } from './stock.ts';
+import { addStock, restock } from '../inventory/stock.ts';
 import { followSlicing, replaceLoss } from './supply.ts';
 import { withLatestVersions } from './versions.ts';
 import { getOrAdd } from '../../lib/maps.ts';

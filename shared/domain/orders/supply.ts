@@ -8,12 +8,12 @@ import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { viewIn } from '../jobs/figures.ts';
 import type { Draft } from '../state/draft.ts';
-import { isUndecided } from './colours.ts';
-import { addJob, asShop, colouredAs } from './add-job.ts';
+import { isUndecided } from '../catalogue/colours.ts';
+import { addJob, asShop, colouredAs } from '../inventory/add-job.ts';
 import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
-import { restock, takeStock, usableIn } from './stock.ts';
-import { liveJobs } from './lookup.ts';
-import { takePlace } from './place.ts';
+import { restock, takeStock, usableIn } from '../inventory/stock.ts';
+import { liveJobs } from '../inventory/owned-jobs.ts';
+import { takePlace } from '../inventory/place.ts';
 
 /**
  * Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced.

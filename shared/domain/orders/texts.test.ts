@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { keptValues, parseOptions } from '../stores/values.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
-import { buyersTexts } from './option-schema.ts';
+import { buyersTexts } from '../catalogue/option-schema.ts';
 import { openQuestions } from './questions.ts';
 
 const NAME = { name: 'Name', kind: 'text' } as const;

@@ -16,12 +16,13 @@ import type { Id } from '../text.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { expandSku, withLines } from './lines.ts';
-import { saveProduct } from './product-handlers.ts';
-import { hasUnknownSku, isActive, isOrdered, type Order, type Product } from './schema.ts';
-import { withdrawStock } from './booking.ts';
+import { saveProduct } from '../catalogue/handlers.ts';
+import { hasUnknownSku, isActive, isOrdered, type Order } from './schema.ts';
+import type { Product } from '../catalogue/schema.ts';
+import { withdrawStock } from '../inventory/booking.ts';
 import { retireIfBought } from './bought.ts';
 import { setRejects } from './rejects.ts';
-import { addStock, restock } from './stock.ts';
+import { addStock, restock } from '../inventory/stock.ts';
 
 const changedSince = ({ table, id }: ActivityChange) =>
   refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
@@ -39,7 +40,7 @@ export function undoOrderActivity(
   const record = draft.get(table, id);
   if (!isStillAsLeft(change, record)) return changedSince(change);
   if (table === 'orders') return revertOrder(draft, record as Order, before, meta);
-  const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) }, meta);
+  const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) });
   for (const other of activity.changes) if (other.table === 'orders') forgetSkus(draft, other);
   return result;
 }

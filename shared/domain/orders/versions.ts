@@ -5,11 +5,12 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { viewIn } from '../jobs/figures.ts';
 import { libraryBefore } from '../parts/plates.ts';
-import { inLatestVersion, withSameColours } from './choices.ts';
-import { liveJobs } from './lookup.ts';
-import { takePlace, withPlaceOf } from './place.ts';
+import { inLatestVersion } from '../catalogue/choices.ts';
+import { withSameColours } from './follow-parts.ts';
+import { liveJobs } from '../inventory/owned-jobs.ts';
+import { takePlace, withPlaceOf } from '../inventory/place.ts';
 import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
-import { addStock } from './stock.ts';
+import { addStock } from '../inventory/stock.ts';
 import { trySupplyItem } from './supply.ts';
 
 /** No line has this id, so its items want nothing. */

@@ -52,7 +52,7 @@ export class Amounts {
     // A heavier file for this printer has no choice but to take the difference from later jobs.
     const extraMg = Math.max(
       0,
-      sumBy(this.#requirements.variant.materials, 'weightMg') - sumBy(this.#job.materials, 'weightMg'),
+      sumBy(this.#requirements.jobPlate.materials, 'weightMg') - sumBy(this.#job.materials, 'weightMg'),
     );
     if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
       blockers.push({ code: 'neededLater', spool: spool.id });

@@ -2,7 +2,7 @@
 import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
 import { compareMaterials } from '../filaments/materials.ts';
-import type { Variant } from '../jobs/variants.ts';
+import type { JobPlate } from '../jobs/plates.ts';
 import type { Job, Printer } from '../model.ts';
 import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
 import type { Machine } from '../machines/schema.ts';
@@ -25,16 +25,16 @@ export function profileKey(printer: Printer, { nozzles, trays, toolMapping, unkn
   ]);
 }
 
-/** @param variants all of the job's, so that a blocker can name their printer models */
+/** @param jobPlates all of the job's, so that a blocker can name their printer models */
 export function compatibilityBlockers(
   requirements: Requirements,
   job: Job,
   printer: Printer,
   machine: Machine,
-  variants: readonly Variant[],
+  jobPlates: readonly JobPlate[],
 ): Blocker[] {
   const blockers = [
-    ...fileBlockers(requirements, variants, printer),
+    ...fileBlockers(requirements, jobPlates, printer),
     ...contentBlockers(requirements),
     ...materialBlockers(requirements),
     ...toolBlockers(requirements, slotCount(printer, machine)),
@@ -54,15 +54,15 @@ export function compatibilityBlockers(
 }
 
 function fileBlockers(
-  { variant, file, isSent }: Requirements,
-  variants: readonly Variant[],
+  { jobPlate, file, isSent }: Requirements,
+  jobPlates: readonly JobPlate[],
   printer: Printer,
 ): Blocker[] {
   const { connection, model: has } = printer;
   const blockers: Blocker[] = [];
   // The job's `printerModel` can be edited, so a print that is sent is checked against the file's too.
-  if (!fitsModel(variant.printerModel, printer)) {
-    const wants = distinct(variants.flatMap(({ printerModel }) => printerModel ?? []));
+  if (!fitsModel(jobPlate.printerModel, printer)) {
+    const wants = distinct(jobPlates.flatMap(({ printerModel }) => printerModel ?? []));
     blockers.push({ code: 'model', wants, has });
   } else if (isSent && file?.printerModel && !fitsModel(file.printerModel, printer))
     blockers.push({ code: 'model', wants: [file.printerModel], has });
@@ -157,7 +157,7 @@ const AXES = [
 /** Makers and slicers give slightly different sizes for one printer, such as 220 and 235 mm for an Ender-3. */
 const SAME_SIZE = 1.1;
 
-function volumeBlockers({ plate, variant }: Requirements, job: Job, printer: Printer): Blocker[] {
+function volumeBlockers({ plate, jobPlate }: Requirements, job: Job, printer: Printer): Blocker[] {
   return AXES.flatMap(([axis, name]) => {
     const hasMm = printer[name];
     const slicedFor = plate?.buildVolume?.[name];
@@ -165,7 +165,7 @@ function volumeBlockers({ plate, variant }: Requirements, job: Job, printer: Pri
     if (hasMm === null) return [];
     const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
     // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.
-    const isPlaced = isSameSize && axis !== 'height' && matchModel(variant.printerModel, printer) === 'same';
+    const isPlaced = isSameSize && axis !== 'height' && matchModel(jobPlate.printerModel, printer) === 'same';
     const stated = isPlaced ? 0 : (required ?? (isSameSize ? 0 : (slicedFor ?? 0)));
     const wantsMm = Math.max(job.figures[name] ?? 0, Math.round(stated));
     return wantsMm > hasMm ? [{ code: 'volume', axis, wantsMm, hasMm } as const] : [];

@@ -3,7 +3,7 @@ import { distinct, lowestBy, sumBy } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 import { Allocation, type Inventory, keepsSpools } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
-import { bestFor, chooseVariant, type Variant, variantsOfView } from '../jobs/variants.ts';
+import { bestFor, chooseJobPlate, type JobPlate, jobPlatesOfView } from '../jobs/plates.ts';
 import type { Job, JobView, Printer } from '../model.ts';
 import { type Library, libraryOf } from '../parts/plates.ts';
 import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
@@ -87,19 +87,19 @@ export class ShopFacts {
   }
 
   /** The plates that the printer chooses among. */
-  choices(job: Job, printer: Printer): readonly Variant[] {
+  choices(job: Job, printer: Printer): readonly JobPlate[] {
     const { machine, profile } = this.about(printer);
     const checker = this.#checkerOf(job);
     return getOrAdd(checker.choicesByProfile, profile, () => checker.choices(printer, machine));
   }
 
-  /** @param variant the plate to check, if not the one that the job's next copy would use */
-  compatibility(job: Job, printer: Printer, variant?: Variant): Compatibility {
+  /** @param jobPlate the plate to check, if not the one that the job's next copy would use */
+  compatibility(job: Job, printer: Printer, jobPlate?: JobPlate): Compatibility {
     const { machine, profile } = this.about(printer);
     const checker = this.#checkerOf(job);
-    if (variant !== undefined) return checker.check(variant, printer, machine);
+    if (jobPlate !== undefined) return checker.check(jobPlate, printer, machine);
     return getOrAdd(checker.nextByProfile, profile, () =>
-      checker.check(chooseVariant(checker.view, this.choices(job, printer)), printer, machine),
+      checker.check(chooseJobPlate(checker.view, this.choices(job, printer)), printer, machine),
     );
   }
 
@@ -121,27 +121,27 @@ const flawsOf = ({ blockers }: Compatibility) =>
   );
 
 type JobFacts = ReturnType<typeof plateChecker> &
-  Readonly<{ choicesByProfile: Map<string, readonly Variant[]>; nextByProfile: Map<string, Compatibility> }>;
+  Readonly<{ choicesByProfile: Map<string, readonly JobPlate[]>; nextByProfile: Map<string, Compatibility> }>;
 
 function plateChecker(library: Library, job: Job) {
   const view = viewJob(library, job);
-  const variants = variantsOfView(library, view);
-  function check(variant: Variant, printer: Printer, machine: Machine): Compatibility {
-    const requirements = requirementsOf(variant, library.files.get(variant.fileId), printer, machine);
-    return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, variants) };
+  const jobPlates = jobPlatesOfView(library, view);
+  function check(jobPlate: JobPlate, printer: Printer, machine: Machine): Compatibility {
+    const requirements = requirementsOf(jobPlate, library.files.get(jobPlate.fileId), printer, machine);
+    return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, jobPlates) };
   }
   /** A plate that cannot be used must not hide one that can, so the blockers count before the model. */
-  function choices(printer: Printer, machine: Machine): readonly Variant[] {
-    const forModel = lowestBy(variants, ({ printerModel }) => Number(!fitsModel(printerModel, printer)));
-    const usable = lowestBy(forModel, (variant) => flawsOf(check(variant, printer, machine)));
+  function choices(printer: Printer, machine: Machine): readonly JobPlate[] {
+    const forModel = lowestBy(jobPlates, ({ printerModel }) => Number(!fitsModel(printerModel, printer)));
+    const usable = lowestBy(forModel, (jobPlate) => flawsOf(check(jobPlate, printer, machine)));
     return bestFor(usable, printer);
   }
   return { view, check, choices };
 }
 
 /** The plate that the job's next copy would use on the printer, as far as the records tell. */
-export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
-  chooseVariant(
+export const jobPlateFor = (library: Library, job: Job, printer: Printer): JobPlate =>
+  chooseJobPlate(
     viewJob(library, job),
     plateChecker(library, job).choices(printer, printer.connection?.machine ?? UNKNOWN_MACHINE),
   );

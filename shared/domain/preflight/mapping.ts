@@ -100,13 +100,13 @@ class Mapper {
   }
 
   complete(): Mapping {
-    const { tools, variant, isFixed } = this.#requirements;
+    const { tools, jobPlate, isFixed } = this.#requirements;
     for (const need of tools) if (!need.byHand) this.#accept(this.#asStarted(need) ?? this.#asChosen(need));
     let isShort = false;
     if (this.#accepted.length < tools.length) {
       isShort = !this.#facts.allocation.coversNextCopy(this.#job);
       // The file for this printer may need less than the job's own.
-      const hasStock = !isShort || variant.materials !== this.#job.materials;
+      const hasStock = !isShort || jobPlate.materials !== this.#job.materials;
       if (hasStock && !isFixed) this.#mapLoaded();
       for (const need of this.#unmapped())
         if (!need.byHand) this.#accept(this.#bestOption(need, hasStock) ?? this.#fromBlank(need));

@@ -3,7 +3,7 @@
  * the owner's last check all ask here, and nothing else decides what fits. See docs/development/printing.md#preflight.
  */
 import { filamentSuits } from '../jobs/suitability.ts';
-import { variantWithFile } from '../jobs/variants.ts';
+import { jobPlateWithFile } from '../jobs/plates.ts';
 import type { Job, Printer } from '../model.ts';
 import { type Content, contentOf, unrecordedIn } from '../machines/slot-states.ts';
 import type { TrayFacts } from '../machines/schema.ts';
@@ -34,7 +34,7 @@ export function preflight(
   const { requirements, blockers: incompatible } = facts.compatibility(
     job,
     printer,
-    print && variantWithFile(facts.records, job, print),
+    print && jobPlateWithFile(facts.records, job, print),
   );
   const mapped = mapTools(facts, requirements, job, printer, options);
   const all: Blocker[] = recordBlockers(printer, print?.id);

@@ -1,6 +1,6 @@
 /** What one copy of a job needs on a printer, from the job and from its file. */
 import type { Plate, PlateFilament } from '../files/schema.ts';
-import type { Variant } from '../jobs/variants.ts';
+import type { JobPlate } from '../jobs/plates.ts';
 import type { JobMaterial, LibraryFile, Printer } from '../model.ts';
 import type { Machine, Nozzle } from '../machines/schema.ts';
 import { slotCount } from '../machines/slot-states.ts';
@@ -19,7 +19,7 @@ export const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: Readonly<{
   slots?.includes(slot) ?? true;
 
 export type Requirements = Readonly<{
-  variant: Variant;
+  jobPlate: JobPlate;
   file: LibraryFile | undefined;
   plate: Plate | undefined;
   /** Whether PrintRaft sends the file and starts it. Otherwise the print is only recorded. */
@@ -30,19 +30,19 @@ export type Requirements = Readonly<{
 }>;
 
 export function requirementsOf(
-  variant: Variant,
+  jobPlate: JobPlate,
   file: LibraryFile | undefined,
   printer: Printer,
   machine: Machine,
 ): Requirements {
-  const plate = file?.plates.find(({ index }) => index === variant.plateIndex);
-  const isSent = variant.fileId !== null && printer.connection !== null;
+  const plate = file?.plates.find(({ index }) => index === jobPlate.plateIndex);
+  const isSent = jobPlate.fileId !== null && printer.connection !== null;
   // A job without a file has no tools, and whoever sends a 3MF package from a slicer chooses its slots there.
   const hasOwnSlots = isSent ? machine.toolMapping === 'fixed' : file !== undefined && file.format !== '3mf';
   const inTurn = slotCount(printer, machine) === 1 ? plate?.scan?.changedByHand : undefined;
   const isFixed = hasOwnSlots && inTurn === undefined;
-  const requirements = { variant, file, plate, isSent, isFixed, tools: [] };
-  const tools = variant.materials.map((entry): ToolNeed => {
+  const requirements = { jobPlate, file, plate, isSent, isFixed, tools: [] };
+  const tools = jobPlate.materials.map((entry): ToolNeed => {
     const need = { entry, stated: plate?.filaments.find(({ tool }) => tool === entry.tool), slots: null };
     if (inTurn && entry.tool !== inTurn[0]) return { ...need, slots: [], byHand: true };
     if (isFixed) return { ...need, slots: [entry.tool + 1] };
@@ -52,9 +52,9 @@ export function requirementsOf(
 }
 
 /** The nozzle that a tool needs. The job's own value can be edited, so the file decides for a print that is sent. */
-export function nozzleFor({ variant, file, isSent }: Requirements, { stated }: ToolNeed): number | null {
-  const isEdited = !isSent && variant.nozzleUm !== file?.nozzleUm;
-  return isEdited ? variant.nozzleUm : (stated?.nozzleUm ?? file?.nozzleUm ?? variant.nozzleUm);
+export function nozzleFor({ jobPlate, file, isSent }: Requirements, { stated }: ToolNeed): number | null {
+  const isEdited = !isSent && jobPlate.nozzleUm !== file?.nozzleUm;
+  return isEdited ? jobPlate.nozzleUm : (stated?.nozzleUm ?? file?.nozzleUm ?? jobPlate.nozzleUm);
 }
 
 /** The reported nozzles through which a tool could print, if it fed from a tray with these `nozzles`. */

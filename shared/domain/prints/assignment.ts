@@ -4,7 +4,7 @@ import { isSameValue } from '../canonical.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { expectedParts, finishedOutcome, jobPartsOn, rejectedOn } from '../jobs/parts.ts';
 import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
-import { variantWithFile } from '../jobs/variants.ts';
+import { jobPlateWithFile } from '../jobs/plates.ts';
 import type { Job, Print } from '../model.ts';
 import { viewIn } from '../jobs/figures.ts';
 import { libraryOf, partOf } from '../parts/plates.ts';
@@ -38,12 +38,12 @@ export const assignPrint = command(
 
 /** Parts, good or bad, are counted for a job, so they do not follow the print to another. */
 export function withJob(draft: Draft, print: Print, job: Job | null): Print {
-  const variant = job && variantWithFile(libraryOf(draft), job, print);
+  const jobPlate = job && jobPlateWithFile(libraryOf(draft), job, print);
   return {
     ...print,
     job: job?.id ?? null,
-    parts: variant?.partsPerPlate ?? print.parts,
-    estimateSeconds: print.estimateSeconds ?? variant?.estimateSeconds ?? null,
+    parts: jobPlate?.partsPerPlate ?? print.parts,
+    estimateSeconds: print.estimateSeconds ?? jobPlate?.estimateSeconds ?? null,
     rejects: [],
     outcome: print.rejects.length > 0 ? 'done' : print.outcome,
   };

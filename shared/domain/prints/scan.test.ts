@@ -4,7 +4,7 @@ import { OFFLINE_REPORT } from '../../contract/printer-status.ts';
 import { planDispatch } from '../../dispatch/planner.ts';
 import { ENGLISH } from '../../i18n/translator.ts';
 import type { Plate } from '../files/schema.ts';
-import { ShopFacts, variantFor } from '../preflight/facts.ts';
+import { ShopFacts, jobPlateFor } from '../preflight/facts.ts';
 import { drain } from '../steps.ts';
 import { fileJob } from '../testing/connected.ts';
 import { automaticShop, dispatch } from '../testing/dispatch.ts';
@@ -71,7 +71,7 @@ describe('a scan', () => {
     shop.do(file('other', { printerModel: 'XL' }), partOfFiles('loop', 'other', 'loop'));
     queue({ fileId: fileId('other') }).do(scan());
     expect(shop.job('J').partsPerPlate).toBe(1);
-    expect(variantFor(shop, shop.job('J'), shop.printer('P1'))).toMatchObject({
+    expect(jobPlateFor(shop, shop.job('J'), shop.printer('P1'))).toMatchObject({
       partsPerPlate: 5,
       estimateSeconds: 18_000,
     });

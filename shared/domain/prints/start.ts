@@ -18,7 +18,7 @@ import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../j
 import { awaitsApproval, isCovered, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
-import { factsIn, variantFor } from '../preflight/facts.ts';
+import { factsIn, jobPlateFor } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import { viewIn } from '../jobs/figures.ts';
 import { NEEDS_CLEARING } from '../machines/schema.ts';
@@ -30,7 +30,7 @@ import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { summarise } from './usage.ts';
 import { countingFor } from '../jobs/files.ts';
-import type { Variant } from '../jobs/variants.ts';
+import type { JobPlate } from '../jobs/plates.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { isSubstitute } from './substitutes.ts';
 import { recountParts } from './rejects.ts';
@@ -111,7 +111,7 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
   const { id, connection } = printer;
   if (connection === null) return null;
   if (isFromV1(meta)) return refuse({ code: 'connectedToV1', params: { printer: id } });
-  const { fileId } = variantFor(libraryOf(draft), job, printer);
+  const { fileId } = jobPlateFor(libraryOf(draft), job, printer);
   if (fileId === null) return null;
   if (!draft.settings.printerControl) return CONTROL_OFF;
   return draft.get('files', fileId) ? null : refuse({ code: 'fileDeleted', params: { job: job.id } });
@@ -151,7 +151,7 @@ function newAttempt(
 type Requested = Readonly<{ spool?: Id | undefined; spools?: readonly Choice[] | undefined }>;
 
 /** Expands `spool`, the shorthand for the first tool. */
-export const choicesOf = ({ materials }: Variant, { spool, spools = [] }: Requested): readonly Choice[] =>
+export const choicesOf = ({ materials }: JobPlate, { spool, spools = [] }: Requested): readonly Choice[] =>
   spool === undefined ? spools : [...spools, { tool: materials[0]?.tool ?? 0, spool }];
 
 /** Returns the requested spools, or a refusal if one is unusable or contradicts the job. */
@@ -161,10 +161,10 @@ function checkChoices(
   printer: Printer,
   requested: Requested,
 ): readonly Choice[] | CommandResult {
-  const variant = variantFor(libraryOf(draft), job, printer);
-  const chosen = choicesOf(variant, requested);
+  const jobPlate = jobPlateFor(libraryOf(draft), job, printer);
+  const chosen = choicesOf(jobPlate, requested);
   for (const { tool, spool: id, slot = 1 } of chosen) {
-    const entry = variant.materials.find((material) => material.tool === tool);
+    const entry = jobPlate.materials.find((material) => material.tool === tool);
     if (entry === undefined) return refuse({ code: 'noSuchTool', params: { job: job.id, tool } });
     if (slot > printer.slots)
       return refuse({ code: 'noSuchSlot', params: { printer: printer.id, slots: printer.slots } });
@@ -256,12 +256,12 @@ function createPrint(
 ): CommandResult {
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
-  const { variant } = checked.requirements;
+  const { jobPlate } = checked.requirements;
   const contentOf = mappedContent(factsIn(draft), printer, checked);
   const substitute = isSubstitute(job, checked.blockers) && !(acceptance.acceptParts && job.order !== null);
-  const kept = viewIn(draft, isFromV1(meta) ? job : keepColours(job, variant, id, contentOf));
+  const kept = viewIn(draft, isFromV1(meta) ? job : keepColours(job, jobPlate, id, contentOf));
   const started: Job = {
-    ...countingFor(draft, kept, variant),
+    ...countingFor(draft, kept, jobPlate),
     status: 'Running',
     print: id,
     running: job.running + 1,
@@ -272,7 +272,7 @@ function createPrint(
   const cycles = acceptance.cleared ? 0 : printer.cycles;
   draft.put('printers', { ...printer, print: id, state, cycles });
   resetFailuresIfDone(draft, printer);
-  const upload = printer.connection && draft.get('files', variant.fileId);
+  const upload = printer.connection && draft.get('files', jobPlate.fileId);
   editConnection(draft, printer.id, {
     failure: null,
     confirmation: upload ? newConfirmation(meta.at, id) : null,
@@ -290,13 +290,13 @@ function createPrint(
       job: job.id,
       printer: printer.id,
       ...summarise(materials),
-      fileId: variant.fileId,
-      plateIndex: variant.plateIndex,
-      parts: variant.partsPerPlate,
-      estimateSeconds: variant.estimateSeconds,
+      fileId: jobPlate.fileId,
+      plateIndex: jobPlate.plateIndex,
+      parts: jobPlate.partsPerPlate,
+      estimateSeconds: jobPlate.estimateSeconds,
       substitute,
       decision: acceptance.decision ?? null,
-      recordOnly: variant.fileId === null,
+      recordOnly: jobPlate.fileId === null,
       attempt: upload
         ? {
             ...newAttempt(upload, printer.connection.traits, id, meta.at, ejection?.source === 'snippet'),

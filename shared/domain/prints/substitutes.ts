@@ -1,4 +1,4 @@
-/** Prints whose parts are not what their order or their minimum stock asked for. `orders/output.ts` finds them. */
+/** Prints whose parts are not what their order or their minimum stock asked for. `inventory/output.ts` finds them. */
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { isOwned, type Job } from '../jobs/schema.ts';
 import type { Part, Print } from '../model.ts';

@@ -2,7 +2,8 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { newRecord } from '../fields.ts';
 import { accept } from '../handler.ts';
-import type { Order, Product } from '../orders/schema.ts';
+import type { Order } from '../orders/schema.ts';
+import type { Product } from '../catalogue/schema.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import type { Id } from '../text.ts';

@@ -11,7 +11,7 @@ import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } f
 import { setApproval } from '../jobs/handlers.ts';
 import { isStarted } from '../orders/handlers.ts';
 import { followSlicing } from '../orders/supply.ts';
-import { liveJobs } from '../orders/lookup.ts';
+import { liveJobs } from '../inventory/owned-jobs.ts';
 import type { Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
 import { requirePart } from '../parts/handlers.ts';

@@ -9,7 +9,7 @@ import { fitsFile } from '../machines/sliced-for.ts';
 import type { Job, Order, Part, Printer, Shop } from '../model.ts';
 import { type OrderItem, partsToSlice } from '../orders/schema.ts';
 import { viewJob } from '../jobs/figures.ts';
-import { minimumsOf } from '../orders/stock.ts';
+import { minimumsOf } from '../inventory/stock.ts';
 import { setupOf } from '../parts/files.ts';
 import {
   awaitsSlicing,

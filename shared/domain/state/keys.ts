@@ -2,7 +2,8 @@
 import type { Entities, TableName } from '../entities.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
-import { hasUnknownSku, isActive, type Order, skusOf } from '../orders/schema.ts';
+import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
+import { skusOf } from '../catalogue/schema.ts';
 import { fileIdsIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */

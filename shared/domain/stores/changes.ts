@@ -9,9 +9,9 @@ import { hasUnknownSku, type Order, type OrderLine, type SeenLine } from '../ord
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import { sameText } from '../text.ts';
-import { mayBeText } from '../orders/option-names.ts';
+import { mayBeText } from '../catalogue/option-names.ts';
 import { colourText } from '../parts/schema.ts';
-import { buyersTexts, type OrderedValue } from '../orders/option-schema.ts';
+import { buyersTexts, type OrderedValue } from '../catalogue/option-schema.ts';
 import { fnv1a } from '../state/fnv.ts';
 import { isIgnored } from '../orders/lookup.ts';
 import { toOrderLine } from './lines.ts';

@@ -1,5 +1,5 @@
 /** Turns a line from a store or a file into the line of an order. Its product's options then say what its values mean. */
-import { MAX_SKU } from '../orders/schema.ts';
+import { MAX_SKU } from '../catalogue/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import type { StoreLine } from './schema.ts';

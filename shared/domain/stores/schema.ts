@@ -4,7 +4,7 @@ import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
 import { Count, Currency, Price, Timestamp } from '../quantities.ts';
 import { MAX_ORDER_LINES } from '../orders/schema.ts';
-import { ValuesInput } from '../orders/option-schema.ts';
+import { ValuesInput } from '../catalogue/option-schema.ts';
 import { LeadDays } from '../settings/schema.ts';
 import { Id, line } from '../text.ts';
 

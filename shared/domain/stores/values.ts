@@ -1,6 +1,6 @@
 /** Reads what a buyer chose or typed for a line. The log is never erased, so contact details and messages stay out. */
-import { isPersonalisation, mayBeText, nameKey } from '../orders/option-names.ts';
-import { LEFT_BLANK, MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../orders/option-schema.ts';
+import { isPersonalisation, mayBeText, nameKey } from '../catalogue/option-names.ts';
+import { LEFT_BLANK, MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../catalogue/option-schema.ts';
 
 const MESSAGE =
   /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;

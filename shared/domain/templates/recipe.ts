@@ -1,6 +1,7 @@
 /** The values with which a line's part is made from its template. */
-import { configure, mayBeLeftOut, type OptionContext } from '../orders/configure.ts';
-import type { OrderLine, Product } from '../orders/schema.ts';
+import { configure, mayBeLeftOut, type OptionContext } from '../catalogue/configure.ts';
+import type { OrderLine } from '../orders/schema.ts';
+import type { Product } from '../catalogue/schema.ts';
 import type { Part } from '../parts/schema.ts';
 import { parametersOf, type ParameterValue, valueFor } from './parameters.ts';
 import type { ValueProblem } from './schema.ts';

@@ -1,9 +1,9 @@
 /** What has to be made from templates follows from the open orders, like what has to be sliced. */
 import { memoize } from '../memoize.ts';
 import type { Order, Part, Shop } from '../model.ts';
-import { byUrgency } from '../orders/booking.ts';
-import { configure, optionContext } from '../orders/configure.ts';
-import { buyersTexts } from '../orders/option-schema.ts';
+import { byUrgency } from '../inventory/booking.ts';
+import { configure, optionContext } from '../catalogue/configure.ts';
+import { buyersTexts } from '../catalogue/option-schema.ts';
 import { ownItems } from '../orders/own-parts.ts';
 import { type OrderItem, type OrderLine, partsToSlice } from '../orders/schema.ts';
 import { awaitsFile } from '../parts/schema.ts';

@@ -1,6 +1,6 @@
 /** A shop with files and a printer, for tests of orders and stock. */
 import type { CommandInput } from '../commands.ts';
-import { summariseOrder } from '../orders/summary.ts';
+import { summariseOrder } from '../costing/summary.ts';
 import { countOf, stockKey } from '../parts/stock.ts';
 import { RECENT_JOBS, RECENT_ORDERS } from '../state/archive-append.ts';
 import { liveOrArchived } from '../state/archives.ts';

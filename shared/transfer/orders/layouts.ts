@@ -6,8 +6,9 @@
 import { fileMessage } from '../../contract/file-issues.ts';
 import { OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
 import { omitFields } from '../../domain/fields.ts';
-import { nameKey } from '../../domain/orders/option-names.ts';
-import { orderFields, type Product } from '../../domain/orders/schema.ts';
+import { nameKey } from '../../domain/catalogue/option-names.ts';
+import { orderFields } from '../../domain/orders/schema.ts';
+import type { Product } from '../../domain/catalogue/schema.ts';
 import { distinctBy } from '../../lib/arrays.ts';
 import { isCashOnDelivery } from '../../domain/stores/payment.ts';
 import { fail, ok } from '../sheets/cell-format.ts';

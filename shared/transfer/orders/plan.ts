@@ -11,7 +11,7 @@ import { hasUnknownSku, isActive, isOrdered } from '../../domain/orders/schema.t
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { customerName } from '../../domain/stores/customer.ts';
-import { configure, optionContext } from '../../domain/orders/configure.ts';
+import { configure, optionContext } from '../../domain/catalogue/configure.ts';
 import { bySku } from '../../domain/state/keys.ts';
 import { dueAfter, orderLineOf } from './lines.ts';
 import { sameText } from '../../domain/text.ts';

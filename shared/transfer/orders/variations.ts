@@ -1,6 +1,6 @@
 /** A line's values in one cell. A buyer's text can look like further values, and the cell is then JSON. */
 import { isSameValue } from '../../domain/canonical.ts';
-import { type OrderedValue, ValuesInput } from '../../domain/orders/option-schema.ts';
+import { type OrderedValue, ValuesInput } from '../../domain/catalogue/option-schema.ts';
 import { parseOptions } from '../../domain/stores/values.ts';
 
 export function writeVariations(given: readonly OrderedValue[]): string {

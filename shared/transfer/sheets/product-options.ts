@@ -3,9 +3,9 @@
  * and one without a value describes the option itself. Parts and filaments are counted from 1.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { OptionInput, OptionValueInput } from '../../domain/orders/option-input.ts';
-import { nameKey } from '../../domain/orders/option-names.ts';
-import { OPTION_KINDS, type OptionValue, type ProductOption } from '../../domain/orders/option-schema.ts';
+import type { OptionInput, OptionValueInput } from '../../domain/catalogue/option-input.ts';
+import { nameKey } from '../../domain/catalogue/option-names.ts';
+import { OPTION_KINDS, type OptionValue, type ProductOption } from '../../domain/catalogue/option-schema.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 import { joinParts, list, splitParts, text } from './codecs.ts';
 

@@ -5,11 +5,11 @@ import type { LibraryFile, Part, Product, Shop, State } from '../../domain/model
 import { defaultPlate, findPart, lookUpPart } from '../../domain/parts/plates.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { bySku } from '../../domain/state/keys.ts';
-import { productFields } from '../../domain/orders/schema.ts';
+import { productFields } from '../../domain/catalogue/schema.ts';
 import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
 import { readOptions, withAliases, writeOptions } from './product-options.ts';
-import { type OptionInput, toOption } from '../../domain/orders/option-input.ts';
+import { type OptionInput, toOption } from '../../domain/catalogue/option-input.ts';
 import { planEdit } from './plan-edit.ts';
 import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 

@@ -1,6 +1,6 @@
 import { FileUp, PackagePlus } from 'lucide-react';
 import { formatPersonalised } from '#shared/contract/personalised-messages.ts';
-import { buyersTexts } from '#shared/domain/orders/option-schema.ts';
+import { buyersTexts } from '#shared/domain/catalogue/option-schema.ts';
 import { isClosed, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';

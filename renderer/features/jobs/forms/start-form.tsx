@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { formatBlocker, formatFix } from '#shared/contract/blocker-messages.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
-import type { Variant } from '#shared/domain/jobs/variants.ts';
+import type { JobPlate } from '#shared/domain/jobs/plates.ts';
 import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
 import { mainFilament } from '#shared/domain/parts/plates.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -106,7 +106,7 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
       <SelectField name="printer" label={t('forms.fields.printer')} onPick={resetTools}>
         <PrinterOptions none={t('forms.choose.printer')} />
       </SelectField>
-      {plan && job.part !== null && <PlateSummary variant={plan.requirements.variant} />}
+      {plan && job.part !== null && <PlateSummary jobPlate={plan.requirements.jobPlate} />}
       {plan && plan.supplies.length > 1 && <SupplyField plan={plan} />}
       <div role="status" className="reasons-overruled">
         <ReasonList job={job.id} printer={printer} reasons={blockers} blocking />
@@ -135,12 +135,12 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
 }
 
 /** The plate that the chosen printer gets. */
-function PlateSummary({ variant }: Readonly<{ variant: Variant }>) {
+function PlateSummary({ jobPlate }: Readonly<{ jobPlate: JobPlate }>) {
   const { t, printTime, modelName } = useTranslator();
-  const { partsPerPlate: count, estimateSeconds, printerModel } = variant;
+  const { partsPerPlate: count, estimateSeconds, printerModel } = jobPlate;
   return (
     <p className="material-note start-plate">
-      <PlateThumbnail plate={variant} colour={mainFilament(variant.materials)?.colour} />
+      <PlateThumbnail plate={jobPlate} colour={mainFilament(jobPlate.materials)?.colour} />
       {joinFacts(
         t('jobs.plateOf', { count }),
         estimateSeconds && printTime(estimateSeconds * 1_000),

@@ -3,7 +3,7 @@ import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
 import { isCovered, suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
-import { variantsOf } from '#shared/domain/jobs/variants.ts';
+import { jobPlatesOf } from '#shared/domain/jobs/plates.ts';
 import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -213,7 +213,7 @@ function Details({ job }: JobProps) {
   const { t, printTime, millimetres, number, printerName, roundedWeight } = translator;
   const library = useLibrary();
   const part = findPart(library, job.part);
-  const models = variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []);
+  const models = jobPlatesOf(library, job).flatMap(({ printerModel }) => printerModel ?? []);
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { name, file, weightMg: plateMg, estimateSeconds, nozzleUm, printer } = jobView(job);
   const { plates = 0, weightMg, ms } = useTotals(job) ?? {};

@@ -1,12 +1,12 @@
 /** What a person can answer about an option or a value, and which of those answers is suggested. */
 import type { Shop } from '#shared/domain/model.ts';
-import type { OptionAnswer, ValueAnswer } from '#shared/domain/orders/answers.ts';
-import { MAIN_COLOUR, optionsOf, PERSONALISATION } from '#shared/domain/orders/configure.ts';
-import { isCalled } from '#shared/domain/orders/option-names.ts';
-import type { ProductOption } from '#shared/domain/orders/option-schema.ts';
+import type { OptionAnswer, ValueAnswer } from '#shared/domain/catalogue/answers.ts';
+import { MAIN_COLOUR, optionsOf, PERSONALISATION } from '#shared/domain/catalogue/configure.ts';
+import { isCalled } from '#shared/domain/catalogue/option-names.ts';
+import type { ProductOption } from '#shared/domain/catalogue/option-schema.ts';
 import type { Question } from '#shared/domain/orders/questions.ts';
-import { Colour, type Product } from '#shared/domain/orders/schema.ts';
-import { suggestPart } from '#shared/domain/orders/suggestions.ts';
+import { Colour, type Product } from '#shared/domain/catalogue/schema.ts';
+import { suggestPart } from '#shared/domain/catalogue/suggestions.ts';
 import { findPart, type Library, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { sameText } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

@@ -1,8 +1,8 @@
 /** Collects what the answers change in the orders themselves, so that each order gets one command. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Order, Shop } from '#shared/domain/model.ts';
-import type { TextShare } from '#shared/domain/orders/listed-texts.ts';
-import type { OrderedValue } from '#shared/domain/orders/option-schema.ts';
+import type { TextShare } from '#shared/domain/catalogue/listed-texts.ts';
+import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
 import type { Question } from '#shared/domain/orders/questions.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { suggestPart } from '#shared/domain/orders/suggestions.ts';
+import { suggestPart } from '#shared/domain/catalogue/suggestions.ts';
 import { BOX, LID, order, OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { plateFile } from '#shared/domain/testing/parts.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';

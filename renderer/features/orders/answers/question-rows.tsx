@@ -2,7 +2,7 @@
 import { type ReactNode, useCallback } from 'react';
 import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Question } from '#shared/domain/orders/questions.ts';
-import type { Product } from '#shared/domain/orders/schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { CheckboxField, Field, TextField } from '../../../components/forms/fields.tsx';

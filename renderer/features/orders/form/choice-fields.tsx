@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
-import { inColours } from '#shared/domain/orders/colours.ts';
+import { inColours } from '#shared/domain/catalogue/colours.ts';
 import {
   canBeSame,
   defaultPlate,

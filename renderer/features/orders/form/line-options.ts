@@ -1,8 +1,14 @@
 /** How a line of the order form stands to its product's options. */
 import type { z } from 'zod';
 import type { Shop } from '#shared/domain/model.ts';
-import { configure, type OptionContext, optionContext, optionsOf } from '#shared/domain/orders/configure.ts';
-import { type OrderLine, type Product, skusOf } from '#shared/domain/orders/schema.ts';
+import {
+  configure,
+  type OptionContext,
+  optionContext,
+  optionsOf,
+} from '#shared/domain/catalogue/configure.ts';
+import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import { type Product, skusOf } from '#shared/domain/catalogue/schema.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
 import { weakMemo } from '#shared/lib/weak-memo.ts';
 import type { Values } from '../../../components/forms/resolver.ts';

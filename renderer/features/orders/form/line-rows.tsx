@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useEffect, useEffectEvent } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { inColours } from '#shared/domain/orders/colours.ts';
+import { inColours } from '#shared/domain/catalogue/colours.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';

@@ -6,7 +6,8 @@
 import { isSameValue } from '#shared/domain/canonical.ts';
 import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
-import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
+import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { defaultPlate, findPart, latestVersion } from '#shared/domain/parts/plates.ts';
 import { colourText, type PartChoice } from '#shared/domain/parts/schema.ts';
 import { isModel } from '#shared/domain/files/schema.ts';

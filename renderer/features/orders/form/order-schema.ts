@@ -3,8 +3,9 @@ import { z } from 'zod';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { ValuesInput } from '#shared/domain/orders/option-schema.ts';
-import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
+import { ValuesInput } from '#shared/domain/catalogue/option-schema.ts';
+import { Colour } from '#shared/domain/catalogue/schema.ts';
+import { MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toOption } from '#shared/domain/orders/option-input.ts';
+import { toOption } from '#shared/domain/catalogue/option-input.ts';
 import { choicesOf } from './value-choices.ts';
 
 const IN_STOCK = ['Blue', 'Gold'];

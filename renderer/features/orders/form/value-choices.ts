@@ -1,6 +1,6 @@
-import { isMainColour } from '#shared/domain/orders/configure.ts';
-import { isSpelt } from '#shared/domain/orders/option-names.ts';
-import type { ProductOption } from '#shared/domain/orders/option-schema.ts';
+import { isMainColour } from '#shared/domain/catalogue/configure.ts';
+import { isSpelt } from '#shared/domain/catalogue/option-names.ts';
+import type { ProductOption } from '#shared/domain/catalogue/option-schema.ts';
 
 /**
  * The values that a person can choose. The shop's colours work for a colour option without being listed.

@@ -2,9 +2,9 @@
 import { useMemo } from 'react';
 import { useController, useFormContext } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
-import { assign, type Configurable, optionContext } from '#shared/domain/orders/configure.ts';
-import { isSpelt, nameAt } from '#shared/domain/orders/option-names.ts';
-import { MAX_VALUE, type OrderedValue, type ProductOption } from '#shared/domain/orders/option-schema.ts';
+import { assign, type Configurable, optionContext } from '#shared/domain/catalogue/configure.ts';
+import { isSpelt, nameAt } from '#shared/domain/catalogue/option-names.ts';
+import { MAX_VALUE, type OrderedValue, type ProductOption } from '#shared/domain/catalogue/option-schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Field, useFieldError } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';

@@ -1,5 +1,5 @@
 /** The values of a line's options as one form value. */
-import type { OrderedValue } from '#shared/domain/orders/option-schema.ts';
+import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
 import { asFieldName } from '../../../components/forms/field-name.ts';
 
 export const formatValues = (values: readonly OrderedValue[] = []): string =>

@@ -1,5 +1,5 @@
 import { hasUnknownSku, isActive, type Order } from '#shared/domain/orders/schema.ts';
-import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
+import type { LineSummary, OrderSummary } from '#shared/domain/costing/summary.ts';
 import { slicingStep } from '#shared/domain/slicing/tasks.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';

@@ -1,6 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
-import { costOfPrintedParts, type OrderSummary } from '#shared/domain/orders/summary.ts';
+import { costOfPrintedParts, type OrderSummary } from '#shared/domain/costing/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';

@@ -1,11 +1,11 @@
 import { useId, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
-import { configure, optionsOf } from '#shared/domain/orders/configure.ts';
-import { toOption } from '#shared/domain/orders/option-input.ts';
-import { isSpelt } from '#shared/domain/orders/option-names.ts';
-import type { OrderedValue } from '#shared/domain/orders/option-schema.ts';
-import { type Product, productFields } from '#shared/domain/orders/schema.ts';
+import { configure, optionsOf } from '#shared/domain/catalogue/configure.ts';
+import { toOption } from '#shared/domain/catalogue/option-input.ts';
+import { isSpelt } from '#shared/domain/catalogue/option-names.ts';
+import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
+import { type Product, productFields } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
 import type { Values } from '../../../components/forms/resolver.ts';

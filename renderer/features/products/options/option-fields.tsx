@@ -3,8 +3,8 @@ import { Boxes, CircleSlash, Layers, Palette, Plus, Ruler, Type, X } from 'lucid
 import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionKind } from '#shared/domain/orders/option-schema.ts';
-import type { Product } from '#shared/domain/orders/schema.ts';
+import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionKind } from '#shared/domain/catalogue/option-schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { ActionMenu } from '../../../components/action-menu.tsx';
 import { CheckboxField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OptionsInput, toOption } from '#shared/domain/orders/option-input.ts';
+import { OptionsInput, toOption } from '#shared/domain/catalogue/option-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { addOption, optionField, parseOptions, storedOptionValues, valueField } from './option-values.ts';
 

@@ -1,16 +1,16 @@
 /** A product's options as form values, which are flat text. They name its parts by the keys of their lines. */
 import type { z } from 'zod';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { mayBeLeftOut } from '#shared/domain/orders/configure.ts';
-import { OptionInput, OptionName, OptionValueInput } from '#shared/domain/orders/option-input.ts';
-import { nameKey, valueKey } from '#shared/domain/orders/option-names.ts';
+import { mayBeLeftOut } from '#shared/domain/catalogue/configure.ts';
+import { OptionInput, OptionName, OptionValueInput } from '#shared/domain/catalogue/option-input.ts';
+import { nameKey, valueKey } from '#shared/domain/catalogue/option-names.ts';
 import {
   OPTION_KINDS,
   type OptionKind,
   type OptionValue,
   type ProductOption,
-} from '#shared/domain/orders/option-schema.ts';
-import { Colour, PartsPerProduct } from '#shared/domain/orders/schema.ts';
+} from '#shared/domain/catalogue/option-schema.ts';
+import { Colour, PartsPerProduct } from '#shared/domain/catalogue/schema.ts';
 import { formatListInput } from '../../../components/forms/format-input.ts';
 import {
   amount,

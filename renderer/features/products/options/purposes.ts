@@ -1,8 +1,8 @@
 /** What an option can do for a product, in words. */
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { wantedBy } from '#shared/domain/orders/colours.ts';
-import { OPTION_KINDS } from '#shared/domain/orders/option-schema.ts';
-import type { Product } from '#shared/domain/orders/schema.ts';
+import { wantedBy } from '#shared/domain/catalogue/colours.ts';
+import { OPTION_KINDS } from '#shared/domain/catalogue/option-schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { findPart, type Library } from '#shared/domain/parts/plates.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { formatPurpose, type Purpose } from './option-values.ts';

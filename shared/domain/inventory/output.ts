@@ -8,7 +8,7 @@ import { isSameValue } from '../canonical.ts';
 import { edit, forbidden, refuse } from '../handler.ts';
 import { isOwned, type JobMaterial } from '../jobs/schema.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
-import { variantWithFile } from '../jobs/variants.ts';
+import { jobPlateWithFile } from '../jobs/plates.ts';
 import { type Content, contentOf, type SpoolWithFilament } from '../machines/slot-states.ts';
 import type { Job, JobView, Print, Printer, PrintMaterial } from '../model.ts';
 import { canBeSame, entryOf, libraryOf } from '../parts/plates.ts';
@@ -21,8 +21,8 @@ import { isDelivered, otherPartOf } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { wantedBy } from './colours.ts';
-import { findOwnedJob } from './cost.ts';
+import { wantedBy } from '../catalogue/colours.ts';
+import { findOwnedJob } from './owned-jobs.ts';
 import { minimumsIn, usableIn } from './stock.ts';
 
 /** What the job's order or minimum stock asks for. */
@@ -59,7 +59,7 @@ function madeBy(draft: Draft, print: Print, job: Job, isLoaded: boolean): MadeOf
   const facts = factsIn(draft);
   const printer = draft.get('printers', print.printer);
   const slots = printer && isLoaded ? facts.about(printer).slots : [];
-  const { materials } = variantWithFile(facts.records, job, print);
+  const { materials } = jobPlateWithFile(facts.records, job, print);
   return madeOf(
     materials.flatMap((entry, position) => {
       const used = print.materials[position];

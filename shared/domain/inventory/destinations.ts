@@ -8,8 +8,8 @@ import { countOf, type Filter, madeOf, suiting } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
-import { isUndecided, usableBy } from './colours.ts';
-import { neededParts, type Order } from './schema.ts';
+import { isUndecided, usableBy } from '../catalogue/colours.ts';
+import { neededParts, type Order } from '../orders/schema.ts';
 
 export type Destinations = Readonly<{
   orders: readonly Readonly<{ order: Id; customer: string; parts: number }>[];

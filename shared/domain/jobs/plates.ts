@@ -23,8 +23,8 @@ import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
 import { isOwned, type Job, type JobMaterial, type JobView, waitingParts } from './schema.ts';
 
-/** The job fields that differ between the plates of its part. A job is the variant of its own plate. */
-export type Variant = Pick<
+/** The job fields that differ between the plates of its part. A job is the plate of its own plate. */
+export type JobPlate = Pick<
   JobView,
   'fileId' | 'plateIndex' | 'printerModel' | 'nozzleUm' | 'estimateSeconds' | 'partsPerPlate' | 'materials'
 > &
@@ -40,10 +40,10 @@ export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightM
  * The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour.
  * Copies of one plate are never converted to another's by a guessed quantity.
  */
-export const variantsOf = (library: Library, job: Job): Variant[] =>
-  variantsOfView(library, viewJob(library, job));
+export const jobPlatesOf = (library: Library, job: Job): JobPlate[] =>
+  jobPlatesOfView(library, viewJob(library, job));
 
-export function variantsOfView(library: Library, job: JobView): Variant[] {
+export function jobPlatesOfView(library: Library, job: JobView): JobPlate[] {
   const material = mainMaterial(job.materials) ?? materialOf(library, job);
   const part = findPart(library, job.part);
   const isGuess = (plate?: PartPlate) => plate?.quantityFrom === 'guess';
@@ -54,26 +54,26 @@ export function variantsOfView(library: Library, job: JobView): Variant[] {
   const others = platesOf(library, part).filter(
     (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material) && isConvertible(plate),
   );
-  const hasSameColours = ({ materials }: Variant) =>
+  const hasSameColours = ({ materials }: JobPlate) =>
     materials.length + job.materials.length === 2 || suiting(job.materials)(madeOf(materials));
-  const variants = others.map((plate) => variantOf(job, plate));
-  return [job, ...(isOwned(job) ? variants.filter(hasSameColours) : variants)];
+  const jobPlates = others.map((plate) => toJobPlate(job, plate));
+  return [job, ...(isOwned(job) ? jobPlates.filter(hasSameColours) : jobPlates)];
 }
 
 /** The library files that a job can be printed from. */
 export const fileIdsOf = (library: Library, job: Job): Id[] =>
-  distinct(variantsOf(library, job).flatMap(({ fileId }) => fileId ?? []));
+  distinct(jobPlatesOf(library, job).flatMap(({ fileId }) => fileId ?? []));
 
-/** The variants whose model and nozzle suit the printer best, even if none fits. */
-export const bestFor = (variants: readonly Variant[], printer: Printer): readonly Variant[] =>
-  lowestBy(variants, (variant) => filePenalty(variant, printer));
+/** The plates whose model and nozzle suit the printer best, even if none fits. */
+export const bestFor = (jobPlates: readonly JobPlate[], printer: Printer): readonly JobPlate[] =>
+  lowestBy(jobPlates, (jobPlate) => filePenalty(jobPlate, printer));
 
 /** A part that nobody wants is as bad as changing this many plates. */
 const SPARE_COST = 2;
 
 /** Weighs the plates and the spares that it takes to make `parts`, beginning with `first` and ending with any one of `all`. */
-export function costOfPlates(first: Variant, all: readonly Variant[], parts: number): number {
-  const cost = (wanted: number, { partsPerPlate }: Variant) => {
+export function costOfPlates(first: JobPlate, all: readonly JobPlate[], parts: number): number {
+  const cost = (wanted: number, { partsPerPlate }: JobPlate) => {
     const plates = Math.ceil(wanted / partsPerPlate);
     return plates + SPARE_COST * (plates * partsPerPlate - wanted);
   };
@@ -90,11 +90,11 @@ export function costOfPlates(first: Variant, all: readonly Variant[], parts: num
  * Chooses among plates that suit a printer equally: by `costOfPlates`, and then by the time for each part that is still
  * wanted. A job that counts copies keeps its own plate.
  */
-export function chooseVariant(job: JobView, variants: readonly Variant[]): Variant {
-  if (job.parts === null && variants.includes(job)) return job;
+export function chooseJobPlate(job: JobView, jobPlates: readonly JobPlate[]): JobPlate {
+  if (job.parts === null && jobPlates.includes(job)) return job;
   const parts = Math.max(1, waitingParts(job));
-  const cheapest = lowestBy(variants, (variant) => costOfPlates(variant, variants, parts));
-  const secondsEach = ({ estimateSeconds, partsPerPlate }: Variant) =>
+  const cheapest = lowestBy(jobPlates, (jobPlate) => costOfPlates(jobPlate, jobPlates, parts));
+  const secondsEach = ({ estimateSeconds, partsPerPlate }: JobPlate) =>
     (estimateSeconds ?? Infinity) / Math.min(partsPerPlate, parts);
   return lowestBy(cheapest, secondsEach)[0] ?? job;
 }
@@ -104,19 +104,19 @@ function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | un
   return entry && withFile(library, entry);
 }
 
-/** Returns the variant that has this plate. If the part no longer has it, the job supplies the rest. */
-export function variantWithFile(library: Library, stored: Job, { fileId, plateIndex }: PlateRef): Variant {
+/** Returns the plate that has this plate. If the part no longer has it, the job supplies the rest. */
+export function jobPlateWithFile(library: Library, stored: Job, { fileId, plateIndex }: PlateRef): JobPlate {
   const job = viewJob(library, stored);
   const ref = { fileId, plateIndex };
   const plate = isSamePlate(job, ref) ? undefined : plateIn(library, job, ref);
-  return plate === undefined ? { ...job, ...ref } : variantOf(job, plate);
+  return plate === undefined ? { ...job, ...ref } : toJobPlate(job, plate);
 }
 
 /**
- * Builds the variant for another plate. Whatever that does not state is the job's, in proportion to its quantity.
+ * Builds the plate for another plate. Whatever that does not state is the job's, in proportion to its quantity.
  * @param keepsColour as for `materialsOf`
  */
-export function variantOf(job: JobView, plate: LibraryPlate, keepsColour?: KeepsColour): Variant {
+export function toJobPlate(job: JobView, plate: LibraryPlate, keepsColour?: KeepsColour): JobPlate {
   const { fileId, plateIndex, file, filaments, quantity } = plate;
   const scale = (value: number) => Math.ceil((value * quantity) / job.partsPerPlate);
   const scaled = job.materials.map((entry) => ({ ...entry, weightMg: scale(entry.weightMg) }));
@@ -188,8 +188,9 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
   return filaments.map((_, position) => job.materials[pairs[position] ?? -1]);
 }
 
-/** For each of a variant's materials, the tool of its counterpart among the job's. */
-export const jobToolsOf = ({ jobTools, materials }: Variant) => jobTools ?? materials.map(({ tool }) => tool);
+/** For each of a plate's materials, the tool of its counterpart among the job's. */
+export const jobToolsOf = ({ jobTools, materials }: JobPlate) =>
+  jobTools ?? materials.map(({ tool }) => tool);
 
 type KeepsColour = (entry: JobMaterial) => boolean;
 

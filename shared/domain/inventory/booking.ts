@@ -11,8 +11,9 @@ import { partMadeBy } from '../prints/substitutes.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
-import { countPrinted, findOwnedJob, withHeld } from './cost.ts';
-import { neededParts, type Order, type OrderItem } from './schema.ts';
+import { countPrinted, withHeld } from '../orders/cost.ts';
+import { findOwnedJob } from './owned-jobs.ts';
+import { neededParts, type Order, type OrderItem } from '../orders/schema.ts';
 import { addStock, takeStock } from './stock.ts';
 
 type Booked = NonNullable<Print['booked']>;

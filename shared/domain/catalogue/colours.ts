@@ -9,12 +9,13 @@ import {
   normalizeColour,
   sharedColour,
 } from '../filaments/matching.ts';
-import { materialsOf } from '../jobs/variants.ts';
+import { materialsOf } from '../jobs/plates.ts';
 import { defaultPlate, type Library } from '../parts/plates.ts';
 import { type Colours, colourFields, coloursOf, type PartChoice } from '../parts/schema.ts';
 import { type Filter, suiting, visibleFilaments, type Wanted } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
-import type { OrderItem, Product } from './schema.ts';
+import type { OrderItem } from '../orders/schema.ts';
+import type { Product } from './schema.ts';
 
 type Choice = PartChoice | OrderItem;
 

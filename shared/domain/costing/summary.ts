@@ -5,13 +5,13 @@ import { costOfPlates, estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { viewJob } from '../jobs/figures.ts';
-import { isComplete, materialsOf } from '../jobs/variants.ts';
+import { isComplete, materialsOf } from '../jobs/plates.ts';
 import { defaultPlate, findPart } from '../parts/plates.ts';
 import { visibleFilaments } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
-import { feeOf, isForeign, labourOf, priceOf } from './charges.ts';
-import { wantedBy } from './colours.ts';
-import { costOfBoughtParts, costOfItem, MILLICENTS_PER_CENT } from './cost.ts';
+import { feeOf, isForeign, labourOf, priceOf } from '../orders/charges.ts';
+import { wantedBy } from '../catalogue/colours.ts';
+import { costOfBoughtParts, costOfItem, MILLICENTS_PER_CENT } from '../orders/cost.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
@@ -20,7 +20,7 @@ import {
   type Order,
   type OrderItem,
   type OrderLine,
-} from './schema.ts';
+} from '../orders/schema.ts';
 
 type Records = Pick<
   Shop,

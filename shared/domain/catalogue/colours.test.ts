@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
-import { fileIdsOf, variantsOf } from '../jobs/variants.ts';
+import { fileIdsOf, jobPlatesOf } from '../jobs/plates.ts';
 import { fileId, file, plate } from '../testing/files.ts';
 import { BOX, colouredFile, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { partOfFiles } from '../testing/parts.ts';
@@ -159,7 +159,7 @@ describe('Blue/Red is not Red/Blue', () => {
       { type: 'part.setPlate', id: 'sign', fileId: fileId('inverse') },
       signs('O'),
     );
-    const bodies = variantsOf(shop, shop.job('J-0001')).map(({ materials }) => materials[0]?.colour);
+    const bodies = jobPlatesOf(shop, shop.job('J-0001')).map(({ materials }) => materials[0]?.colour);
     expect(bodies).toEqual([BLACK, BLACK]);
   });
 

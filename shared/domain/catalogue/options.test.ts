@@ -4,7 +4,7 @@ import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { spool } from '../testing/shop-fixture.ts';
 import { configure, optionContext } from './configure.ts';
-import { openQuestions } from './questions.ts';
+import { openQuestions } from '../orders/questions.ts';
 import type { Product } from './schema.ts';
 
 const filament = (tool: number, colourHex: string, weightMg: number) => ({

@@ -30,11 +30,10 @@ import type { Draft } from '../state/draft.ts';
 import { byAwaitedPart, byPart, ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
-import { isUndecided } from './colours.ts';
-import { findOwnedJob } from './cost.ts';
-import { isLive, liveJobs } from './lookup.ts';
+import { isUndecided } from '../catalogue/colours.ts';
+import { findOwnedJob, isLive, liveJobs } from './owned-jobs.ts';
 import { withPlaceOf } from './place.ts';
-import { isOrdered, neededParts, type Order, type OrderItem } from './schema.ts';
+import { isOrdered, neededParts, type Order, type OrderItem } from '../orders/schema.ts';
 import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 

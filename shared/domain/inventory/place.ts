@@ -6,7 +6,7 @@ import { adjustOpenJobs } from '../jobs/handlers.ts';
 import type { Job } from '../model.ts';
 import { changePlate } from '../prints/follow-plates.ts';
 import type { Draft } from '../state/draft.ts';
-import type { OrderItem } from './schema.ts';
+import type { OrderItem } from '../orders/schema.ts';
 
 type Place = NonNullable<OrderItem['place']> & Partial<Pick<Job, 'priority' | 'orderDueAt'>>;
 

@@ -11,7 +11,7 @@ import { OptionInput, OptionName, OptionValueInput, toOption, toValue } from './
 import { isCalled, isSpelt } from './option-names.ts';
 import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionValue, type ProductOption } from './option-schema.ts';
 import { type Answered, withValueParts } from './option-parts.ts';
-import { ProductPart, saveProduct } from './product-handlers.ts';
+import { ProductPart, saveProduct } from './handlers.ts';
 import { MAX_PRODUCT_PARTS, type Product, Sku, skusOf } from './schema.ts';
 
 const ValueAnswer = OptionValueInput.omit({ aliases: true }).extend({
@@ -134,7 +134,7 @@ export const answerProduct = command(
     skus: z.array(Sku).max(100).default([]).meta({ description: 'Further SKUs that mean it.' }),
     options: z.array(OptionAnswer).max(MAX_OPTIONS).default([]),
   }),
-  (draft, { id, skus, options }, meta) => {
+  (draft, { id, skus, options }) => {
     const old = draft.get('products', id);
     if (old === undefined) return notFound('products', id);
     if (old.retired) return retired('products', id);
@@ -145,6 +145,6 @@ export const answerProduct = command(
     if ('code' in product) return refuse(product);
     const known = new Set(skusOf(product).map(bySku));
     const added = distinctBy(skus, bySku).filter((sku) => !known.has(bySku(sku)));
-    return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added] }, meta);
+    return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added] });
   },
 );

@@ -12,22 +12,19 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import type { CommandResult, Meta, Refusal } from '../results.ts';
+import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { getPart, libraryOf, platesOf } from '../parts/plates.ts';
 import { Name } from '../parts/schema.ts';
-import { BoughtParts, resolveBoughtParts } from './bought.ts';
+import { BoughtParts, resolveBoughtParts } from './bought-parts.ts';
 import { ChoiceInput, inLatestVersion, resolveChoice, withCurrentPart } from './choices.ts';
-import { resolveSkus } from './handlers.ts';
-import { keepApart } from './add-job.ts';
 import { byPart, bySku } from '../state/keys.ts';
 import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields, skusOf } from './schema.ts';
 import { type OptionInput, OptionsInput, toOption } from './option-input.ts';
 import { positionsAfter, withMovedParts } from './option-parts.ts';
 import { MAX_OPTION_VALUES, MAX_OPTIONS } from './option-schema.ts';
 import { withoutSamples } from './samples.ts';
-import { restock } from './stock.ts';
 
 export const ProductPart = ChoiceInput.extend({
   quantity: PartsPerProduct.meta({ description: 'For one product.' }),
@@ -136,8 +133,8 @@ function checkFiles(draft: Draft, product: Product): CommandResult | null {
   return deleted ? refuse({ code: 'partFileDeleted', params: { name: deleted.name } }) : null;
 }
 
-/** Stores a product, gives it the order lines that wait for its SKUs, and queues its minimum stock. */
-export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandResult {
+/** Stores a product. `followProducts` then queues its minimum stock and the lines that wait for it. */
+export function saveProduct(draft: Draft, given: Product): CommandResult {
   const product = {
     ...given,
     parts: given.parts.map((choice) => inLatestVersion(draft, withCurrentPart(draft, choice))),
@@ -146,12 +143,7 @@ export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandRe
     ? null
     : (checkSize(product) ?? checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;
-  const old = draft.get('products', product.id);
   draft.put('products', product);
-  for (const { part } of [...(old?.parts ?? []), ...product.parts]) keepApart(draft, part);
-  if (product.retired) return accept(product.id);
-  resolveSkus(draft, skusOf(product), meta);
-  for (const { part } of product.parts) restock(draft, part, meta);
   return accept(product.id);
 }
 
@@ -162,7 +154,7 @@ export const createProduct = command(
     ...BOUGHT_PARTS,
     options: OptionsInput.optional(),
   }),
-  (draft, { id: requestedId, parts, boughtParts, options, ...fields }, meta) => {
+  (draft, { id: requestedId, parts, boughtParts, options, ...fields }) => {
     if (requestedId !== undefined && draft.isTaken('products', requestedId))
       return duplicateId('products', requestedId);
     const resolved = resolveContents(draft, parts, boughtParts, options, {
@@ -172,11 +164,7 @@ export const createProduct = command(
     });
     if ('code' in resolved) return refuse(resolved);
     const id = requestedId ?? draft.newId('products');
-    return saveProduct(
-      draft,
-      newRecord(productFields, { ...fields, ...resolved, id, createdAt: meta.at }),
-      meta,
-    );
+    return saveProduct(draft, newRecord(productFields, { ...fields, ...resolved, id, createdAt: meta.at }));
   },
 );
 
@@ -187,21 +175,21 @@ export const editProduct = command(
     ...BOUGHT_PARTS,
     options: OptionsInput.optional(),
   }),
-  (draft, { id, parts, boughtParts, options, ...fields }, meta) => {
+  (draft, { id, parts, boughtParts, options, ...fields }) => {
     const product = draft.get('products', id);
     if (product === undefined) return notFound('products', id);
     const resolved = resolveContents(draft, parts, boughtParts, options, product);
     if ('code' in resolved) return refuse(resolved);
     const edited = { ...product, ...omitUndefined(fields), ...resolved };
-    return saveProduct(draft, withoutSamples(draft, product, edited), meta);
+    return saveProduct(draft, withoutSamples(draft, product, edited));
   },
 );
 
-function setRetired(draft: Draft, id: Id, isRetired: boolean, meta: Meta): CommandResult {
+function setRetired(draft: Draft, id: Id, isRetired: boolean): CommandResult {
   const product = draft.get('products', id);
   if (product === undefined) return notFound('products', id);
   if (product.retired === isRetired) return (isRetired ? retired : notRetired)('products', id);
-  return saveProduct(draft, { ...product, retired: isRetired }, meta);
+  return saveProduct(draft, { ...product, retired: isRetired });
 }
 
 export const retireProduct = command(
@@ -211,11 +199,11 @@ export const retireProduct = command(
     sets: ['products.retired'],
   },
   ById,
-  (draft, { id }, meta) => setRetired(draft, id, true, meta),
+  (draft, { id }) => setRetired(draft, id, true),
 );
 
 export const restoreProduct = command(
   { permission: 'jobs.manage', summary: 'Restore a retired product.', sets: ['products.retired'] },
   ById,
-  (draft, { id }, meta) => setRetired(draft, id, false, meta),
+  (draft, { id }) => setRetired(draft, id, false),
 );

@@ -10,8 +10,8 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { jobInputsOf } from './choices.ts';
-import { keptApart, wantedBy } from './colours.ts';
+import { jobInputsOf } from '../catalogue/choices.ts';
+import { keptApart, wantedBy } from '../catalogue/colours.ts';
 
 /** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
 export const asShop = (meta: Meta): Meta => ({

@@ -23,11 +23,11 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { ChoiceInput } from './choices.ts';
-import { inColours, inEachColour, usableBy, wantedBy } from './colours.ts';
+import { ChoiceInput } from '../catalogue/choices.ts';
+import { inColours, inEachColour, usableBy, wantedBy } from '../catalogue/colours.ts';
 import { addJob, asShop } from './add-job.ts';
-import { isLive } from './lookup.ts';
-import { Colour, type Product } from './schema.ts';
+import { isLive } from './owned-jobs.ts';
+import { Colour, type Product } from '../catalogue/schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;

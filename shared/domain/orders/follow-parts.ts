@@ -1,0 +1,125 @@
+/** Moves orders, their jobs and products along when parts are merged, split or renamed. */
+import { distinct } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
+import { edit } from '../handler.ts';
+import { materialsOf } from '../jobs/plates.ts';
+import {
+  awaitsSlicing,
+  canBeSame,
+  colourCount,
+  defaultPlate,
+  isInMaterial,
+  type Library,
+  libraryBefore,
+  libraryOf,
+  type LibraryPlate,
+  mainMaterial,
+  partOfModel,
+  platesOf,
+} from '../parts/plates.ts';
+import { type Colours, type PartChoice, refOf } from '../parts/schema.ts';
+import { visibleFilaments, type Wanted } from '../parts/stock.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import type { Id } from '../text.ts';
+import { inLatestVersion, withCurrentPart } from '../catalogue/choices.ts';
+import { requiredColour, wantedBy, withColours, withFixedColours } from '../catalogue/colours.ts';
+import type { OrderItem, OrderLine } from './schema.ts';
+import type { Product } from '../catalogue/schema.ts';
+
+/**
+ * Like `withCurrentPart`. A merge makes the choice name its plate, so that it returns with that plate. So does a split
+ * that would leave it without a plate in its material, or with as many colours.
+ */
+function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
+  const next = withCurrentPart(draft, choice, before);
+  const plate = defaultPlate(before, choice);
+  if (plate === undefined || partOfModel(draft, choice.fileId, next.part)) return next;
+  const isMerged = choice.fileId === null && next.part !== choice.part;
+  const isAlike = (one: LibraryPlate) =>
+    isInMaterial(one, mainMaterial(plate.filaments)) &&
+    colourCount(one.filaments) === colourCount(plate.filaments);
+  return isMerged || !platesOf(libraryOf(draft), draft.get('parts', next.part)).some(isAlike)
+    ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
+    : next;
+}
+
+/** The colours of what a choice asked for, on the filaments of its plate now. */
+function carriedOver(draft: Draft, asked: readonly Wanted[], choice: PartChoice): Colours {
+  const materials = asked.map((one, tool) => ({ ...one, tool, weightMg: one.weightMg ?? 0, spool: null }));
+  const { filaments } = defaultPlate(libraryOf(draft), choice) ?? {};
+  const { anyColour } = draft.settings;
+  return (filaments ? visibleFilaments(materialsOf(filaments, { materials, anyColour })) : asked).map(
+    requiredColour,
+  );
+}
+
+/** Like `followPlate`. A material or colour that a product left to the plate is written down if the plate now has another. */
+function followSold(draft: Draft, before: Library, choice: Product['parts'][number], isOpen: boolean) {
+  const library = libraryOf(draft);
+  const asked = wantedBy(before, choice, draft.settings.anyColour);
+  const material = asked[0]?.material ?? null;
+  const moved = inLatestVersion(draft, followPlate(draft, before, choice));
+  // The material decides the plate, and so which colour that has.
+  const keepsMaterial =
+    canBeSame(material, mainMaterial(wantedBy(library, moved, false))) && !awaitsSlicing(library, moved);
+  const next = keepsMaterial ? moved : { ...moved, material };
+  const colours = carriedOver(draft, asked, next);
+  const isSame = !colours[0] || colours[0] === wantedBy(library, next, false)[0]?.colour;
+  return isOpen || isSame ? next : withColours(next, colours);
+}
+
+/** Like `followPlate`. It also takes the part's new name, unless it has its own. */
+function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
+  if (record.part === null) return record;
+  const next = followPlate(draft, before, { ...record, part: record.part });
+  const hasOwnName = record.name !== before.parts.get(record.part)?.name;
+  const name = hasOwnName ? undefined : draft.get('parts', next.part)?.name;
+  return { ...record, ...next, name: name ?? record.name };
+}
+
+/**
+ * An item keeps its colours on another plate. Only a filament that this adds, or a first plate, adds to them.
+ * @param before the library in which `given` was
+ */
+export function withSameColours(
+  draft: Draft,
+  before: Library,
+  given: OrderItem,
+  moved: OrderItem,
+): OrderItem {
+  const { anyColour } = draft.settings;
+  if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), moved, anyColour);
+  const colours = carriedOver(draft, wantedBy(before, { ...given, held: [] }, anyColour), moved);
+  return { ...moved, colour: colours[0] ?? null, colours };
+}
+
+function followItem(draft: Draft, before: Library, item: OrderItem): OrderItem {
+  const fixed = withFixedColours(before, item, draft.settings.anyColour);
+  return withSameColours(draft, before, item, followOrdered(draft, before, fixed));
+}
+
+/** @param parts those that the command has changed */
+export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
+  if (parts.size === 0) return;
+  const before = libraryBefore(draft);
+  // Each record is followed once, since `before` says nothing about the part that it has moved to.
+  const findAll = <T extends 'products' | 'orders' | 'jobs'>(table: T) =>
+    distinct([...parts].flatMap((part) => draft.find(table, byPart(part))));
+  // A product that is sold in several colours leaves its parts' colours open, so that each line can choose.
+  for (const { id, parts, colours } of findAll('products'))
+    edit(draft, 'products', id, {
+      parts: parts.map((one) => followSold(draft, before, one, colours.length > 0)),
+    });
+  // A closed order's job may be printing still, or be reopened.
+  const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);
+  for (const order of distinct([...findAll('orders'), ...owners])) {
+    const items = order.items.map((item) => followItem(draft, before, item));
+    if (isSameValue(items, order.items)) continue;
+    edit(draft, 'orders', order.id, {
+      items,
+      lines: order.lines.map((line) => followOrdered(draft, before, line)),
+    });
+    for (const { jobs, part } of items) for (const job of jobs) edit(draft, 'jobs', job, { part });
+  }
+}
