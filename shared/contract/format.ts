@@ -5,7 +5,7 @@
  * The first change to the stored form or to a rule after a release raises it. Every such change extends
  * `electron/node/upgrade/migrate.ts` in the same commit.
  */
-export const FORMAT = 13;
+export const FORMAT = 14;
 
 /** The steps of converting an earlier release's data folder, in order. */
 const UPGRADE_STEPS = ['reading', 'converting', 'saving', 'checking'] as const;

@@ -36,6 +36,7 @@ import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
 import { trimJournals } from './journal/rows.ts';
+import { checkUnshipped } from './orders/rejects.ts';
 import { settle } from './orders/settle.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { withdrawSpareUploads } from './prints/correction.ts';
@@ -95,7 +96,7 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
   reviewEjections: { watches: ['files', 'prints'], writes: ['printers'], run: reviewEjections },
   reviewTrials: { watches: ['prints'], writes: ['printers'], run: reviewTrials },
   rememberFirstPrices: {
-    watches: ['filaments', 'spools', 'printers', 'settings'],
+    watches: ['filaments', 'spools', 'printers', 'settings', 'parts'],
     writes: ['firstPrices'],
     run: (draft, { isUndo }) => rememberFirstPrices(draft, isUndo),
   },
@@ -136,7 +137,7 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
   },
   resumeSlicing: { watches: ['orders', 'products'], writes: ['slicings'], run: resumeSlicing },
   settle: {
-    watches: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers', 'firstPrices'],
+    watches: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers'],
     writes: ['orders', 'products', 'parts', 'files', 'jobs', 'prints', 'printers', 'spools', 'counters'],
     run: (draft, { meta, isUndo }) => settle(draft, changedParts(draft), meta, isUndo),
   },
@@ -250,6 +251,9 @@ function* dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta:
     checkPrinterToken(draft, command, meta) ??
     (steps ? yield* steps(draft, body, meta) : handle(draft, body, meta));
   if (!answer.ok) return answer;
-  const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? checkChanged(draft);
+  const refusal =
+    (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ??
+    (type === 'job.reject' ? checkUnshipped(draft, answer.id) : null) ??
+    checkChanged(draft);
   return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
 }

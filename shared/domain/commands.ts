@@ -36,14 +36,7 @@ import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { recordCommands, refillPrinter } from './ejection/handlers.ts';
-import {
-  acceptQuote,
-  cancelOrder,
-  createOrder,
-  deliverOrder,
-  editOrder,
-  requeueOrder,
-} from './orders/handlers.ts';
+import { acceptQuote, cancelOrder, createOrder, editOrder, requeueOrder } from './orders/handlers.ts';
 import { createProduct, editProduct, restoreProduct, retireProduct } from './catalogue/handlers.ts';
 import { importOrder, importPart, importProduct } from './orders/imports.ts';
 import { moveJob } from './jobs/queue.ts';
@@ -112,7 +105,10 @@ import {
 import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
+import { refundOrder } from './orders/refunds.ts';
 import { rejectOrderParts } from './orders/rejects.ts';
+import { returnOrderParts } from './orders/returns.ts';
+import { deliverOrder, setPostage, shipOrder } from './orders/shipping.ts';
 
 /** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
@@ -175,7 +171,11 @@ export const COMMANDS = {
   'order.requeue': requeueOrder,
   'order.fill': fillOrder,
   'order.reject': rejectOrderParts,
+  'order.ship': shipOrder,
   'order.deliver': deliverOrder,
+  'order.setPostage': setPostage,
+  'order.return': returnOrderParts,
+  'order.refund': refundOrder,
   'order.cancel': cancelOrder,
   'order.import': importOrder,
   'product.create': createProduct,

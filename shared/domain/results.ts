@@ -32,6 +32,8 @@ type RefusalOf<Code extends string, Params extends Readonly<Record<string, unkno
   params: Readonly<Params>;
 }>;
 
+type TooMany = { name: string; asked: number; most: number };
+
 /** Every reason for refusing a command, with its message parameters. */
 export type Refusal =
   | RefusalOf<'duplicateId', { kind: Kind; id: Id }>
@@ -144,7 +146,18 @@ export type Refusal =
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
-  | RefusalOf<'miscounted', { name: string }>
+  | RefusalOf<'noSuchItem', { item: number }>
+  | RefusalOf<'noSuchShipment', { order: Id }>
+  | RefusalOf<'nothingToShip', { order: Id }>
+  | RefusalOf<'tooManyToShip', TooMany>
+  | RefusalOf<'tooManyToReturn', TooMany>
+  | RefusalOf<'tooManyToCancel', TooMany>
+  | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number }>
+  | RefusalOf<'emptyRefund', Readonly<Record<string, never>>>
+  | RefusalOf<'notForStock', { name: string }>
+  | RefusalOf<'lineShipped', { name: string }>
+  | RefusalOf<'partsShipped', { order: Id }>
+  | RefusalOf<'notLatestShipment', { order: Id }>
   | RefusalOf<'notSlicedYet', { name: string }>
   | RefusalOf<'sameVersion', { name: string }>
   | RefusalOf<'oldVersion', { name: string }>

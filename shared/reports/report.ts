@@ -10,7 +10,6 @@ import {
   STOCK_ROW,
 } from '../contract/reports.ts';
 import { senderName } from '../domain/access/names.ts';
-import { isOwned } from '../domain/jobs/schema.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
@@ -19,7 +18,6 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
-import { orderCosts } from './customers.ts';
 import { allPrints } from './history.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
@@ -101,14 +99,11 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   const materials = new Groups<{ sum: number }>();
   const reasons = new Groups<{ sum: number }>();
 
-  const chargesOrders = by === 'customer' && scope.job === undefined;
-
   const count = (print: Print, job: Job | undefined, span: Span, endedAt: number) => {
     const measured = measure(shop, print, span);
     total.add(measured);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
-    const payer = chargesOrders && job && isOwned(job) ? groups.of(STOCK, newTally).tally : undefined;
-    groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured, payer);
+    groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured);
     for (const { material, usedMg } of print.usage) materials.of(named(material), newSum).sum += usedMg;
     for (const reason of reasonsOf(print)) reasons.of(named(reason), newSum).sum += 1;
   };
@@ -128,14 +123,6 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     const span = printingSpan(print, job, now);
     printer.busyMs += overlapMs(span, period);
     if (isCounted) count(print, job, span, countsAt);
-  }
-
-  const mix = total.figures();
-  for (const charge of chargesOrders ? orderCosts(shop, period, now) : []) {
-    yield;
-    if (charge === null) continue;
-    const [{ customer }, cost] = charge;
-    groups.of(customerNamed(customer), newTally).tally.takeCost(groups.of(STOCK, newTally).tally, cost, mix);
   }
 
   const inService = [...printers.values()].filter((printer) => overlapMs(printer, period) > 0);

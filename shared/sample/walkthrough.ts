@@ -3,7 +3,6 @@
  * examples, and the tests of access, undo and activity text take their commands from it.
  */
 import { type CommandInput, type CommandType, type InternalCommand, toCommand } from '../domain/commands.ts';
-import { NO_COST } from '../domain/prints/usage-schema.ts';
 
 /** A request to a command's own route. `id` is the path parameter. */
 export type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
@@ -342,8 +341,6 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
       name: 'Hook',
       plates: [],
       stock: [{ material: 'PLA', colours: [{ colour: 'Red', hex: null }], quantity: 12 }],
-      printed: 0,
-      printCost: NO_COST,
       createdAt: 0,
     },
     'Bring in a part from another shop, as a full import does.',

@@ -1,8 +1,15 @@
 /** Converts an order's items from the form that data folders and exports had up to format 12. */
 import { z } from 'zod';
-import { shareOf } from '../domain/orders/cost.ts';
-import { addCost, BookedCost } from '../domain/prints/usage-schema.ts';
 import { Count } from '../domain/quantities.ts';
+
+const BookedCost = z.object({ millicents: z.int(), gaps: z.int() });
+type BookedCost = z.output<typeof BookedCost>;
+const addCost = (a: BookedCost, b: BookedCost) => ({
+  millicents: a.millicents + b.millicents,
+  gaps: a.gaps + b.gaps,
+});
+const shareOf = ({ millicents, gaps }: BookedCost, count: number, of: number) =>
+  count === 0 ? { millicents: 0, gaps: 0 } : { millicents: Math.round((millicents * count) / of), gaps };
 
 const CountedItem = z.looseObject({
   wanted: Count,

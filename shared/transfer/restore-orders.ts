@@ -7,7 +7,6 @@ import { viewJob } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
 import { isClosed } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
-import { NO_COST } from '../domain/prints/usage-schema.ts';
 
 export type OrderRecord = Readonly<{
   table: 'parts' | 'products' | 'orders';
@@ -67,7 +66,7 @@ export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
       ...part,
       id: ownId(part, part.id, shop),
       supersededBy: part.supersededBy && partId(part.supersededBy, file, shop),
-      ...(part.mergedInto !== null && { mergedInto: null, printed: 0, printCost: NO_COST }),
+      ...(part.mergedInto !== null && { mergedInto: null }),
       plates: part.plates.filter(leadsToCurrent),
       personal: part.personal && {
         ...part.personal,
@@ -103,7 +102,6 @@ export function* orderRecords(file: State, shop: State): Generator<OrderRecord> 
         ...inShop(line),
         ...(line.boughtParts && { boughtParts: line.boughtParts.map(inShop) }),
       })),
-      deliveredParts: order.deliveredParts.map(inShop),
       items: order.items.map(inShop),
     };
     yield { table: 'orders', record, command: (restored) => orderCommand(record, file, restored) };
@@ -120,6 +118,6 @@ function orderCommand(order: Order, file: State, shop: State): UnvalidatedComman
     );
   };
   const items = order.items.map((item) => ({ ...item, jobs: item.jobs.filter(isRestored) }));
-  const held = order.items.flatMap((one, item) => one.held.map((entry) => ({ ...entry, item })));
+  const held = order.items.flatMap((one, item) => one.allocated.map((entry) => ({ ...entry, item })));
   return { ...order, items, held, type: 'order.import' };
 }

@@ -1,7 +1,7 @@
 /** An order's figures, as the list and the page show them. */
 import { CircleCheck, CircleSlash, Clock, FileText, PackageCheck } from 'lucide-react';
 import type { OrderState } from '#shared/domain/orders/schema.ts';
-import type { Amount, PartCounts } from '#shared/domain/costing/summary.ts';
+import type { Amount, PartCounts } from '#shared/domain/orders/progress.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';

@@ -1,4 +1,4 @@
-import { priceOf } from '#shared/domain/orders/charges.ts';
+import { priceOf } from '#shared/domain/orders/price.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { Fact } from '../../components/fact.tsx';
 import { Deadline } from '../../components/time.tsx';

@@ -1,4 +1,4 @@
-import { priceOf, taxOf } from '#shared/domain/orders/charges.ts';
+import { priceOf, taxOf } from '#shared/domain/orders/price.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -3,6 +3,7 @@ import { addTo } from '../../lib/maps.ts';
 import { clamp } from '../../lib/numbers.ts';
 import { DAY_MS } from '../../lib/time.ts';
 import type { Archive, Shop, State } from '../model.ts';
+import { boughtPartsIn } from '../orders/shipment-schema.ts';
 import { isClosed } from '../orders/schema.ts';
 import { RECENT_ORDERS } from '../state/archive-append.ts';
 import type { Id } from '../text.ts';
@@ -70,15 +71,13 @@ export function* recentUse(shop: State, now: number): Generator<undefined, Recen
     }
   }
   const parts = new Meter();
-  for (const { deliveredAt, deliveredParts } of latest(
-    [...shop.orders.values()],
-    shop.archive.orders,
-    (one) => isRecent(one.deliveredAt),
+  for (const { shipments } of latest([...shop.orders.values()], shop.archive.orders, (order) =>
+    isRecent(order.cancelledAt ?? order.deliveredAt),
   )) {
     yield;
-    if (!isRecent(deliveredAt)) continue;
-    for (const { part, quantity } of deliveredParts)
-      parts.add(part, quantity, Math.min(deliveredAt, shop.parts.get(part)?.createdAt ?? now));
+    for (const shipment of shipments.filter(({ at }) => isRecent(at)))
+      for (const { part, quantity } of boughtPartsIn(shipment))
+        parts.add(part, quantity, Math.min(shipment.at, shop.parts.get(part)?.createdAt ?? now));
   }
   return { filaments: filaments.rates(now), parts: parts.rates(now) };
 }
@@ -89,8 +88,9 @@ export function latestUse({ orders }: Pick<Shop, 'orders'>, now: number): Recent
   const oldest = closed.reduce((at, { deliveredAt }) => Math.min(at, deliveredAt ?? at), now);
   const spanMs = closed.length < RECENT_ORDERS ? WEEK_MS : clamp(now - oldest, DAY_MS, WEEK_MS);
   const used = new Map<Id, number>();
-  for (const { deliveredAt, deliveredParts } of closed)
-    if (deliveredAt !== null && deliveredAt >= now - spanMs)
-      for (const { part, quantity } of deliveredParts) addTo(used, part, (quantity * WEEK_MS) / spanMs);
+  for (const shipment of orders.values().flatMap(({ shipments }) => shipments))
+    if (shipment.at >= now - spanMs)
+      for (const { part, quantity } of boughtPartsIn(shipment))
+        addTo(used, part, (quantity * WEEK_MS) / spanMs);
   return { filaments: [], parts: [...used] };
 }

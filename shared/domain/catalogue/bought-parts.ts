@@ -11,7 +11,7 @@ export const BoughtParts = z
   .array(z.object({ part: Id, quantity: PartsPerProduct.meta({ description: 'For one product.' }) }))
   .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
 
-export function totalsOf(entries: Iterable<BoughtQuantity>): BoughtQuantity[] {
+function totalsOf(entries: Iterable<BoughtQuantity>): BoughtQuantity[] {
   const totals = new Map<Id, number>();
   for (const { part, quantity } of entries) addTo(totals, part, quantity);
   return [...totals].map(([part, quantity]) => ({ part, quantity }));

@@ -21,14 +21,14 @@ type Choice = PartChoice | OrderItem;
 
 /**
  * The filaments that a choice asks for, main one first and without those of its supports. Where an item allows any
- * colour, the parts that it holds decide.
+ * colour, the parts that it has got decide.
  * @param anyColour whether the plate's colours are only preferences
  */
 export function wantedBy(library: Library, choice: Choice, anyColour: boolean): readonly Wanted[] {
   const stated = visibleFilaments(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
   const colours = coloursOf(choice);
-  const item = 'held' in choice && choice.colours ? choice : undefined;
-  const held = item?.held[0]?.colours ?? [];
+  const item = 'allocated' in choice && choice.colours ? choice : undefined;
+  const held = (item?.allocated[0] ?? item?.shipped[0])?.colours ?? [];
   const count = stated.length || Math.max(1, colours.length);
   return Array.from({ length: count }, (_, position) => {
     const {
@@ -49,6 +49,9 @@ export function wantedBy(library: Library, choice: Choice, anyColour: boolean): 
   });
 }
 
+/** The item as it was ordered, before any parts could decide its colours. */
+export const withoutParts = (item: OrderItem): OrderItem => ({ ...item, allocated: [], shipped: [] });
+
 export const requiredColour = ({ colour, colourRequired }: Wanted) => (colourRequired ? colour : null);
 
 /** The fields in which an item writes down what a choice has left to its plate. There are none until it has a plate. */
@@ -62,7 +65,7 @@ export function fixedBy(library: Library, choice: Choice, anyColour: boolean) {
 /** For an item that was ordered before its part had a plate, or in an earlier release. */
 export const withFixedColours = (library: Library, item: OrderItem, anyColour: boolean): OrderItem => ({
   ...item,
-  ...fixedBy(library, { ...item, held: [] }, anyColour),
+  ...fixedBy(library, withoutParts(item), anyColour),
 });
 
 /** Gives the visible filaments of a part these colours, from the main one on. Null leaves one as it is. */
@@ -154,6 +157,6 @@ export const usableBy = (
 
 /** Whether an item takes any colour, and so must get all its parts from one place to have them alike. */
 export const isUndecided = (library: Library, item: OrderItem, anyColour: boolean): boolean =>
-  item.held.length === 0 &&
+  item.allocated.length + item.shipped.length === 0 &&
   !(item.colours?.length && item.colours.every(Boolean)) &&
   wantedBy(library, item, anyColour).some(({ colourRequired }) => !colourRequired);

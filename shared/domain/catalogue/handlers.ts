@@ -164,7 +164,7 @@ export const createProduct = command(
     });
     if ('code' in resolved) return refuse(resolved);
     const id = requestedId ?? draft.newId('products');
-    return saveProduct(draft, newRecord(productFields, { ...fields, ...resolved, id, createdAt: meta.at }));
+    return saveProduct(draft, newRecord(productFields, { ...fields, ...resolved, id, createdAt: draft.at }));
   },
 );
 

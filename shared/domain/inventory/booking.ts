@@ -1,120 +1,186 @@
-/** Puts the good parts of collected prints into orders and stock, and takes back those that turn out not to exist. */
+/** Puts the good parts of cleared prints into orders and stock, and takes back those that turn out not to exist. */
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
-import { goodPartsOn, rejectedOn } from '../jobs/parts.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
 import type { Job, Print } from '../model.ts';
+import { neededParts, type Order, type OrderItem } from '../orders/schema.ts';
+import type { ChargedTo } from '../parts/lot-schema.ts';
 import { getPart } from '../parts/plates.ts';
-import type { StockEntry } from '../parts/schema.ts';
+import { canBeStocked, type StockEntry } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, sameAs, suiting, take, withEntries } from '../parts/stock.ts';
 import { storePrint } from '../prints/assignment.ts';
+import { isUndoneStart } from '../prints/lookup.ts';
+import type { Output } from '../prints/schema.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
-import { countPrinted, withHeld } from '../orders/cost.ts';
+import { adjustedBy, type Reason, setLots, writeBack, writeOff } from './adjustments.ts';
+import { commonLots, countOfLots, joinLots, negatedLots } from './lots.ts';
 import { findOwnedJob } from './owned-jobs.ts';
-import { neededParts, type Order, type OrderItem } from '../orders/schema.ts';
+import { takeScrapped } from './scrap.ts';
 import { addStock, takeStock } from './stock.ts';
 
-type Booked = NonNullable<Print['booked']>;
 /** Where parts go: to the item of `job`, as far as it lacks them, and otherwise to the stock of `part`. */
-type Place = Pick<Booked, 'part' | 'job'>;
+type Place = Pick<Output, 'part' | 'job'>;
+/** What a cleared print has made, by today's records. */
+type Made = Pick<Output, 'part' | 'job' | 'booked'>;
 
-/** `rejection` is a person's word that parts are bad. Only that, and its undo, reach a delivered order. */
-type Cause = 'rejection' | 'undoneRejection' | 'otherKind' | 'other';
-
-const causeOf = (rejected: number, isUndo: boolean): Cause =>
-  rejected > 0 ? 'rejection' : rejected < 0 && isUndo ? 'undoneRejection' : 'other';
-
-/**
- * Books the difference between what a print has made and what it has booked. If a plate of 12 black clips is corrected to
- * 9, 3 are taken back. If it is corrected to red after 5 have been delivered, 7 black ones become red.
- */
-export function bookPrint(draft: Draft, print: Print, before: Print | undefined, isUndo: boolean): void {
-  const old = print.booked;
-  const now = outputOf(draft, print);
-  if (old === null && now === null) return;
-  const isSameKind = old !== null && now !== null && old.job === now.job && sameAs(old.parts)(now.parts);
-  const kept = isSameKind ? Math.min(old.parts.quantity, now.parts.quantity) : 0;
-  const rejected = before?.job === print.job ? rejectedOn(print) - rejectedOn(before) : 0;
-  const cause = old && now && !isSameKind ? 'otherKind' : causeOf(rejected, isUndo);
-  let gone = old?.gone ?? 0;
-  if (old) gone += lose(draft, old, old.parts.quantity - kept, sameAs(old.parts), cause);
-  const added = (now?.parts.quantity ?? 0) - kept;
-  if (now) give(draft, now, { ...now.parts, quantity: Math.max(0, added - gone) }, cause);
-  gone = Math.max(0, gone - added);
-  const rest = old && gone > 0 ? { ...old, parts: { ...old.parts, quantity: 0 } } : null;
-  const booked = (now ?? rest) && { ...((now ?? rest) as Booked), gone };
-  if (!isSameValue(booked, old)) storePrint(draft, { ...print, booked });
+/** Books the difference between what a print has made and what it has booked. */
+export function bookPrint(draft: Draft, print: Print): void {
+  const [output] = print.outputs;
+  const made = madeBy(draft, print, output);
+  const next = output ? correct(draft, print, output, made) : made && receive(draft, print, made);
+  const outputs = next ? [next] : [];
+  if (!isSameValue(outputs, print.outputs)) storePrint(draft, { ...print, outputs });
 }
 
-function outputOf(draft: Draft, print: Print): Omit<Booked, 'gone'> | null {
+function madeBy(draft: Draft, print: Print, output: Output | undefined): Made | null {
   const job = findOwnedJob(draft, print.job);
-  if (job === undefined || print.collectedAt === null || goodPartsOn(print) === 0) return null;
+  if (job === undefined || print.collectedAt === null || isUndoneStart(print)) return null;
   // A substitute is not what the job asked for.
   const owner = print.substitute ? null : job.id;
   // After a split, the stock stays with the old part.
-  const part = print.booked?.job === owner ? print.booked.part : partMadeBy(draft, print, job);
+  const part =
+    output?.job === owner && output.booked.quantity > 0 ? output.part : partMadeBy(draft, print, job);
   return {
     part,
     job: owner,
-    parts: { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) },
+    booked: { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) },
   };
 }
 
-/** Books the rejection of an archived job's parts, or its undo. That changes no print. */
-export function bookArchivedRejects(draft: Draft, job: Job, rejected: number, isUndo: boolean): void {
+/** A plate that is cleared becomes a lot. Spares that nobody can use are discarded, like its bad parts. */
+function receive(draft: Draft, print: Print, made: Made): Output {
+  const part = getPart(draft, made.part);
+  const usable = part && canBeStocked(part) ? Infinity : lackedBy(draft, made.job);
+  const quantity = Math.min(made.booked.quantity, usable);
+  give(draft, made, { ...made.booked, quantity });
+  if (part && quantity > 0) setLots(draft, part, joinLots(part.lots, [{ print: print.id, quantity }]));
+  const at = print.collectedAt ?? draft.at;
+  return { ...made, gone: 0, received: { at, quantity, chargedTo: lineOf(draft, print.job) } };
+}
+
+/**
+ * If a plate of 12 black clips is corrected to 9, 3 are written off. If it is corrected to red after 5 have been shipped,
+ * 7 black ones become red.
+ * @param made null if the print is no longer cleared, or no longer for an order or for stock
+ */
+function correct(draft: Draft, print: Print, output: Output, made: Made | null): Output | null {
+  const { booked } = output;
+  const isSameKind = made !== null && made.job === output.job && sameAs(booked)(made.booked);
+  const kept = isSameKind ? Math.min(booked.quantity, made.booked.quantity) : 0;
+  const isOtherKind = !isSameKind && Boolean(made?.booked.quantity);
+  const { lost, missing } = lose(draft, output, booked.quantity - kept, sameAs(booked), isOtherKind);
+  const added = (made?.booked.quantity ?? 0) - kept;
+  const gone = output.gone + missing;
+  const given = Math.max(0, added - gone);
+  if (made) give(draft, made, { ...made.booked, quantity: given });
+
+  const reason = {
+    cause: `print/${print.id}`,
+    chargedTo: lineOf(draft, print.job ?? output.job),
+    print: print.id,
+  };
+  const next = {
+    ...output,
+    ...(made ?? { booked: { ...booked, quantity: 0 } }),
+    gone: Math.max(0, gone - added),
+  };
+  if (made === null) return unreceive(draft, next, lost, reason);
+  writeOff(draft, getPart(draft, output.part)?.id ?? null, lost - given, reason);
+  writeBack(draft, getPart(draft, made.part)?.id ?? null, given - lost, reason);
+  return next;
+}
+
+/**
+ * Takes back the lot of a print whose clearing was undone. If none of it has been used, it was never received.
+ * @param lost how many parts have been taken back
+ */
+function unreceive(
+  draft: Draft,
+  output: Output,
+  lost: number,
+  reason: Reason & { print: Id },
+): Output | null {
+  const part = getPart(draft, output.part);
+  if (part === undefined) return output.received.quantity === 0 ? null : output;
+  const own = commonLots(part.lots, [
+    { print: reason.print, quantity: Math.min(lost, output.received.quantity) },
+  ]);
+  if (own.length > 0) setLots(draft, part, joinLots(part.lots, negatedLots(own)));
+  writeOff(draft, part.id, lost - countOfLots(own), reason);
+  const quantity = output.received.quantity - countOfLots(own);
+  const isUnused =
+    quantity === 0 && adjustedBy(draft, getPart(draft, part.id) ?? part, reason.cause).length === 0;
+  return isUnused ? null : { ...output, received: { ...output.received, quantity } };
+}
+
+/** Books the rejection of an archived job's parts, or with a negative number its undo. That changes no print. */
+export function bookArchivedRejects(draft: Draft, job: Job, rejected: number): void {
   const last = draft.getLiveOrArchived('prints', job.print);
   const made = (last?.substitute ? null : last?.madeOf) ?? madeOf(job.materials);
   const place = { part: job.part, job: job.id };
-  const cause = causeOf(rejected, isUndo);
-  countPrinted(draft, job.part, -rejected);
-  if (rejected < 0) give(draft, place, { ...made, quantity: -rejected }, cause);
-  else lose(draft, place, rejected, (one) => sameAs(made)(one) || suiting(job.materials)(one), cause);
+  const part = getPart(draft, job.part)?.id ?? null;
+  const reason = { cause: `job/${job.id}`, chargedTo: lineOf(draft, job.id) };
+  if (rejected > 0) {
+    const isAlike: Filter = (entry) => sameAs(made)(entry) || suiting(job.materials)(entry);
+    return writeOff(draft, part, lose(draft, place, rejected, isAlike, false).lost, reason);
+  }
+  // Parts that the rejection did not find, because they had been shipped, do not come back.
+  const record = draft.get('parts', part);
+  const quantity = Math.min(-rejected, record ? -countOfLots(adjustedBy(draft, record, reason.cause)) : 0);
+  give(draft, place, { ...made, quantity });
+  writeBack(draft, part, quantity, reason);
 }
 
-function itemOf(draft: Draft, job: Id | null) {
+/** The order item that a job prints for. */
+export function itemOf(draft: Draft, job: Id | null) {
   const order = draft.get('orders', findOwnedJob(draft, job)?.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job ?? ''));
   return order && item && { order, item };
 }
 
-const withItem = (order: Order, old: OrderItem, item: OrderItem): Order => ({
-  ...order,
-  items: order.items.map((one) => (one === old ? item : one)),
-});
-
-function give(draft: Draft, { part, job }: Place, parts: StockEntry, cause: Cause): void {
+function lineOf(draft: Draft, job: Id | null): ChargedTo {
   const { order, item } = itemOf(draft, job) ?? {};
-  const quantity = order && item ? Math.max(0, Math.min(parts.quantity, neededParts(order, item))) : 0;
-  addStock(draft, part, [{ ...parts, quantity: parts.quantity - quantity }]);
-  if (order === undefined || item === undefined) return;
-  const next = withItem(order, item, { ...item, held: withEntries(item.held, [{ ...parts, quantity }]) });
-  edit(draft, 'orders', order.id, cause === 'undoneRejection' ? asDelivered(next) : next);
+  return order && item ? { order: order.id, line: item.line } : null;
 }
 
-/** Once a rejection is undone, a customer who had the order has all of it again. */
-export const asDelivered = (order: Order): Order =>
-  order.deliveredAt !== null && order.state !== 'cancelled' ? { ...order, state: 'delivered' } : order;
+function lackedBy(draft: Draft, job: Id | null): number {
+  const { order, item } = itemOf(draft, job) ?? {};
+  return order && item ? Math.max(0, neededParts(order, item)) : 0;
+}
+
+const setAllocated = (draft: Draft, order: Order, item: OrderItem, allocated: OrderItem['allocated']) =>
+  edit(draft, 'orders', order.id, {
+    items: order.items.with(order.items.indexOf(item), { ...item, allocated }),
+  });
+
+function give(draft: Draft, { part, job }: Place, parts: StockEntry): void {
+  const quantity = Math.min(parts.quantity, lackedBy(draft, job));
+  addStock(draft, part, [{ ...parts, quantity: parts.quantity - quantity }]);
+  const { order, item } = itemOf(draft, job) ?? {};
+  if (order && item) setAllocated(draft, order, item, withEntries(item.allocated, [{ ...parts, quantity }]));
+}
 
 /**
- * Takes back parts from the shelf, then from the order that they were printed for, and then from other orders. That order
- * comes first if its customer returns them, or if they are something else than it thought.
- * @returns how many could not be found
+ * Takes back parts from the shelf, then from the order that they were printed for, and then from other orders. Shipped
+ * parts are never reached.
+ * @param isOtherKind they are something else than that order thought, so it comes first
+ * @returns how many were on hand, and how many could not be found, not even among the scrapped ones
  */
-function lose(draft: Draft, { part, job }: Place, count: number, filter: Filter, cause: Cause): number {
-  if (count === 0) return 0;
+function lose(draft: Draft, { part, job }: Place, count: number, filter: Filter, isOtherKind: boolean) {
+  if (count === 0) return { lost: 0, missing: 0 };
+  const wanted = count - countOf(takeScrapped(draft, part, count, filter));
+  let left = isOtherKind ? wanted : wanted - countOf(takeStock(draft, part, wanted, filter));
   const { order, item } = itemOf(draft, job) ?? {};
-  const isDelivered = order !== undefined && order.deliveredAt !== null;
-  let left = count;
-  if (!(isDelivered ? cause === 'rejection' : cause === 'otherKind'))
-    left -= countOf(takeStock(draft, part, left, filter));
-  if (order && item && left > 0 && (!isDelivered || cause === 'rejection')) {
-    const { taken, rest } = take(item.held, left, filter);
+  if (order && item && left > 0) {
+    const { taken, rest } = take(item.allocated, left, filter);
     left -= countOf(taken);
-    edit(draft, 'orders', order.id, withItem(order, item, withHeld(item, rest)));
+    setAllocated(draft, order, item, rest);
   }
-  return withdrawStock(draft, part, left, filter);
+  const missing = withdrawStock(draft, part, left, filter);
+  return { lost: wanted - missing, missing };
 }
 
 /** Higher priority first, then by due date and arrival, as in the queue. */
@@ -125,20 +191,19 @@ export const byUrgency = (a: Order, b: Order) =>
   byId(a.id, b.id);
 
 /**
- * Removes parts that turn out not to exist: from the shelf, and then from the least urgent undelivered orders.
+ * Removes parts that turn out not to exist: from the shelf, and then from the least urgent orders.
  * @returns how many could not be found
  */
 export function withdrawStock(draft: Draft, id: Id | null, count: number, filter: Filter): number {
   const part = getPart(draft, id)?.id;
   let left = count - countOf(takeStock(draft, id, count, filter));
   if (part === undefined || left === 0) return 0;
-  const orders = draft.find('orders', byPart(part)).filter(({ deliveredAt }) => deliveredAt === null);
-  for (const order of orders.sort(byUrgency).reverse()) {
+  for (const order of draft.find('orders', byPart(part)).sort(byUrgency).reverse()) {
     const items = order.items.map((item) => {
-      if (item.part !== part || !item.held.some(filter)) return item;
-      const { taken, rest } = take(item.held, left, filter);
+      if (item.part !== part || !item.allocated.some(filter)) return item;
+      const { taken, rest } = take(item.allocated, left, filter);
       left -= countOf(taken);
-      return withHeld(item, rest);
+      return { ...item, allocated: rest };
     });
     if (items.some((item, position) => item !== order.items[position]))
       edit(draft, 'orders', order.id, { items });

@@ -58,8 +58,9 @@ export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
 function filtersIn(draft: Draft) {
   const filters = new Map<string, Required<Pick<Claim, 'suits' | 'isUndecided'>>>();
   return (item: OrderItem) => {
-    const { fileId, plateIndex, material, colour, colours, held } = item;
-    const decided = colour === null || colours?.includes(null) ? held[0] && stockKey(held[0]) : '';
+    const { fileId, plateIndex, material, colour, colours } = item;
+    const first = item.allocated[0] ?? item.shipped[0];
+    const decided = colour === null || colours?.includes(null) ? first && stockKey(first) : '';
     return getOrAdd(
       filters,
       `${fileId}/${plateIndex}/${material}/${colours?.join() ?? colour}/${decided}`,
@@ -123,7 +124,7 @@ function plateOf({ print, job }: Started, owner: Claim | undefined): Plate {
   const parts = print.outcome === 'running' ? print.parts : goodPartsOn(print);
   return {
     print: print.id,
-    parts: Math.max(0, parts - (print.booked?.gone ?? 0)),
+    parts: Math.max(0, parts - (print.outputs[0]?.gone ?? 0)),
     made: print.madeOf ?? madeOf(job.materials),
     owner:
       print.substitute || (print.attempt?.cancelsJob === true && print.outcome === 'running')
@@ -204,7 +205,7 @@ export function coverPart(
 function filledBy({ parts, goodParts, coveredParts }: Job, claim: ItemClaim | undefined): number {
   if (claim === undefined)
     return goodParts + coveredParts > 0 ? Math.min(parts ?? 0, goodParts + coveredParts) : 0;
-  return isOrdered(claim.order) ? claim.item.wanted : 0;
+  return isOrdered(claim.order) ? claim.item.wanted + claim.item.replacements : 0;
 }
 
 function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {
@@ -227,7 +228,7 @@ function editItem(edits: ItemEdits, { order, item, job }: ItemClaim, cover: Cove
     return;
   getOrAdd(edits, order.id, () => new Map()).set(item, {
     ...placed,
-    held: withEntries(item.held, cover.taken),
+    allocated: withEntries(item.allocated, cover.taken),
     ...(item.toSlice !== undefined && { toSlice: cover.toPrint }),
   });
 }

@@ -3,11 +3,18 @@ import { z } from 'zod';
 import { isHex } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
-import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import type { Job } from '../jobs/schema.ts';
 import { notShared } from '../parts/handlers.ts';
 import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
-import { coloursOf, type MadeOf, type Part, type PartChoice, type StockEntry } from '../parts/schema.ts';
+import {
+  coloursOf,
+  isCondemned,
+  type MadeOf,
+  type Part,
+  type PartChoice,
+  type StockEntry,
+} from '../parts/schema.ts';
 import {
   countOf,
   type Filter,
@@ -76,10 +83,10 @@ export function restock(draft: Draft, part: Id, meta: Meta): void {
   }
 }
 
-/** Nobody else can use the spares of a personalised part, so they are not kept. */
+/** `scrapUnusable` later removes the parts that no order can use. */
 export function addStock(draft: Draft, id: Id | null, added: Stock): void {
   const part = getPart(draft, id);
-  if (part?.personal === null) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
+  if (part !== undefined) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
 }
 
 /** Takes up to `count` of the parts that the filter accepts, and returns them. */
@@ -138,7 +145,9 @@ export const countPart = command(
   (draft, body, meta) => {
     const part = getPart(draft, body.id);
     if (part === undefined) return notFound('parts', body.id);
-    const refusal = notShared(part);
+    const refusal = isCondemned(part)
+      ? refuse({ code: 'notForStock', params: { name: part.name } })
+      : notShared(part);
     if (refusal !== null) return refusal;
     if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
     const [filter, made] = countedIn(draft, part, body);

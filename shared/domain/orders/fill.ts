@@ -16,7 +16,7 @@ import { checkChoice } from '../catalogue/choices.ts';
 import { activeOrder, isStarted } from './handlers.ts';
 import { NO_PROGRESS, withLines } from './lines.ts';
 import { type OwnItem, ownItems, withLikelyTexts, withOwnPart } from './own-parts.ts';
-import { hasUnknownSku, type Order, type OrderItem, type OrderLine } from './schema.ts';
+import { hasUnknownSku, type Order, type OrderItem, type OrderLine, shippedUnits } from './schema.ts';
 import { supplyItem } from './supply.ts';
 
 const Fill = ById.extend({
@@ -42,7 +42,7 @@ type Upload = Readonly<{ part: Part; entry: PartPlate | undefined }>;
  */
 function unlist(draft: Draft, { part }: Upload, stem: string): void {
   const isUsed = isShared(draft, part, null) || draft.find('jobs', byPart(part.id)).length > 0;
-  const isUpload = part.plates.length + Number(part.model !== null) === 1 && part.printed === 0;
+  const isUpload = part.plates.length + Number(part.model !== null) === 1 && !part.hasHistory;
   const isProfile = fileIdsIn(part).some((id) => draft.get('files', id)?.profile);
   if (part.personal || part.submittedBy !== null || isUsed || !isUpload || isProfile) return;
   if (draft.get('slicings', part.id)) draft.remove('slicings', part.id);
@@ -100,6 +100,8 @@ export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false
   const old = own.find(({ part }) => awaitsFile(part)) ?? own[0];
   if (old === undefined && !(hasUnknownSku(line) && body.fileId !== null))
     return refuse({ code: 'notPersonalised', params: { name: line.name } });
+  if (shippedUnits(given, line) > 0 && !awaitsFile(old?.part))
+    return refuse({ code: 'lineShipped', params: { name: line.name } });
   const upload = findUpload(draft, body);
   if (upload && isResult(upload)) return upload;
   const isSame = old && body.fileId !== null && fileIdsIn(old.part).includes(body.fileId);

@@ -23,7 +23,13 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { inLatestVersion, withCurrentPart } from '../catalogue/choices.ts';
-import { requiredColour, wantedBy, withColours, withFixedColours } from '../catalogue/colours.ts';
+import {
+  requiredColour,
+  wantedBy,
+  withColours,
+  withFixedColours,
+  withoutParts,
+} from '../catalogue/colours.ts';
 import type { OrderItem, OrderLine } from './schema.ts';
 import type { Product } from '../catalogue/schema.ts';
 
@@ -90,7 +96,7 @@ export function withSameColours(
 ): OrderItem {
   const { anyColour } = draft.settings;
   if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), moved, anyColour);
-  const colours = carriedOver(draft, wantedBy(before, { ...given, held: [] }, anyColour), moved);
+  const colours = carriedOver(draft, wantedBy(before, withoutParts(given), anyColour), moved);
   return { ...moved, colour: colours[0] ?? null, colours };
 }
 

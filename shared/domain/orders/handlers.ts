@@ -37,10 +37,18 @@ import {
   orderFields,
   type OrderItem,
   QUOTE_DAYS,
+  reopenedIfOwed,
+  shippedUnits,
 } from './schema.ts';
+import { withScrapped } from '../inventory/scrap.ts';
+import { Price } from '../quantities.ts';
+import { storeOf } from './charges.ts';
+import { withSamePayment } from './price.ts';
+import { setRefunded } from './refunds.ts';
 import { withLatestVersions } from './versions.ts';
 
-const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
+export const wrongState = ({ id, state }: Order) =>
+  refuse({ code: 'orderState', params: { order: id, state } });
 
 const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => liveJobs(draft, jobs));
 
@@ -55,17 +63,27 @@ export function* supplyOrder(
   before: readonly OrderItem[] = [],
 ): Steps<CommandResult> {
   // An undo can bring back a line for a part that has a new version by now.
-  const order = withLatestVersions(draft, given, meta);
+  const order = withLatestVersions(draft, reopenedIfOwed(given), meta);
   const items: OrderItem[] = [];
   for (const [position, item] of order.items.entries()) {
-    const isRaised = order.state !== 'quote' && item.wanted > (before[position]?.wanted ?? 0);
-    const supplied = isRaised ? supplyItem(draft, order, item, meta) : item;
+    const raised = isActive(order) ? item.wanted - (before[position]?.wanted ?? 0) : 0;
+    const revived = () => withScrapped(draft, order, item, Math.min(raised, neededParts(order, item)));
+    const supplied = raised > 0 ? supplyItem(draft, order, revived(), meta) : item;
     if (isResult(supplied)) return supplied;
     items.push(supplied);
     yield;
   }
   draft.put('orders', { ...order, items });
   return accept(order.id);
+}
+
+const RefundedCents = Price.optional().meta({
+  description: 'All that was paid back so far. The difference is recorded as a refund today.',
+});
+
+function withRefunded(draft: Draft, result: CommandResult, cents: number | undefined): CommandResult {
+  const order = result.ok ? draft.get('orders', result.id) : undefined;
+  return order && cents !== undefined ? setRefunded(draft, order, cents) : result;
 }
 
 export const createOrder = steppedCommand(
@@ -76,16 +94,17 @@ export const createOrder = steppedCommand(
   },
   createSchema(orderFields).extend({
     lines: NewLines,
+    refundedCents: RefundedCents,
     quote: z
       .boolean()
       .optional()
       .meta({ description: 'Saves it as a quote, which takes and queues nothing until it is accepted.' }),
   }),
-  function* (draft, { id: requestedId, lines, quote, ...fields }, meta) {
-    const { externalId, currency, setupCents, discountCents, refundedCents, feeCents, taxPercent } = fields;
-    const prices = lines.map(({ priceCents }) => priceCents ?? null);
+  function* (draft, { id: requestedId, lines, quote, refundedCents, ...fields }, meta) {
+    const { externalId, currency, setupCents, shippingCents, discountCents, feeCents, taxPercent } = fields;
+    const prices = lines.map((line) => line.priceCents ?? (line.discountCents || null));
     const isShops =
-      Boolean(quote || setupCents || discountCents || refundedCents) ||
+      Boolean(quote || setupCents || shippingCents || discountCents || refundedCents) ||
       [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
     if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
@@ -110,7 +129,7 @@ export const createOrder = steppedCommand(
       createdAt: meta.at,
     });
     draft.put('orders', order);
-    return yield* supplyOrder(draft, order, meta);
+    return withRefunded(draft, yield* supplyOrder(draft, order, meta), refundedCents);
   },
 );
 
@@ -119,21 +138,35 @@ export const editOrder = steppedCommand(
     permission: 'jobs.manage',
     summary: 'Update an order. Its jobs follow, and running prints finish.',
   },
-  editSchema(orderFields).extend({ lines: EditedLines.optional() }),
-  function* (draft, { id, lines, ...fields }, meta) {
+  editSchema(orderFields).extend({ lines: EditedLines.optional(), refundedCents: RefundedCents }),
+  function* (draft, { id, lines, refundedCents, ...fields }, meta) {
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
     const contents = lines === undefined ? { lines: order.lines } : yield* resolveLines(draft, lines, order);
     if ('code' in contents) return refuse(contents);
-    return yield* updateOrder(draft, order, { ...order, ...omitUndefined(fields), ...contents }, meta);
+    const edited = { ...order, ...omitUndefined(fields), ...contents };
+    const isPaid =
+      lines !== undefined && order.state !== 'quote' && (order.source !== null || storeOf(order));
+    const result = yield* updateOrder(draft, order, isPaid ? withSamePayment(order, edited) : edited, meta);
+    return withRefunded(draft, result, refundedCents);
   },
 );
 
 const quantitiesOf = ({ lines }: Order) => lines.map(({ id, quantity }) => [id, quantity]);
 
+/** The first line that the edit removes, replaces or resizes, although some of it has been shipped. */
+function changedShippedLine(order: Order, edited: Order) {
+  const quantities = new Map(edited.lines.map(({ id, quantity }) => [id, quantity]));
+  return order.lines.find(
+    (line) => shippedUnits(order, line) > 0 && quantities.get(line.id) !== line.quantity,
+  );
+}
+
 /** Replaces an order with its edited version, and passes the changes on to its jobs. */
 export function* updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): Steps<CommandResult> {
   if (isClosed(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
+  const shipped = changedShippedLine(order, edited);
+  if (shipped) return refuse({ code: 'lineShipped', params: { name: shipped.name } });
   const { id, customer, dueAt, priority, externalId } = edited;
   const other = findByExternalId(draft, externalId);
   if (other !== undefined && other.id !== id)
@@ -179,7 +212,7 @@ export const cancelOrder = command(
   {
     permission: 'jobs.submit',
     summary:
-      'Cancel an order and its waiting plates. Its good parts go to stock. A submitter can cancel their own until it is printed.',
+      'Cancel what is still due of an order. The parts set aside for it go to stock. A submitter can cancel their own until it is printed.',
     sets: ['orders.state'],
   },
   ById.extend({
@@ -196,7 +229,8 @@ export const cancelOrder = command(
     const jobs = order.items.flatMap((item) =>
       item.jobs.flatMap((job) => draft.getLiveOrArchived('jobs', job) ?? []),
     );
-    if (isStarted(jobs) && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+    if ((isStarted(jobs) || order.shipments.length > 0) && !actorCan(draft, meta, 'jobs.manage'))
+      return forbidden('jobs.manage');
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
     edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
@@ -228,17 +262,6 @@ export const acceptQuote = command(
     const result = drain(supplyOrder(draft, order, meta));
     if (result.ok) resolveSkusOf(draft, draft.get('orders', id) ?? order, meta);
     return result;
-  },
-);
-
-export const deliverOrder = command(
-  { permission: 'jobs.manage', summary: 'Mark a ready order as delivered.', sets: ['orders.state'] },
-  ById,
-  (draft, { id }, { at }) => {
-    const order = draft.get('orders', id);
-    if (order === undefined) return notFound('orders', id);
-    if (order.state !== 'ready') return wrongState(order);
-    return edit(draft, 'orders', id, { state: 'delivered', deliveredAt: at });
   },
 );
 

@@ -29,7 +29,7 @@ import {
   Slice,
   TemplateSource,
 } from '../parts/schema.ts';
-import { countOf, withEntries } from '../parts/stock.ts';
+import { withEntries } from '../parts/stock.ts';
 import { BoughtParts } from '../catalogue/bought-parts.ts';
 import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
 import { withFixedColours } from '../catalogue/colours.ts';
@@ -41,16 +41,7 @@ import { OptionsInput, toOption } from '../catalogue/option-input.ts';
 import { LineValue, MAX_OPTIONS, ValueInput } from '../catalogue/option-schema.ts';
 import { saveProduct } from '../catalogue/handlers.ts';
 import { Colour, MAX_PRODUCT_PARTS, productFields, Sku } from '../catalogue/schema.ts';
-import {
-  FixedCharges,
-  isActive,
-  MAX_ORDER_LINES,
-  NO_FIXED_CHARGES,
-  NO_FIXED_COST,
-  ORDER_STATES,
-  orderFields,
-  type OrderItem,
-} from './schema.ts';
+import { Discount, isActive, MAX_ORDER_LINES, ORDER_STATES, orderFields, type OrderItem } from './schema.ts';
 import { MadeOfInput } from '../inventory/stock.ts';
 
 /** The longest lists that a command can have. */
@@ -60,7 +51,6 @@ const MAX_IN_LINE = 100;
 const MAX_JOBS = 32;
 /** Far enough below the largest exact integer for sums and products to stay exact. */
 const Amount = Count.max(1e9);
-const Cost = z.object({ millicents: Count.max(1e13), gaps: Amount });
 
 const Plate = z.object({ fileId: Sha256, plateIndex: PlateIndex });
 const Choice = z.object({
@@ -131,8 +121,6 @@ export const importPart = command(
     bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
       .nullable()
       .default(null),
-    printed: Amount,
-    printCost: Cost,
   }),
   (draft, part, meta) => {
     const { id } = part;
@@ -183,6 +171,8 @@ const Line = Choice.extend({
   name: Name,
   quantity: Parts,
   priceCents: Price.nullable(),
+  discountCents: Discount.default(0),
+  cancelled: Amount.default(0),
   sku: Sku.nullable(),
   product: Id.nullable(),
   values: z
@@ -206,7 +196,6 @@ const Item = Choice.extend({
   place: z
     .object({ rank: z.number(), held: z.boolean(), heldBy: Id.nullable(), printer: Id.nullable() })
     .optional(),
-  fixedCost: Cost.extend({ parts: Amount }).default(NO_FIXED_COST),
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });
 
@@ -239,15 +228,10 @@ export const importOrder = command(
       .meta({
         description: 'What the good parts are made of. `item` is a position in `items`.',
       }),
-    deliveredParts: z
-      .array(z.object({ part: Id, quantity: Count.max(1e13), unitMillicents: Count.max(1e13).nullable() }))
-      .max(MAX_ITEMS)
-      .default([]),
     state: z.enum(ORDER_STATES),
     needsApproval: z.boolean().default(false),
     readyAt: Timestamp.nullable().default(null),
     deliveredAt: Timestamp.nullable().default(null),
-    fixedCharges: FixedCharges.default(NO_FIXED_CHARGES),
     cancelledAt: Timestamp.nullable().default(null),
     declineReason: Note.nullable().default(null),
   }),
@@ -261,7 +245,9 @@ export const importOrder = command(
       .map((item, position) => ({
         ...item,
         wanted: 0,
-        held: heldBy(position, held),
+        allocated: heldBy(position, held),
+        shipped: [],
+        replacements: 0,
         jobs: adoptJobs(draft, id, item),
       }))
       .map((item) => withFixedColours(libraryOf(draft), item, draft.settings.anyColour));
@@ -273,8 +259,6 @@ export const importOrder = command(
       order.items.filter(({ wanted }) => isActive(order) && wanted > 0),
     );
     if (part !== null) return notFound('parts', part);
-    const miscounted = items.find((item) => countOf(item.held) < item.fixedCost.parts);
-    if (miscounted !== undefined) return refuse({ code: 'miscounted', params: { name: miscounted.name } });
     draft.put('orders', order);
     for (const item of items) if (item.jobs.length > 0) keepApart(draft, item.part);
     if (isActive(order)) resolveSkusOf(draft, order, meta);

@@ -27,12 +27,13 @@ import { isSpelt } from '../catalogue/option-names.ts';
 import { ValuesInput } from '../catalogue/option-schema.ts';
 import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
 import { isIgnored } from './lookup.ts';
+import { shareOf } from './price.ts';
 import { personalise } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
   MAX_ORDER_LINES,
-  NO_FIXED_COST,
+  Discount,
   type Order,
   type OrderItem,
   type OrderLine,
@@ -43,6 +44,7 @@ const Line = ChoiceInput.extend({
   sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),
   quantity: Parts.meta({ description: 'Products or parts. Not plates.' }),
   priceCents: Price.nullish().meta({ description: "For one unit. By default, the product's price." }),
+  discountCents: Discount.optional().meta({ description: 'Off all its units together.' }),
   name: Name.optional(),
   values: ValuesInput.optional(),
 });
@@ -78,11 +80,11 @@ type Contents = Pick<Order, 'lines' | 'items'>;
 type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 
 const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
-export const NO_PROGRESS = { wanted: 0, held: [], jobs: [], fixedCost: NO_FIXED_COST };
+export const NO_PROGRESS = { wanted: 0, allocated: [], shipped: [], replacements: 0, jobs: [] };
 
 /** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */
 export function withLines(items: readonly OrderItem[], lines: readonly OrderLine[]): Contents {
-  const quantities = new Map(lines.map(({ id, quantity }) => [id, quantity]));
+  const quantities = new Map(lines.map(({ id, quantity, cancelled }) => [id, quantity - cancelled]));
   return {
     lines,
     items: items.map((item) => ({ ...item, wanted: item.perUnit * (quantities.get(item.line) ?? 0) })),
@@ -161,8 +163,18 @@ function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal
 }
 
 function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
-  const { sku = null, quantity, priceCents = null, values = [], contains } = given;
-  const line = { id, quantity, priceCents, sku, values, product: null, ...(contains && { contains }) };
+  const { sku = null, quantity, priceCents = null, discountCents = 0, values = [], contains } = given;
+  const line = {
+    id,
+    quantity,
+    priceCents,
+    discountCents,
+    cancelled: 0,
+    sku,
+    values,
+    product: null,
+    ...(contains && { contains }),
+  };
   if (sku !== null)
     return expandSku(draft, {
       ...line,
@@ -203,7 +215,7 @@ function hasColoursFromValues(draft: Draft, { product: id, sku, values }: OrderL
 
 /** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
-  const { quantity, name = old.name, priceCents = old.priceCents } = given;
+  const { quantity, name = old.name, priceCents = old.priceCents, discountCents = old.discountCents } = given;
   const found = lookUpPart(
     draft,
     {
@@ -225,7 +237,17 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const keepsValues = given.values === undefined || isSameValue(given.values, plainValues(old));
   if (isSameThing && keepsColours && keepsValues && !changes(old, given, ['material'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
-    return { line: { ...old, quantity, name, priceCents }, items: [] };
+    return {
+      line: {
+        ...old,
+        quantity,
+        name,
+        priceCents,
+        discountCents,
+        cancelled: Math.min(old.cancelled, quantity),
+      },
+      items: [],
+    };
   }
   const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
   const values = keepsValues ? [...old.values] : given.values;
@@ -237,7 +259,8 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
     colour: null,
     colours,
     values,
-    quantity,
+    // The new line has no cancelled units.
+    quantity: Math.max(1, quantity - old.cancelled),
   });
 }
 
@@ -249,7 +272,11 @@ function unitsOf(old: OrderLine | undefined, { texts, values: given }: LineInput
   const { sku, name, priceCents, contains } = old;
   const colours = [...coloursOf(old)];
   const common = { sku, name, priceCents, colours, quantity: 1, ...(contains && { contains }) };
-  return valuesByUnit(old, texts).map((values) => ({ ...common, values: [...values, ...added] }));
+  return valuesByUnit(old, texts).map((values, unit) => ({
+    ...common,
+    values: [...values, ...added],
+    discountCents: shareOf(old.discountCents, unit, unit + 1, old.quantity),
+  }));
 }
 
 /** Returns the order's lines and items after a create or edit command. */

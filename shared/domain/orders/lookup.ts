@@ -10,7 +10,7 @@ export function findByExternalId(shop: Draft | State, externalId: string | null)
 }
 
 /** A submitter who has been removed is known by the approval that their order needed. */
-function isSubmitters(draft: Draft, { submittedBy, needsApproval }: Order): boolean {
+export function isSubmitters(draft: Draft, { submittedBy, needsApproval }: Order): boolean {
   const role = draft.get('users', submittedBy)?.role ?? draft.get('tokens', submittedBy)?.scope;
   return role === undefined ? needsApproval : role === 'submitter';
 }

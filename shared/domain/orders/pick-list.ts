@@ -1,55 +1,94 @@
-/** What to fetch from the shelves for several orders at once. */
+/** What to fetch from the shelves for the next parcels of several orders at once. */
+import { addTo } from '../../lib/maps.ts';
 import { compareNatural } from '../../lib/strings.ts';
-import type { Shop } from '../model.ts';
-import { stockKey, withEntries } from '../parts/stock.ts';
-import type { Id } from '../text.ts';
-import { boughtPartsNeeded } from './bought.ts';
 import { buyersTexts } from '../catalogue/option-schema.ts';
+import type { Shop } from '../model.ts';
+import { type Stock, stockKey, take, withEntries } from '../parts/stock.ts';
+import { lowerCase } from '../letter-case.ts';
+import { type Id, sameText } from '../text.ts';
+import { type Parcel, readyParcel } from './parcel.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
 
 /** The most orders on one pick list. */
 export const MAX_PACKED_ORDERS = 200;
 
-/** Lines for the very same thing, added up. */
-type PickRow = Readonly<{ line: OrderLine; items: readonly OrderItem[]; orders: readonly Order[] }>;
+/** Some units of a line, or with 0 units the replacements for it, and the parts that this takes. */
+export type ParcelRow = Readonly<{
+  line: OrderLine;
+  units: number;
+  items: readonly Readonly<{ item: OrderItem; parts: Stock }>[];
+}>;
+
+/** Rows for the very same thing, added up. */
+type PickRow = ParcelRow & Readonly<{ orders: readonly Order[] }>;
 
 type PickList = Readonly<{
   rows: readonly PickRow[];
   boughtParts: readonly Readonly<{ part: Id; name: string; quantity: number; short: number }>[];
 }>;
 
-/** Whether rejected parts have reopened the order, so that its customer has the others already. */
-export const wasDelivered = ({ state, deliveredAt }: Order) => state !== 'delivered' && deliveredAt !== null;
+/** What a parcel holds, as its slip lists it. A replacement is only the part that came back, without bought parts. */
+export function rowsOf(order: Order, parcel: Parcel = readyParcel(order)): ParcelRow[] {
+  const units = new Map(parcel.lines.map((row) => [row.line, row.units]));
+  const replaced = new Map(parcel.replacements.map(({ item, parts }) => [order.items[item], parts]));
+  const itemsByLine = Map.groupBy(order.items, ({ line }) => line);
+  return order.lines.flatMap((line) => {
+    const count = units.get(line.id) ?? 0;
+    const picks = (itemsByLine.get(line.id) ?? []).map((item) => {
+      const { taken, rest } = take(item.allocated, replaced.get(item) ?? 0);
+      return {
+        sold: { item, parts: take(rest, count * item.perUnit).taken },
+        replacement: { item, parts: taken },
+      };
+    });
+    const replacements = picks.map(({ replacement }) => replacement).filter(({ parts }) => parts.length > 0);
+    return [
+      ...(count > 0 ? [{ line, units: count, items: picks.map(({ sold }) => sold) }] : []),
+      ...(replacements.length > 0 ? [{ line, units: 0, items: replacements }] : []),
+    ];
+  });
+}
 
-function keyOf(order: Order, line: OrderLine, items: readonly OrderItem[]): string {
-  const parts = items.map(({ part, perUnit, held }) => [part, perUnit, held.map(stockKey)]);
-  // What carries a buyer's text is for one order only.
-  const isOwn = wasDelivered(order) || buyersTexts(line).some(({ value }) => value !== '');
-  return JSON.stringify([line.product ?? line.sku, line.values, parts, isOwn && order.id]);
+/** Red clips are one row, whether a store's option or the form's colour has asked for them. */
+function keyOf(order: Order, { line, units, items }: ParcelRow): string {
+  const parts = items.map(({ item, parts: picked }) => [item.part, item.perUnit, picked.map(stockKey)]);
+  const colours = items.flatMap(({ item }) => item.colours ?? [item.colour]);
+  const values = line.values
+    .map(({ value }) => value)
+    .filter((value) => !colours.some((colour) => sameText(colour ?? '', value)));
+  // A replacement, and what carries a buyer's text, is for one order only.
+  const isOwn = units === 0 || buyersTexts(line).some(({ value }) => value !== '');
+  return JSON.stringify([
+    line.product ?? line.sku,
+    values.map(lowerCase),
+    parts,
+    isOwn && [order.id, units === 0],
+  ]);
 }
 
 const addRows = (a: PickRow, b: PickRow): PickRow => ({
-  line: { ...a.line, quantity: a.line.quantity + b.line.quantity },
-  items: a.items.map((item, position) => {
-    const { wanted = 0, held = [] } = b.items[position] ?? {};
-    return { ...item, wanted: item.wanted + wanted, held: withEntries(item.held, held) };
-  }),
+  line: a.line,
+  units: a.units + b.units,
+  items: a.items.map(({ item, parts }, position) => ({
+    item,
+    parts: withEntries(parts, b.items[position]?.parts ?? []),
+  })),
   orders: [...new Set([...a.orders, ...b.orders])],
 });
 
 export function pickList({ parts }: Pick<Shop, 'parts'>, orders: readonly Order[]): PickList {
   const rows = new Map<string, PickRow>();
-  for (const order of orders) {
-    const itemsByLine = Map.groupBy(order.items, ({ line }) => line);
-    for (const { boughtParts: _, ...line } of order.lines) {
-      const items = itemsByLine.get(line.id) ?? [];
-      const key = keyOf(order, line, items);
-      const row = { line, items, orders: [order] };
+  const needed = new Map<Id, number>();
+  for (const order of orders)
+    for (const row of rowsOf(order)) {
+      const key = keyOf(order, row);
       const same = rows.get(key);
-      rows.set(key, same ? addRows(same, row) : row);
+      const own = { ...row, orders: [order] };
+      rows.set(key, same ? addRows(same, own) : own);
+      for (const { part, quantity } of row.units > 0 ? (row.line.boughtParts ?? []) : [])
+        addTo(needed, part, quantity * row.units);
     }
-  }
-  const boughtParts = [...boughtPartsNeeded(orders)].map(([part, quantity]) => {
+  const boughtParts = [...needed].map(([part, quantity]) => {
     const { name = part, bought } = parts.get(part) ?? {};
     return { part, name, quantity, short: Math.max(0, quantity - Math.max(0, bought?.stock ?? 0)) };
   });

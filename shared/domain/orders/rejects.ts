@@ -1,18 +1,26 @@
-/** Takes bad parts back from one order, whichever prints made them. */
-import { accept, ById, command, notFound, refuse } from '../handler.ts';
+/** Writes off bad parts of one order, whichever prints made them. */
+import { sumBy } from '../../lib/arrays.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { writeBack, writeOff } from '../inventory/adjustments.ts';
+import { itemOf } from '../inventory/booking.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
+import { getPart } from '../parts/plates.ts';
 import { countOf, negated, take, withEntries } from '../parts/stock.ts';
 import { RejectReason } from '../prints/rejects.ts';
 import { Count, Parts } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { asDelivered } from '../inventory/booking.ts';
-import { countPrinted, withHeld } from './cost.ts';
-import { goodPartsOf, type Order } from './schema.ts';
+import type { Id } from '../text.ts';
+import { countKept, returnParts } from './returns.ts';
+import type { Order, OrderItem } from './schema.ts';
+
+type Rejection = Order['rejects'][number];
 
 export const rejectOrderParts = command(
   {
     permission: 'prints.control',
-    summary: 'Write off bad parts of an order, and replace them. This reopens an order that was delivered.',
+    summary:
+      'Scrap and replace bad parts of an order: those set aside for it first, and then shipped ones, as a return.',
     sets: ['orders.rejects'],
   },
   ById.extend({
@@ -23,27 +31,65 @@ export const rejectOrderParts = command(
   (draft, { id, item, parts, reason }) => {
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
-    const found = order.items[item];
-    const held = found ? goodPartsOf(found) : 0;
-    if (found === undefined || parts > held) return refuse({ code: 'notHeld', params: { order: id, held } });
-    return setRejects(draft, order, [
-      ...order.rejects,
-      { item, parts: take(found.held, parts).taken, reason },
-    ]);
+    const allocated = order.items[item]?.allocated ?? [];
+    const held = countOf(allocated) + countKept(order, item);
+    if (parts > held) return refuse({ code: 'notHeld', params: { order: id, held } });
+    const { taken } = take(allocated, parts);
+    if (taken.length > 0) addRejection(draft, order, { item, parts: taken, reason });
+    const shipped = parts - countOf(taken);
+    if (shipped === 0) return accept(id);
+    const choices = { restock: false, replace: true, reason };
+    return returnParts(draft, draft.get('orders', id) ?? order, [{ item, parts: shipped }], choices);
   },
 );
 
-/** Stores a list of rejections that is one longer or shorter than the order's, and moves the parts of that one. */
-export function setRejects(draft: Draft, order: Order, rejects: Order['rejects']): CommandResult {
-  const isAdded = rejects.length > order.rejects.length;
-  const { item: position = 0, parts = [] } = (isAdded ? rejects : order.rejects).at(-1) ?? {};
-  const item = order.items[position];
-  const count = countOf(parts);
-  const held = withEntries(item?.held ?? [], isAdded ? negated(parts) : parts);
-  if (item === undefined || (isAdded && countOf(held) !== goodPartsOf(item) - count))
+const reasonFor = ({ id }: Order, { line }: OrderItem, position: number) => ({
+  cause: `order/${id}/${position}`,
+  chargedTo: { order: id, line },
+});
+
+/** Scraps parts that are set aside for the order, unless it no longer has them. */
+export function addRejection(draft: Draft, order: Order, rejection: Rejection): CommandResult {
+  const item = order.items[rejection.item];
+  const count = countOf(rejection.parts);
+  const allocated = withEntries(item?.allocated ?? [], negated(rejection.parts));
+  if (item === undefined || countOf(allocated) !== countOf(item.allocated) - count)
     return refuse({ code: 'changedSince', params: { kind: 'order', id: order.id } });
-  countPrinted(draft, item.part, isAdded ? -count : count);
-  const next = { ...order, rejects, items: order.items.with(position, withHeld(item, held)) };
-  draft.put('orders', isAdded ? next : asDelivered(next));
-  return accept(order.id);
+  writeOff(draft, item.part, count, reasonFor(order, item, rejection.item));
+  const items = order.items.with(rejection.item, { ...item, allocated });
+  return edit(draft, 'orders', order.id, { items, rejects: [...order.rejects, rejection] });
+}
+
+/** Removes an order's latest rejection. If its item has moved to a new version since, the parts stay scrapped. */
+export function removeRejection(
+  draft: Draft,
+  order: Order,
+  { item: position, parts }: Rejection,
+): CommandResult {
+  const item = order.items[position];
+  const part = getPart(draft, item?.part);
+  const reason = item && reasonFor(order, item, position);
+  if (!item || !part || !reason || !part.adjustments.some(({ cause }) => cause === reason.cause))
+    return refuse({ code: 'changedSince', params: { kind: 'order', id: order.id } });
+  writeBack(draft, part.id, countOf(parts), reason);
+  const items = order.items.with(position, { ...item, allocated: withEntries(item.allocated, parts) });
+  return edit(draft, 'orders', order.id, { items, rejects: order.rejects.slice(0, -1) });
+}
+
+/** How many parts the current command has rejected of a job's cleared plates. */
+function rejectedAfterClearing(draft: Draft, job: Id): number {
+  return sumBy(draft.touched(), ({ table, id, before }) => {
+    if (table === 'jobs' && id === job && before && !draft.get(table, id))
+      return before.goodParts - (draft.getArchived(table, id)?.goodParts ?? 0);
+    const print = table === 'prints' && before?.collectedAt ? draft.get(table, id) : undefined;
+    return table === 'prints' && before && print ? goodPartsOn(before) - goodPartsOn(print) : 0;
+  });
+}
+
+/** Call after `job.reject`. Parts that the customer has come back as a return, which says what becomes of them. */
+export function checkUnshipped(draft: Draft, job: Id): CommandResult | null {
+  const { order, item } = itemOf(draft, job) ?? {};
+  if (order === undefined || item === undefined || item.shipped.length === 0) return null;
+  const isShipped = rejectedAfterClearing(draft, job) > countOf(item.allocated);
+  return isShipped ? refuse({ code: 'partsShipped', params: { order: order.id } }) : null;
 }

@@ -1,11 +1,12 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
+import { weakMemo } from '../../lib/weak-memo.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
-import { BoughtQuantity, DeliveredPart } from '../parts/bought-schema.ts';
+import { BoughtQuantity } from '../parts/bought-schema.ts';
 import { PartChoice, StockEntry } from '../parts/schema.ts';
-import { BookedCost } from '../prints/usage-schema.ts';
 import { Count, Currency, Percent, Price, Priority, Timestamp } from '../quantities.ts';
 import { LineValue } from '../catalogue/option-schema.ts';
+import { Refund, Return, Shipment } from './shipment-schema.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['quote', 'open', 'ready', 'delivered', 'cancelled'] as const;
@@ -20,6 +21,8 @@ export const OrderLine = PartChoice.extend({
   name: z.string().meta({ description: "By default, the product's or the part's name, or the unknown SKU." }),
   quantity: Count.meta({ description: 'Products or parts. Not plates.' }),
   priceCents: Count.nullable().meta({ description: 'For one unit. Null if it is not known.' }),
+  discountCents: z.int().meta({ description: 'Off all its units together. Negative if more was paid.' }),
+  cancelled: Count.meta({ description: 'Units of `quantity` that were refunded before they were shipped.' }),
   sku: z.string().nullable().meta({ description: 'As it was ordered. Null for a part.' }),
   product: z
     .string()
@@ -49,10 +52,6 @@ export const OrderLine = PartChoice.extend({
 });
 export type OrderLine = Readonly<z.output<typeof OrderLine>>;
 
-/** The cost of some of an item's parts, which no longer follows the average of their kind. */
-const FixedCost = z.strictObject({ ...BookedCost.shape, parts: Count }).readonly();
-export const NO_FIXED_COST = { millicents: 0, gaps: 0, parts: 0 };
-
 /** One kind of part of one line. */
 export const OrderItem = PartChoice.extend({
   material: z.string().nullable().meta({ description: 'Null until its part has a plate that states one.' }),
@@ -64,8 +63,19 @@ export const OrderItem = PartChoice.extend({
   line: Count,
   name: z.string(),
   perUnit: Count.meta({ description: "Parts for each unit of the line's quantity." }),
-  wanted: Count.meta({ description: '0 if its line has been removed or changed to other parts.' }),
-  held: z.array(StockEntry).readonly().meta({ description: 'Its good parts, by material and colour.' }),
+  wanted: Count.meta({
+    description:
+      "For the line's units that are not cancelled. 0 if it has been removed or changed to other parts.",
+  }),
+  allocated: z
+    .array(StockEntry)
+    .readonly()
+    .meta({ description: 'Set aside for it, by material and colour.' }),
+  shipped: z
+    .array(StockEntry)
+    .readonly()
+    .meta({ description: 'In all shipments, including parts that came back.' }),
+  replacements: Count.meta({ description: 'Parts that returns have added to `wanted`.' }),
   toSlice: Count.optional().meta({
     description: 'Present while its part has a model but no plate: the parts that wait for one.',
   }),
@@ -81,7 +91,6 @@ export const OrderItem = PartChoice.extend({
       description: 'Of a job that was on hold or pinned when it lost its plate. The next job gets it.',
     }),
   jobs: z.array(z.string()).readonly().meta({ description: 'Oldest first, including archived ones.' }),
-  fixedCost: FixedCost.meta({ description: "Of its delivered parts. The others cost their part's average." }),
 });
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
@@ -111,11 +120,7 @@ const OrderSource = z.object({
 });
 export type OrderSource = z.output<typeof OrderSource>;
 
-export const FixedCharges = z.object({
-  labour: z.array(z.object({ line: Count, cents: Count })).max(MAX_ORDER_LINES),
-  feeCents: Count.nullable(),
-});
-export const NO_FIXED_CHARGES: z.output<typeof FixedCharges> = { labour: [], feeCents: null };
+export const Discount = z.int().min(-1e9, 'is too low').max(1e9, 'is too high');
 
 const Moment = z.number().nullable().default(null);
 
@@ -140,16 +145,16 @@ export const orderFields = {
     description: 'A set-up fee, which the customer pays on top of the lines.',
     csv: ['Set-up fee'],
   }),
-  discountCents: input(z.int().min(-1e9).max(1e9, 'is too high').default(0), {
+  shippingCents: input(Price.default(0), {
+    unit: 'cents',
+    description: 'What the customer pays for shipping, without tax.',
+    csv: ['Shipping charged'],
+  }),
+  discountCents: input(Discount.default(0), {
     unit: 'cents',
     description:
       'Off the whole order. It is negative if more was paid than the rounded unit prices add up to.',
     csv: ['Discount'],
-  }),
-  refundedCents: input(Price.default(0), {
-    unit: 'cents',
-    description: 'Paid back, apart from units that were taken off the lines.',
-    csv: ['Refunded'],
   }),
   feeCents: input(Price.nullable().default(null), {
     unit: 'cents',
@@ -177,12 +182,14 @@ export const orderFields = {
     z
       .array(z.strictObject({ item: Count, parts: z.array(StockEntry).readonly(), reason: z.string() }))
       .default([]),
-    { description: 'The parts that `order.reject` has written off. `item` is a position in `items`.' },
+    {
+      description:
+        'The parts that `order.reject` has scrapped before shipping. `item` is a position in `items`.',
+    },
   ),
-  deliveredParts: managed(z.array(DeliveredPart).default([]), {
-    description: 'The bought parts that left the stock when it was delivered, at their price then.',
-    derived: true,
-  }),
+  shipments: managed(z.array(Shipment).default([]), { description: 'Oldest first.' }),
+  returns: managed(z.array(Return).default([]), { description: 'Oldest first.' }),
+  refunds: managed(z.array(Refund).default([]), { description: 'Oldest first.' }),
   source: managed(OrderSource.nullable().default(null), {
     description: 'What its connected store last said about it.',
     derived: true,
@@ -202,13 +209,11 @@ export const orderFields = {
   }),
   deliveredAt: managed(Moment, {
     unit: 'epochMs',
-    description: 'In epoch milliseconds. It is kept if rejected parts reopen the order.',
+    description:
+      'Of the shipment that completed it, in epoch milliseconds. It is kept if a return reopens the order.',
+    derived: true,
     csv: ['Delivered (UTC)'],
     exportOnly: true,
-  }),
-  fixedCharges: managed(FixedCharges.default(NO_FIXED_CHARGES), {
-    description: 'The labour and fees that were known at delivery, and so no longer follow the settings.',
-    derived: true,
   }),
   cancelledAt: managed(Moment, { unit: 'epochMs', description: 'In epoch milliseconds.' }),
   declineReason: managed(z.string().nullable().default(null), {
@@ -216,7 +221,7 @@ export const orderFields = {
   }),
 };
 
-/** What one customer has asked for. Read its figures with `summariseOrder`. */
+/** What one customer has asked for. Read its figures with `progressOf` and `summariseOrder`. */
 export type Order = RecordOf<typeof orderFields>;
 
 /** Whether the order is still in the shop: open or ready. */
@@ -236,11 +241,46 @@ export const isExpired = ({ state, expiresAt }: Pick<Order, 'state' | 'expiresAt
 export const hasUnknownSku = (line: OrderLine): line is OrderLine & Readonly<{ sku: string }> =>
   line.sku !== null && line.product === null && line.byHand === undefined;
 
-export const goodPartsOf = ({ held }: OrderItem) => sumBy(held, 'quantity');
+/** The parts that count towards what an item wants. With 8 shipped and 1 to be replaced, that is 7. */
+export const goodPartsOf = ({ allocated, shipped, replacements }: OrderItem) =>
+  sumBy(allocated, 'quantity') + Math.max(0, sumBy(shipped, 'quantity') - replacements);
 
-/** The parts that the order still lacks. Negative if it has too many. */
-export const neededParts = ({ state }: Pick<Order, 'state'>, item: OrderItem) =>
-  (isOrdered({ state }) ? item.wanted : 0) - goodPartsOf(item);
+/** The parts that the customer is still owed. Ship 4 of 10, and 6 are due. */
+export const dueParts = (order: Pick<Order, 'state'>, { wanted, replacements, shipped }: OrderItem) =>
+  isOrdered(order) ? Math.max(0, wanted + replacements - sumBy(shipped, 'quantity')) : 0;
+
+/** The parts that the order still lacks. Negative if too many are set aside for it. */
+export const neededParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
+  dueParts(order, item) - sumBy(item.allocated, 'quantity');
+
+const unitsByLine = weakMemo((shipments: Order['shipments']) =>
+  Map.groupBy(
+    shipments.flatMap(({ lines }) => lines),
+    ({ line }) => line,
+  ),
+);
+
+export const shippedUnits = ({ shipments }: Pick<Order, 'shipments'>, { id }: Pick<OrderLine, 'id'>) =>
+  shipments.length === 0 ? 0 : sumBy(unitsByLine(shipments).get(id) ?? [], 'units');
+
+/** A line's units that are neither shipped nor cancelled. */
+export const dueUnits = (order: Order, line: OrderLine) =>
+  isOrdered(order) ? line.quantity - line.cancelled - shippedUnits(order, line) : 0;
+
+/** Whether the customer is still owed anything. */
+export const isOwed = (order: Order) =>
+  order.lines.some((line) => dueUnits(order, line) > 0) ||
+  order.items.some((item) => dueParts(order, item) > 0);
+
+/** A delivered order opens again when a return or an undo leaves something due. */
+export const reopenedIfOwed = (order: Order): Order =>
+  order.state === 'delivered' && isOwed(order) ? { ...order, state: 'open' } : order;
+
+/** What was paid back, apart from the price of cancelled units. */
+export const refundedCentsOf = ({ refunds }: Pick<Order, 'refunds'>) => sumBy(refunds, 'cents');
+
+/** The `number` of an order's next shipment or return. */
+export const nextNumberOf = ({ shipments, returns }: Order) => shipments.length + returns.length + 1;
 
 type Jobs = Readonly<{ jobs: ReadonlyMap<string, Readonly<{ completedAt: number | null }>> }>;
 
@@ -250,5 +290,5 @@ export const missingParts = ({ jobs }: Jobs, order: Pick<Order, 'state'>, item: 
     ? 0
     : Math.max(0, neededParts(order, item));
 
-export const partsToSlice = (order: Pick<Order, 'state'>, { toSlice = 0, wanted }: OrderItem) =>
-  isActive(order) ? Math.min(toSlice, wanted) : 0;
+export const partsToSlice = (order: Pick<Order, 'state'>, item: OrderItem) =>
+  isActive(order) ? Math.min(item.toSlice ?? 0, dueParts(order, item)) : 0;

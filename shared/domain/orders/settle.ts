@@ -14,12 +14,9 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart, byQuotedPart } from '../state/keys.ts';
 import type { Steps } from '../steps.ts';
-import { type Id, inIdOrder } from '../text.ts';
+import { type Id } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from '../inventory/booking.ts';
-import { bookBoughtParts } from './bought.ts';
-import { fixCharges } from './charges.ts';
 import { withCurrentPart } from '../catalogue/choices.ts';
-import { bookCost, withFixedCost, withHeld } from './cost.ts';
 import { findOwnedJob } from '../inventory/owned-jobs.ts';
 import { coverPart, type ItemEdits, startedPlates } from '../inventory/cover.ts';
 import {
@@ -27,12 +24,18 @@ import {
   hasUnknownSku,
   isOrdered,
   neededParts,
-  NO_FIXED_COST,
+  dueUnits,
+  isOwed,
+  reopenedIfOwed,
   type Order,
   type OrderItem,
 } from './schema.ts';
 import { addStock, restock } from '../inventory/stock.ts';
 import { followSlicing, replaceLoss } from './supply.ts';
+import { matchLots } from '../inventory/adjustments.ts';
+import { reviveScrapped, scrapUnusable } from '../inventory/scrap.ts';
+import { readyParcel } from './parcel.ts';
+import { ship } from './shipping.ts';
 import { withLatestVersions } from './versions.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
@@ -48,11 +51,13 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
     if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part)))
       restock(draft, latestVersion(libraryOf(draft), part)?.id ?? part, meta);
   collectPrints(draft, isUndo);
-  bookPrints(draft, isUndo);
+  reviveScrapped(draft, isUndo);
+  bookPrints(draft);
 
   const orders = touchedOrders(draft);
   for (const order of ordersToFollow(draft, changed)) getOrAdd(orders, order.id, () => order);
   for (const [id, before] of orders) balanceOrder(draft, id, before, meta, isUndo);
+  scrapUnusable(draft);
   yield;
 
   const parts = affectedParts(draft);
@@ -67,36 +72,30 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
     getOrAdd(orders, id, () => order);
     draft.put('orders', { ...order, items: order.items.map((item) => edited.get(item) ?? item) });
   }
-  for (const [id, before] of orders) updateState(draft, id, before, meta.at, isUndo);
-  for (const id of orders.keys()) {
-    bookBoughtParts(draft, id);
-    fixCharges(draft, id);
-  }
+  for (const [id, before] of orders) updateState(draft, id, before);
+  matchLots(draft);
+  for (const [id, before] of isUndo ? [] : orders) followStore(draft, id, before);
 }
 
 /** The orders that the command has changed, each as it was before. */
 const touchedOrders = (draft: Draft) =>
   new Map(draft.touched().flatMap((one) => (one.table === 'orders' ? [[one.id, one.before] as const] : [])));
 
-/** A first price also applies to earlier prints: once PLA costs 20.00 a kg, last week's print of 100 g has cost 2.00. */
-function bookPrints(draft: Draft, isUndo: boolean): void {
+function bookPrints(draft: Draft): void {
   const touched = [...draft.touched()];
   const jobs = new Set<Id | null | undefined>();
   for (const { table, id, before } of touched) {
     const print = table === 'prints' ? draft.getLiveOrArchived(table, id) : undefined;
     if (table !== 'prints' || print === undefined) continue;
     jobs.add(print.job).add(before?.job);
-    bookPrint(draft, bookCost(draft, print, before), before, isUndo);
+    bookPrint(draft, print);
   }
   for (const { table, id, before } of touched) {
     if (table !== 'jobs' || before === undefined || jobs.has(id) || draft.get(table, id)) continue;
     const job = findOwnedJob(draft, id);
     if (job && job.goodParts !== before.goodParts)
-      bookArchivedRejects(draft, job, before.goodParts - job.goodParts, isUndo);
+      bookArchivedRejects(draft, job, before.goodParts - job.goodParts);
   }
-  if (!touched.some(({ table }) => table === 'firstPrices')) return;
-  const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
-  for (const print of booked.sort(inIdOrder)) bookCost(draft, print, print);
 }
 
 /** The orders that may be waiting for a plate or have a new version to move to, the most urgent first. */
@@ -114,8 +113,7 @@ const ordersToFollow = (draft: Draft, parts: ReadonlySet<Id>): Order[] =>
 /** Returns the parts that an order no longer wants to stock, and replaces those that it has lost. */
 function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Meta, isUndo: boolean): void {
   const stored = draft.get('orders', id) as Order;
-  const isOwed = stored.state === 'delivered' && lacksParts(stored);
-  const order = withLatestVersions(draft, isOwed ? { ...stored, state: 'open' } : stored, meta);
+  const order = withLatestVersions(draft, reopenedIfOwed(stored), meta);
   const items = order.items.map((given, position) => {
     // Its parts may have been merged while it was closed.
     const item = followSlicing(draft, order, withCurrentPart(draft, given), meta);
@@ -132,9 +130,9 @@ function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Met
 }
 
 function withoutSurplus(draft: Draft, item: OrderItem, surplus: number): OrderItem {
-  const { taken, rest } = take(item.held, surplus);
+  const { taken, rest } = take(item.allocated, surplus);
   addStock(draft, item.part, taken);
-  return withHeld(item, rest);
+  return { ...item, allocated: rest };
 }
 
 /** What `allocate` reads of a print. Metering changes none of it. */
@@ -176,25 +174,35 @@ const hasFallen = (before: Part | undefined, part: Part | undefined) =>
   before?.stock.some((entry) => countOf(part?.stock ?? [], sameAs(entry)) < entry.quantity) === true;
 
 const lacksParts = (order: Order) =>
-  order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
+  order.lines.some((line) => hasUnknownSku(line) && dueUnits(order, line) > 0) ||
+  order.items.some((item) => neededParts(order, item) > 0);
 
-/** An order is ready once it holds all its parts and every SKU is known. Its delivery fixes its cost. */
-function updateState(draft: Draft, id: Id, before: Order | undefined, at: number, isUndo: boolean): void {
+/** An order is ready once all that is due is set aside for it, and delivered once nothing is due. */
+function updateState(draft: Draft, id: Id, before: Order | undefined): void {
   const order = draft.get('orders', id) as Order;
-  const { state, items, readyAt, deliveredAt } = order;
-  if (!isOrdered(order)) edit(draft, 'orders', id, { readyAt: null });
-  else if (lacksParts(order)) edit(draft, 'orders', id, { state: 'open', readyAt: null });
-  else if (state === 'delivered')
+  const shippedAt = order.shipments.at(-1)?.at ?? null;
+  const isUnshipped = order.shipments.length < (before?.shipments.length ?? 0);
+  // Undoing the parcel of a replacement leaves the earlier delivery.
+  const earlier = order.returns.length > 0 ? shippedAt : null;
+  const deliveredAt = isUnshipped && order.deliveredAt !== null ? earlier : order.deliveredAt;
+  if (!isOrdered(order)) edit(draft, 'orders', id, { readyAt: null, deliveredAt });
+  else if (lacksParts(order)) edit(draft, 'orders', id, { state: 'open', readyAt: null, deliveredAt });
+  else if (shippedAt !== null && !isOwed(order))
     edit(draft, 'orders', id, {
-      readyAt: readyAt ?? deliveredAt,
-      items: items.map((item) => withFixedCost(draft, item)),
+      state: 'delivered',
+      readyAt: order.readyAt ?? shippedAt,
+      deliveredAt: shippedAt,
     });
   else {
-    const isUndelivered = isUndo && before?.state === 'delivered' && deliveredAt === null;
-    edit(draft, 'orders', id, {
-      state: 'ready',
-      readyAt: before?.state === 'delivered' && state === 'open' ? at : (readyAt ?? at),
-      items: isUndelivered ? items.map((item) => ({ ...item, fixedCost: NO_FIXED_COST })) : items,
-    });
+    const isReopened = before?.state === 'delivered' && !isUnshipped;
+    const readyAt = isReopened ? draft.at : (order.readyAt ?? draft.at);
+    edit(draft, 'orders', id, { state: 'ready', readyAt, deliveredAt });
   }
+}
+
+/** An order that its store has shipped already leaves as soon as its last part arrives. Replacements wait to be packed. */
+function followStore(draft: Draft, id: Id, before: Order | undefined): void {
+  const order = draft.get('orders', id) as Order;
+  if (order.source?.status !== 'shipped' || order.state !== 'ready' || before?.state !== 'open') return;
+  if (ship(draft, order, { ...readyParcel(order), replacements: [] }).ok) updateState(draft, id, order);
 }

@@ -47,7 +47,7 @@ function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): Ord
   const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));
   if (taken.length === 0) return item;
   restock(draft, item.part, meta);
-  return { ...item, held: withEntries(item.held, taken) };
+  return { ...item, allocated: withEntries(item.allocated, taken) };
 }
 
 function withJob(

@@ -17,11 +17,21 @@ import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { expandSku, withLines } from './lines.ts';
 import { saveProduct } from '../catalogue/handlers.ts';
-import { hasUnknownSku, isActive, isOrdered, type Order } from './schema.ts';
+import {
+  dueUnits,
+  hasUnknownSku,
+  isActive,
+  isOrdered,
+  nextNumberOf,
+  type Order,
+  shippedUnits,
+} from './schema.ts';
 import type { Product } from '../catalogue/schema.ts';
 import { withdrawStock } from '../inventory/booking.ts';
 import { retireIfBought } from './bought.ts';
-import { setRejects } from './rejects.ts';
+import { addRejection, removeRejection } from './rejects.ts';
+import { addReturn, removeReturn } from './returns.ts';
+import { reship, unship } from './shipping.ts';
 import { addStock, restock } from '../inventory/stock.ts';
 
 const changedSince = ({ table, id }: ActivityChange) =>
@@ -46,26 +56,72 @@ export function undoOrderActivity(
 }
 
 /** Makes the lines that the activity gave a product wait again, unless they are still understood. */
-function forgetSkus(draft: Draft, { id, before }: ActivityChange): void {
+function forgetSkus(draft: Draft, { id, before, after }: ActivityChange): void {
   const order = draft.get('orders', id);
   if (order === undefined || !isActive(order)) return;
   const { lines: old = [] }: Partial<Order> = before ?? {};
-  const waiting = old.filter((line) => hasUnknownSku(line) && hasUnknownSku(expandSku(draft, line).line));
+  const waiting = old.filter(
+    (line) =>
+      hasUnknownSku(line) && shippedUnits(order, line) === 0 && hasUnknownSku(expandSku(draft, line).line),
+  );
+  const { lines: given = [] }: Partial<Order> = after ?? {};
+  const givenPrices = new Map(given.map((line) => [line.id, line.priceCents]));
   const waitingLine = (lineId: number) => waiting.find((line) => line.id === lineId);
-  const lines = order.lines.map((line) => ({ ...(waitingLine(line.id) ?? line), quantity: line.quantity }));
+  const lines = order.lines.map((line) => {
+    const { quantity, cancelled, discountCents } = line;
+    const earlier = waitingLine(line.id);
+    if (earlier === undefined) return line;
+    // Only a price that the line has taken from the product goes with it.
+    const isTaken = earlier.priceCents === null && line.priceCents === givenPrices.get(line.id);
+    return { ...earlier, quantity, cancelled, discountCents, priceCents: isTaken ? null : line.priceCents };
+  });
   // No line has the id 0.
   const items = order.items.map((item) => (waitingLine(item.line) ? { ...item, line: 0 } : item));
   edit(draft, 'orders', id, withLines(items, lines));
 }
 
+/** Removes the order's latest return, rejection or shipment, or adds it again. Null if the activity has changed none. */
+function revertRecords(draft: Draft, order: Order, before: Partial<Order>): CommandResult | null {
+  const { shipments = order.shipments, returns = order.returns, rejects = order.rejects } = before;
+  const current = () => draft.get('orders', order.id) ?? order;
+  const isLatest = ({ number }: Readonly<{ number: number }>, isRemoved: boolean) =>
+    number === nextNumberOf(order) - Number(isRemoved);
+  const notLatest = refuse({ code: 'notLatestShipment', params: { order: order.id } });
+  const results: CommandResult[] = [];
+  const [shipment, isUnshipped] = differenceOf(order.shipments, shipments);
+  if (shipment)
+    results.push(
+      isLatest(shipment, isUnshipped) ? (isUnshipped ? unship : reship)(draft, order, shipment) : notLatest,
+    );
+  const [returned, isUnreturned] = differenceOf(order.returns, returns);
+  if (returned)
+    results.push(
+      isLatest(returned, isUnreturned)
+        ? (isUnreturned ? removeReturn : addReturn)(draft, order, returned)
+        : notLatest,
+    );
+  const [rejection, isUnrejected] = differenceOf(order.rejects, rejects);
+  if (rejection) results.push((isUnrejected ? removeRejection : addRejection)(draft, current(), rejection));
+  return results.find(({ ok }) => !ok) ?? results[0] ?? null;
+}
+
+/** The record that only the longer list has, and whether that is `now`. */
+const differenceOf = <T>(now: readonly T[], before: readonly T[]): [T | undefined, boolean] => [
+  now.length === before.length ? undefined : (now[before.length] ?? before[now.length]),
+  now.length > before.length,
+];
+
 function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, meta: Meta): CommandResult {
   const { id } = order;
-  if (before === null || before.state === 'cancelled')
+  if (before === null || (before.state === 'cancelled' && before.refunds === undefined))
     return cancelOrder.handle(draft, { id, stopPrints: false }, meta);
-  if (before.rejects !== undefined) return setRejects(draft, order, before.rejects);
-  if (before.state === 'delivered' && order.state !== 'ready')
-    return refuse({ code: 'orderState', params: { order: id, state: order.state } });
+  const reverted = revertRecords(draft, order, before);
+  // A return may have come with a refund.
+  if (reverted) return reverted.ok ? edit(draft, 'orders', id, { refunds: before.refunds }) : reverted;
   const restored = { ...order, ...before, ...withLines(order.items, before.lines ?? order.lines) };
+  // Cancelling units again must not reach those that have been shipped since.
+  if (restored.lines.some((line) => dueUnits(restored, line) < 0))
+    return refuse({ code: 'changedSince', params: { kind: 'order', id } });
   const isReopened = !isOrdered(order) && isActive(restored);
   const result = drain(
     isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, order, restored, meta),
@@ -94,10 +150,10 @@ function isNewVersionMade(draft: Draft, { id, before }: ActivityChange): boolean
   const { supersededBy = null, mergedInto } = draft.get('parts', id) ?? {};
   const isCancelled = before?.supersededBy !== undefined && supersededBy !== null && mergedInto === null;
   const next = isCancelled ? getPart(draft, supersededBy) : undefined;
-  return next !== undefined && (next.supersededBy !== null || next.printed > 0 || hasParts(draft, next));
+  return next !== undefined && (next.supersededBy !== null || next.hasHistory || hasParts(draft, next));
 }
 
-/** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been delivered. */
+/** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been shipped. */
 function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const changes = activity.changes.filter(({ table }) => table === 'parts');
   for (const change of changes) {

@@ -9,16 +9,17 @@ import { inLatestVersion } from '../catalogue/choices.ts';
 import { withSameColours } from './follow-parts.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import { takePlace, withPlaceOf } from '../inventory/place.ts';
-import { isActive, isClosed, neededParts, NO_FIXED_COST, type Order, type OrderItem } from './schema.ts';
+import { isActive, isClosed, neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock } from '../inventory/stock.ts';
+import { NO_PROGRESS } from './lines.ts';
 import { trySupplyItem } from './supply.ts';
 
 /** No line has this id, so its items want nothing. */
 const NO_LINE = 0;
 
 /**
- * Each item gives its parts back, and asks for the new version. Its jobs that have printed stay with the old part, in an
- * item that wants nothing, so that what they make or lose from now on goes to that part's stock.
+ * Each item gives back the parts set aside for it, to be scrapped, and asks for the new version. Its jobs that have printed stay with the old part, in an
+ * item that wants nothing, so that what they make or lose from now on stays with that part.
  */
 export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Order {
   const isOld = (item: OrderItem) => item.wanted > 0 && inLatestVersion(draft, item) !== item;
@@ -30,15 +31,12 @@ export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Orde
     const waiting = live.filter(({ id }) => draft.printsOf(id).next().done);
     const jobs = item.jobs.filter((id) => !waiting.some((job) => job.id === id));
     const { toSlice, ...rest } = item;
-    if (jobs.length > 0)
-      left.push({ ...rest, line: NO_LINE, wanted: 0, held: [], fixedCost: NO_FIXED_COST, jobs });
-    // The customer has the parts of an order that a return has reopened.
-    const isHandedOver = order.deliveredAt !== null;
-    if (!isHandedOver) addStock(draft, item.part, item.held);
+    if (jobs.length > 0) left.push({ ...rest, ...NO_PROGRESS, line: NO_LINE, jobs });
+    addStock(draft, item.part, item.allocated);
     const moved = {
       ...withSameColours(draft, libraryBefore(draft), rest, inLatestVersion(draft, rest)),
       jobs: waiting.map(({ id }) => id),
-      ...(!isHandedOver && { held: [], fixedCost: NO_FIXED_COST }),
+      allocated: [],
     };
     for (const job of waiting)
       changePlate(draft, job, withCurrentPlate(draft, { ...viewIn(draft, job), part: moved.part }));

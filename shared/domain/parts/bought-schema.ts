@@ -7,7 +7,7 @@ export const boughtFields = {
   priceCents: input(Price.nullable().default(null), { unit: 'cents', description: 'For one pack.' }),
   packSize: input(Parts.default(1), { description: 'How many come in a pack.' }),
   stock: input(StockCount.default(0), {
-    description: 'Including those for undelivered orders. Negative if more were delivered than were counted.',
+    description: 'On hand, including those for open orders. Negative if more were shipped than were counted.',
   }),
   reorderBelow: input(StockCount.default(0), { description: 'The least stock to keep beyond open orders.' }),
   onOrder: input(StockCount.default(0), { description: 'Ordered from the supplier, and not received yet.' }),
@@ -21,11 +21,3 @@ export const EditedBought = editSchema(boughtFields).omit({ id: true });
 
 export const BoughtQuantity = z.strictObject({ part: z.string(), quantity: Count }).readonly();
 export type BoughtQuantity = z.output<typeof BoughtQuantity>;
-
-export const DeliveredPart = z
-  .strictObject({
-    part: z.string(),
-    quantity: Count,
-    unitMillicents: Count.nullable().meta({ description: "Null to follow the part's price." }),
-  })
-  .readonly();

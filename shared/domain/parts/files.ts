@@ -193,11 +193,11 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
     .map((entry) => ({ ...entry, replacedBy: entry.replacedBy && latestRevision(part, entry.replacedBy) }));
   const last = plates.at(-1);
   const isSold = [...draft.all('products')].some(({ parts }) => parts.some((one) => one.part === part.id));
-  const { model, stock, printed } = part;
+  const { model, stock, hasHistory } = part;
   const isVersion = [...draft.all('parts')].some(
     ({ id, supersededBy }) => supersededBy && [id, supersededBy].includes(part.id),
   );
-  if (last || model || part.personal || stock.length > 0 || printed > 0 || isSold || isVersion)
+  if (last || model || part.personal || stock.length > 0 || hasHistory || isSold || isVersion)
     edit(draft, 'parts', part.id, { plates, model });
   else draft.remove('parts', part.id);
   // Otherwise the part would have files, but none that can be printed.

@@ -16,7 +16,6 @@ import {
   refuse,
 } from '../handler.ts';
 import type { Order, Print } from '../model.ts';
-import { addCost } from '../prints/usage-schema.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -73,14 +72,6 @@ export const notShared = (part: Part | undefined): CommandResult | null =>
     ? refuse({ code: 'notShared', params: { name: part.name } })
     : null;
 
-/** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
-function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sign: 1 | -1): void {
-  edit(draft, 'parts', target.id, {
-    printed: Math.max(0, target.printed + sign * printed),
-    printCost: addCost(target.printCost, printCost, sign),
-  });
-}
-
 /** Gives `target` the stock of `source`, whose id then means `target`. It gets its files too, unless they are of an earlier version. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const source = getPart(draft, sourceId);
@@ -94,18 +85,15 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
     });
     edit(draft, 'parts', source.id, { plates: [], model: null });
   }
-  edit(draft, 'parts', target.id, { stock: withEntries(target.stock, source.stock) });
-  addTotals(draft, source, target, 1);
+  edit(draft, 'parts', target.id, {
+    stock: withEntries(target.stock, source.stock),
+    hasHistory: target.hasHistory || source.hasHistory,
+  });
   edit(draft, 'parts', source.id, { stock: [], mergedInto: target.id });
 }
 
 /** Makes a merged part one of its own again. The caller returns its plates and stock. */
-export function unmerge(draft: Draft, id: Id): void {
-  const source = draft.get('parts', id);
-  const target = getPart(draft, source?.mergedInto);
-  if (source && target) addTotals(draft, source, target, -1);
-  edit(draft, 'parts', id, { mergedInto: null });
-}
+export const unmerge = (draft: Draft, id: Id) => edit(draft, 'parts', id, { mergedInto: null });
 
 /**
  * Puts a plate into a part, or replaces it there. A plate from another part brings its earlier revisions along, and a
@@ -280,9 +268,10 @@ export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: Part
   putPlate(draft, id, { ...withoutDoubt(replaced), replacedBy: refOf(revision) });
 }
 
-/** Whether any of a part are in stock, held by an undelivered order, or on a printer for either. */
+/** Whether any of a part are in stock, set aside for an order, or on a printer for either. */
 export function hasParts(draft: Draft, { id, stock }: Part): boolean {
-  const holds = ({ items }: Order) => items.some(({ part, held }) => part === id && held.length > 0);
+  const holds = ({ items }: Order) =>
+    items.some(({ part, allocated }) => part === id && allocated.length > 0);
   const isOwn = ({ job }: Print) => draft.getLiveOrArchived('jobs', job)?.part === id;
   return (
     stock.length > 0 ||

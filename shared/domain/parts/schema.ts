@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { Sha256 } from '../files/schema.ts';
-import { BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 import { Bought } from './bought-schema.ts';
+import { Adjustment, Lot } from './lot-schema.ts';
 
 export const MAX_PART_PLATES = 100;
 
@@ -147,17 +147,27 @@ export const partFields = {
     description: 'Null unless it belongs to one order line. It is then never shared or stocked.',
   }),
   stock: managed(z.array(StockEntry).default([]), {
-    description: 'Good parts that no order has taken, by material and colour.',
+    description:
+      'The available parts: those on hand that are not set aside for an order, by material and colour.',
   }),
   bought: managed(Bought.nullable().default(null), {
     description: 'Null unless the shop buys the part. It then has no plates, and its stock is in here.',
   }),
-  printed: managed(Count.default(0), {
-    description: 'Good parts ever printed for orders or stock.',
+  lots: managed(z.array(Lot).default([]), {
+    description: 'The prints that made the parts on hand, whether available or set aside. Oldest first.',
     derived: true,
   }),
-  printCost: managed(BookedCost.default(NO_COST), {
-    description: 'Of those prints, including failed ones.',
+  adjustments: managed(z.array(Adjustment).default([]), {
+    description: 'The lots that were written off or found after their plate was cleared.',
+    derived: true,
+  }),
+  scrapped: managed(z.array(StockEntry).default([]), {
+    description:
+      'The parts that come back if its condemnation is undone, or its personalised line is reinstated.',
+    derived: true,
+  }),
+  hasHistory: managed(z.boolean().default(false), {
+    description: 'Some of it has been on hand, so reports and returns need its record.',
     derived: true,
   }),
   unreviewed: managed(z.boolean().default(false), {
@@ -173,13 +183,20 @@ export const partFields = {
   }),
   supersededBy: managed(z.string().nullable().default(null), {
     description:
-      'Its next version, which is made instead. It keeps its files, and its stock unless it is also merged into that one.',
+      'Its next version, which is made instead. It keeps its files. Its parts are scrapped, unless it is also merged into that one.',
   }),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
+
+/** Whether it has a new version, and its own parts are no good. */
+export const isCondemned = ({ supersededBy, mergedInto }: Part) =>
+  supersededBy !== null && mergedInto === null;
+
+/** Whether another order could use its spares. */
+export const canBeStocked = (part: Part) => part.personal === null && !isCondemned(part);
 
 /** Lists leave out an earlier version, a personalised part, and one with neither files nor stock, such as a merged one. */
 export const isListed = ({ plates, stock, model, template, personal, supersededBy }: Part) =>

@@ -41,7 +41,7 @@ const Revision = ById.extend({
     .default([]),
   oldPartsGood: z.boolean().meta({
     description:
-      'True moves the stock and the running prints to the new version. With false, undelivered orders give their parts back.',
+      'True moves the stock and the running prints to the new version. False scraps the parts on hand, including those set aside for orders.',
   }),
 });
 

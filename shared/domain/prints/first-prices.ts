@@ -1,12 +1,12 @@
 /**
- * A print that ended without a price takes the first one that is set afterwards, and keeps it. Most prints are archived by
+ * A print or a shipment without a price takes the first one that is set afterwards, and keeps it. Most are archived by
  * then, so the price is remembered here instead of being copied into them.
  */
 import type { Entities, Print, Shop, Spool } from '../model.ts';
-import { DEFAULT_SETTINGS } from '../settings/schema.ts';
+import { DEFAULT_SETTINGS, FEE_STORES } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { type BookedFigure, Rates } from './usage-schema.ts';
-import { centsPerKgOf, MG_PER_KG } from './prices.ts';
+import { centsPerKgOf, MG_PER_KG, unitMillicentsOf } from './prices.ts';
 
 type FirstPrice = Entities['firstPrices'];
 type Lookup = (id: string) => FirstPrice | undefined;
@@ -16,10 +16,15 @@ export type Prices = { readonly [T in 'spools' | 'firstPrices']: Pick<Shop[T], '
 const RATES = Rates.keyof().options;
 const PRINTER_RATES = ['hourlyRateCents', 'powerWatts'] as const;
 const SPOOL_PRICING = ['priceCents', 'totalMg', 'filament'] as const;
+const SHIPPING_SETTINGS = ['labourRateCents', 'postageCents'] as const;
+const FEE_FIELDS = ['percent', 'perOrderCents'] as const;
 
 const filamentKey = (id: string) => `filament/${id}`;
 const spoolKey = (id: string) => `spool/${id}`;
 const rateKey = (name: keyof Rates, printer = '') => `${name}/${printer}`;
+export const boughtKey = (part: string) => `part/${part}`;
+export const settingKey = (name: (typeof SHIPPING_SETTINGS)[number]) => `${name}/`;
+export const feeKey = (store: string, name: (typeof FEE_FIELDS)[number]) => `fee/${store}/${name}`;
 
 function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): number | null {
   const first = lookUp(spoolKey(id)) ?? lookUp(filamentKey(filament));
@@ -71,6 +76,14 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     } else if (table === 'settings') {
       const after = draft.get(table, id) ?? DEFAULT_SETTINGS;
       for (const name of RATES) track(rateKey(name), before?.[name] ?? null, after[name]);
-    }
+      for (const name of SHIPPING_SETTINGS) track(settingKey(name), before?.[name] ?? null, after[name]);
+      for (const store of FEE_STORES) {
+        const [old, fee] = [before, after].map((settings) =>
+          settings?.storeFees.find((row) => row.store === store),
+        );
+        for (const name of FEE_FIELDS) track(feeKey(store, name), old?.[name] ?? null, fee?.[name] ?? null);
+      }
+    } else if (table === 'parts' && before?.bought)
+      track(boughtKey(id), unitMillicentsOf(before), unitMillicentsOf(draft.get(table, id)));
   }
 }

@@ -1,5 +1,5 @@
 /** The current prices, which a print copies when it ends. */
-import type { Filament, Printer, Spool } from '../model.ts';
+import type { Filament, Printer, Spool, Part } from '../model.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Rates } from './usage-schema.ts';
 
@@ -19,3 +19,11 @@ export const ratesOf = (printer: Printer | undefined, settings: Settings): Rates
   powerWatts: printer?.powerWatts ?? settings.powerWatts,
   electricityCentsPerMwh: settings.electricityCentsPerMwh,
 });
+
+export const MILLICENTS_PER_CENT = 1_000;
+
+/** What one of a bought part costs. Null if it has no price. */
+export function unitMillicentsOf(part: Part | undefined): number | null {
+  const { priceCents = null, packSize = 1 } = part?.bought ?? {};
+  return priceCents === null ? null : Math.round((priceCents * MILLICENTS_PER_CENT) / packSize);
+}

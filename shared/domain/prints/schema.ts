@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { Decision } from '../dispatch/schema.ts';
 import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
+import { ChargedTo } from '../parts/lot-schema.ts';
 import { MadeOf, StockEntry } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
-import { BookedCost, BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
+import { BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
 
 const SpoolUsage = z
   .strictObject({
@@ -117,17 +118,22 @@ const Span = z.strictObject({ from: z.number(), to: z.number(), spools: z.array(
 /** `mayFill` is false if the records knew the spool to be somewhere else, or in this printer already. */
 const ReportedSpool = z.strictObject({ spool: z.string(), mayFill: z.boolean() });
 
-const Booked = z.strictObject({
+/** What a cleared print has put into orders and stock of one part. */
+const Output = z.strictObject({
   part: z.string().nullable(),
   job: z
     .string()
     .nullable()
     .meta({ description: 'The job whose order got them first. Null for a substitute.' }),
-  parts: StockEntry,
+  booked: StockEntry.meta({ description: 'Its good parts, with all corrections.' }),
   gone: Count.meta({
     description: 'Further parts, which a correction could not take back because they had left the shop.',
   }),
+  received: z.strictObject({ at: z.number(), quantity: Count, chargedTo: ChargedTo }).meta({
+    description: 'The lot that it became when it was first cleared. The rest of its cost is written off.',
+  }),
 });
+export type Output = Readonly<z.output<typeof Output>>;
 
 export const printFields = {
   id: managed(z.string()),
@@ -177,11 +183,6 @@ export const printFields = {
     derived: true,
   }),
   rates: managed(Rates.nullable().default(null), { description: 'The rates when it ended.' }),
-  bookedCost: managed(BookedCost.nullable().default(null), {
-    description:
-      "What it adds to the cost of its job's part. Null unless it printed for an order or for stock, or while it runs.",
-    derived: true,
-  }),
   timeZone: managed(z.string().nullable().default(null), {
     description: "The shop's time zone when it ended, which decides its day in reports.",
   }),
@@ -246,8 +247,8 @@ export const printFields = {
     unit: 'epochMs',
     derived: true,
   }),
-  booked: managed(Booked.nullable().default(null), {
-    description: 'The parts that it has put into orders and stock.',
+  outputs: managed(z.array(Output).default([]), {
+    description: 'Empty until it is cleared, and unless it printed for an order or for stock.',
     derived: true,
   }),
   substitute: managed(z.boolean().default(false), {

@@ -2,6 +2,7 @@
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { isOwned, type Job } from '../jobs/schema.ts';
 import type { Part, Print } from '../model.ts';
+import { dueParts } from '../orders/schema.ts';
 import { getPart, partOf } from '../parts/plates.ts';
 import type { Blocker } from '../preflight/schema.ts';
 import { viewIn } from '../jobs/figures.ts';
@@ -27,10 +28,13 @@ export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefi
 export const partMadeBy = (draft: Draft, print: Print, job: Job): Id | null =>
   ((print.substitute ? otherPartOf(draft, print, job) : undefined) ?? getPart(draft, job.part))?.id ?? null;
 
-/** Whether the print has counted for an order that the customer has by now. It can no longer become a substitute. */
-export function isDelivered(draft: Draft, { job, outcome, substitute }: Print): boolean {
+/** Whether the print has counted for an order item that the customer has all of. It can no longer become a substitute. */
+export function isShipped(draft: Draft, { job, outcome, substitute }: Print): boolean {
   const order = draft.get('orders', draft.getLiveOrArchived('jobs', job)?.order);
-  return outcome === 'done' && !substitute && order?.state === 'delivered';
+  const item = order?.items.find(({ jobs }) => jobs.includes(job ?? ''));
+  const hasLeft =
+    item !== undefined && item.shipped.length > 0 && order !== undefined && dueParts(order, item) === 0;
+  return outcome === 'done' && !substitute && hasLeft;
 }
 
 export const acceptPrint = command(

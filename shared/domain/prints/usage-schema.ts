@@ -161,19 +161,6 @@ export const Rates = z.strictObject({
 });
 export type Rates = Readonly<z.output<typeof Rates>>;
 
-/** A cost that can be added and taken away again without rounding. */
-export const BookedCost = z.strictObject({
-  millicents: z.int().meta({ description: 'The known share, in thousandths of a cent.' }),
-  gaps: z.int().meta({ description: 'Above 0 if a price or an amount is missing.' }),
-});
-export type BookedCost = Readonly<z.output<typeof BookedCost>>;
-export const NO_COST: BookedCost = { millicents: 0, gaps: 0 };
-
-export const addCost = (a: BookedCost, b: BookedCost, sign: 1 | -1 = 1): BookedCost => ({
-  millicents: a.millicents + sign * b.millicents,
-  gaps: a.gaps + sign * b.gaps,
-});
-
 /**
  * `amount` was guessed or estimated. `spool` means that some filament was charged to none, and `reportedSpool` that a
  * Spoolman client named another spool than the records.

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { WeeklyHours } from '../dispatch/schema.ts';
 import { Id, requiredLine } from '../text.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
-import { Currency, Percent, Price, Watts } from '../quantities.ts';
+import { Currency, Parts, Percent, Price, Watts } from '../quantities.ts';
 
 /**
  * An IANA time zone name. Only its syntax is checked, because every workstation must accept the same commands and
@@ -13,6 +13,7 @@ export const TimeZone = z.string().regex(/^[\w+:/-]{1,64}$/, 'must be a time zon
 /** An order from one of these has the name and a colon at the start of its external id. */
 export const FEE_STORES = ['shopify', 'etsy', 'woocommerce'] as const;
 const StoreFee = z.object({ store: z.enum(FEE_STORES), percent: Percent, perOrderCents: Price });
+const Packaging = z.object({ part: Id, quantity: Parts });
 export const LeadDays = z
   .int('must be a whole number')
   .min(0, 'must not be negative')
@@ -77,6 +78,12 @@ export const settingsFields = {
   }),
   storeFees: input(z.array(StoreFee).max(FEE_STORES.length).default([]), {
     description: 'What each kind of store keeps of an order. The fees of one that is not listed are unknown.',
+  }),
+  postageCents: input(Price.nullable().default(null), {
+    description: 'What a parcel usually costs to send. Null if unknown.',
+  }),
+  packaging: input(z.array(Packaging).max(20, 'must be at most 20 parts').default([]), {
+    description: 'The bought parts that each parcel takes, such as one mailer.',
   }),
   taxPercent: input(Percent.default(0), { description: 'What a new quote adds to its price.' }),
   leadDays: input(LeadDays.default(3), {

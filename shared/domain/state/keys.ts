@@ -20,6 +20,8 @@ export const byAwaitedPart = (part: Id) => `awaited/${part}`;
 export const byQuotedPart = (part: Id) => `quoted/${part}`;
 /** Finds the parts that have a plate in a file, or have it as their model. */
 export const byFile = (file: Id) => `file/${file}`;
+/** Finds the cleared prints for an order that failed or had bad parts, even if they are archived. */
+export const byLoss = (order: Id) => `loss/${order}`;
 
 /** Finds the prints for orders and stock that are running, or have ended and wait to be cleared. */
 export const ON_PRINTERS = 'onPrinters';
@@ -39,9 +41,16 @@ function orderKeys(order: Order): readonly string[] {
   return keys;
 }
 
+const lossKeys = ({ outputs, parts }: Entities['prints']) =>
+  outputs.flatMap(({ received: { quantity, chargedTo } }) =>
+    chargedTo && quantity < parts ? byLoss(chargedTo.order) : [],
+  );
+
 /** The keys that still find a record once it is archived. Snapshots store them. */
-export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] =>
-  'externalId' in record ? orderKeys(record as Order) : NONE;
+export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] => {
+  if ('externalId' in record) return orderKeys(record as Order);
+  return 'outputs' in record ? lossKeys(record as Entities['prints']) : NONE;
+};
 
 export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs' | 'prints';
 
@@ -53,7 +62,8 @@ const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly stri
       : [...new Set(skusOf(product).map(bySku)), ...product.parts.map(({ part }) => byPart(part))],
   parts: (part) => fileIdsIn(part).map(byFile),
   jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
-  prints: ({ madeOf, collectedAt }) => (madeOf !== null && collectedAt === null ? [ON_PRINTERS] : NONE),
+  prints: (print) =>
+    print.madeOf !== null && print.collectedAt === null ? [ON_PRINTERS, ...lossKeys(print)] : lossKeys(print),
 };
 
 const isKeyed = (table: TableName): table is KeyedTable => Object.hasOwn(KEYS, table);

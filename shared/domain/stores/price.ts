@@ -1,5 +1,6 @@
 /** Makes an order's price what the buyer has paid in its store, even after delivery, when its lines no longer change. */
 import { edit } from '../handler.ts';
+import { setRefunded } from '../orders/refunds.ts';
 import type { Order } from '../orders/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { fnv1a } from '../state/fnv.ts';
@@ -29,7 +30,7 @@ export function followPayment(
   edit(draft, 'orders', id, {
     currency,
     discountCents,
-    refundedCents,
     source: { ...source, paymentChecksum, modifiedAt: Math.min(modifiedAt, draft.at) },
   });
+  setRefunded(draft, draft.get('orders', id) as Order, refundedCents);
 }

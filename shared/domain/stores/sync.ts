@@ -12,7 +12,16 @@ import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
 import { resolveLines } from '../orders/lines.ts';
 import { findByExternalId, shopsExternalId } from '../orders/lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
-import { isActive, neededParts, type Order, orderFields, type OrderSource } from '../orders/schema.ts';
+import { readyParcel, readyUnits } from '../orders/parcel.ts';
+import { ship } from '../orders/shipping.ts';
+import {
+  dueUnits,
+  isActive,
+  neededParts,
+  type Order,
+  orderFields,
+  type OrderSource,
+} from '../orders/schema.ts';
 import type { Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { drain } from '../steps.ts';
@@ -67,9 +76,13 @@ function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
     : null;
 }
 
-function ship(draft: Draft, { id, state }: Order, at: number): NoticeReason | null {
-  if (state === 'ready') edit(draft, 'orders', id, { state: 'delivered', deliveredAt: at });
-  return state === 'open' ? 'shipped' : null;
+/** The store knows nothing of replacements, so they wait to be packed. `settle` ships an order that is ready only later. */
+function followShipped(draft: Draft, id: Id): NoticeReason | null {
+  const order = draft.get('orders', id) as Order;
+  const parcel = { ...readyParcel(order), replacements: [] };
+  const isWhole = order.lines.every((line) => readyUnits(order, line) === dueUnits(order, line));
+  if (isWhole && parcel.lines.length > 0) ship(draft, order, parcel);
+  return isWhole ? null : 'shipped';
 }
 
 /** Stores what the store has said. A later time alone is not worth a write, and one in the future would hide later changes. */
@@ -167,7 +180,7 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
   if (status === 'paid') return followPaid(draft, store, order, given, meta);
   if (status === source?.status) return null;
   remember(draft, store, order, given, {});
-  if (status === 'shipped') return ship(draft, order, meta.at);
+  if (status === 'shipped') return followShipped(draft, order.id);
   // A person may import an unpaid order on purpose.
   return source === null && status === 'unpaid' ? null : cancel(draft, order, meta.at);
 }

@@ -1,7 +1,8 @@
 /** Exports orders as CSV, in the plain format that `plan.ts` reads. */
 import { colourText } from '../../domain/parts/schema.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { type Amount, type LineSummary, summariseOrder } from '../../domain/costing/summary.ts';
+import type { Amount } from '../../domain/orders/progress.ts';
+import { type LineSummary, summariseOrder } from '../../domain/costing/summary.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { byId, type Id } from '../../domain/text.ts';

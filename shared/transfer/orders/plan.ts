@@ -7,7 +7,7 @@ import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/impo
 import type { Order, State } from '../../domain/model.ts';
 import { findByExternalId, isIgnored, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
-import { hasUnknownSku, isActive, isOrdered } from '../../domain/orders/schema.ts';
+import { hasUnknownSku, isActive, isOrdered, refundedCentsOf } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { customerName } from '../../domain/stores/customer.ts';
@@ -142,7 +142,7 @@ class OrderPlanner {
       existing,
       this.#preset,
     );
-    const isNew = source === null && isOrdered({ state }) && refundedCents !== existing.refundedCents;
+    const isNew = source === null && isOrdered({ state }) && refundedCents !== refundedCentsOf(existing);
     const isChanged = isNew && this.#dryRun.try({ type: 'order.edit', id, refundedCents }).ok;
     (isChanged ? this.#changes : this.#same).push({ line: rows[0].line, id });
   }

@@ -1,7 +1,7 @@
 /** Works out from an order's rows what was paid for it. */
 import type { OrderPreset } from '../../contract/import-export.ts';
 import { isSameValue } from '../../domain/canonical.ts';
-import type { Order } from '../../domain/model.ts';
+import { type Order, refundedCentsOf } from '../../domain/orders/schema.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
 import type { OrderRow, Reduction } from './layouts.ts';
@@ -78,5 +78,5 @@ export function laterRefund(
     firstOf(rows, 'payment') === 'refunded' || rows.every(({ status }) => status === 'refunded');
   // Some of the refund may be for units that are not on the order.
   const partly = totalOf(rows) === 0 ? refunded : clamp(price - (paid - refunded), 0, refunded);
-  return Math.max(order.refundedCents, isWhole ? price : partly);
+  return Math.max(refundedCentsOf(order), isWhole ? price : partly);
 }

@@ -1,5 +1,6 @@
 /** What makes an order's price differ from its lines, and what its cost lacks besides its prints. */
-import { feeOf, isForeign, labourOf, priceOf } from '#shared/domain/orders/charges.ts';
+import { feeOf, isForeign, labourOf } from '#shared/domain/orders/charges.ts';
+import { priceOf } from '#shared/domain/orders/price.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { Fact } from '../../../components/fact.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

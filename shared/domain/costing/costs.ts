@@ -1,0 +1,105 @@
+/** What prints and lots cost. Nothing of it is stored, so a price that is entered or corrected later reaches everything. */
+import { sumBy } from '../../lib/arrays.ts';
+import { getOrAdd } from '../../lib/maps.ts';
+import { MINUTE_MS } from '../../lib/time.ts';
+import { countOfLots } from '../inventory/lots.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
+import type { Print, State } from '../model.ts';
+import { MILLICENTS_PER_CENT } from '../prints/prices.ts';
+import type { Adjustment, Lot, Lots, PrintCost } from '../parts/lot-schema.ts';
+import { findPart } from '../parts/plates.ts';
+import { measure, printingSpan } from '../prints/cost.ts';
+import { estimateOf } from '../prints/duration.ts';
+import { isUndoneStart } from '../prints/lookup.ts';
+import { liveOrArchived } from '../state/archives.ts';
+import type { Id } from '../text.ts';
+
+export const NO_COST: PrintCost = { filament: 0, machine: 0, energy: 0, printMs: 0, isComplete: true };
+const UNKNOWN_COST: PrintCost = { ...NO_COST, isComplete: false };
+
+export const totalOf = ({ filament, machine, energy }: PrintCost): number => filament + machine + energy;
+
+/** `cost` plus `other` times a whole number, which may be negative. */
+export const addCost = (cost: PrintCost, other: PrintCost, times = 1): PrintCost => ({
+  filament: cost.filament + other.filament * times,
+  machine: cost.machine + other.machine * times,
+  energy: cost.energy + other.energy * times,
+  printMs: cost.printMs + other.printMs * times,
+  isComplete: cost.isComplete && (other.isComplete || times === 0),
+});
+
+/** One of `count` equal shares, rounded down. 3.00 for 4 parts is 0.75 each. */
+const dividedBy = (cost: PrintCost, count: number): PrintCost => ({
+  filament: Math.floor(cost.filament / count),
+  machine: Math.floor(cost.machine / count),
+  energy: Math.floor(cost.energy / count),
+  printMs: Math.floor(cost.printMs / count),
+  isComplete: cost.isComplete,
+});
+
+const toMillicents = (cents: number) => Math.round(cents * MILLICENTS_PER_CENT);
+
+/** What a print has cost. It is unknown until the print has ended. */
+export function costOfPrint(shop: State, print: Print): PrintCost {
+  if (print.endedAt === null) return UNKNOWN_COST;
+  if (isUndoneStart(print)) return NO_COST;
+  // Unpacking an archived job is slow, so it is read only for what the print itself lacks.
+  const jobOf = () => (print.job === null ? undefined : liveOrArchived(shop, 'jobs', print.job));
+  const span = printingSpan(print, print.duration ? undefined : jobOf(), print.endedAt);
+  const { ms, materials, machine, energy } = measure(shop, print, span);
+  // No plate is finished within a minute, so this one was recorded afterwards.
+  const isUntimed = goodPartsOn(print) > 0 && ms < MINUTE_MS;
+  return {
+    filament: toMillicents(sumBy(materials, 'cents')),
+    machine: toMillicents(machine.cents),
+    energy: toMillicents(energy.cents),
+    printMs: Math.round(isUntimed ? (print.estimateSeconds ?? estimateOf(print, jobOf()) ?? 0) * 1_000 : ms),
+    isComplete: [...materials, machine, energy].every(({ complete }) => complete),
+  };
+}
+
+/** Prices the lots of a state that does not change meanwhile, and measures each print only once. */
+export class Costs {
+  readonly shop: State;
+  readonly #unitCosts = new Map<Id, PrintCost>();
+  #adjustments: ReadonlyMap<Id | undefined, readonly Adjustment[]> | undefined;
+
+  constructor(shop: State) {
+    this.shop = shop;
+  }
+
+  /** What a print has cost beyond the parts that were received from it: all of a failure, and the share of bad parts. */
+  lossOf(print: Print): PrintCost {
+    const cost = costOfPrint(this.shop, print);
+    const unitCost = getOrAdd(this.#unitCosts, print.id, () => dividedBy(cost, Math.max(1, print.parts)));
+    return addCost(cost, unitCost, -sumBy(print.outputs, ({ received }) => received.quantity));
+  }
+
+  /** What one part of a lot has cost. Parts that were only counted cost nothing, and are not complete. */
+  unitCostOf({ print: id, unitCost }: Lot): PrintCost {
+    if (id === null) return unitCost ?? UNKNOWN_COST;
+    return getOrAdd(this.#unitCosts, id, () => {
+      const print = liveOrArchived(this.shop, 'prints', id);
+      return print ? dividedBy(costOfPrint(this.shop, print), Math.max(1, print.parts)) : UNKNOWN_COST;
+    });
+  }
+
+  costOfLots(lots: Lots): PrintCost {
+    return lots.reduce((cost, lot) => addCost(cost, this.unitCostOf(lot), lot.quantity), NO_COST);
+  }
+
+  /** What one of a part's pieces on hand has cost on average. Which lots an order gets is decided when it ships. */
+  averageOf(part: Id): PrintCost {
+    const lots = findPart(this.shop, part)?.lots ?? [];
+    return lots.length === 0 ? UNKNOWN_COST : dividedBy(this.costOfLots(lots), countOfLots(lots));
+  }
+
+  /** The adjustments that an order bears. */
+  adjustmentsOf(order: Id): readonly Adjustment[] {
+    this.#adjustments ??= Map.groupBy(
+      this.shop.parts.values().flatMap(({ adjustments }) => adjustments),
+      ({ chargedTo }) => chargedTo?.order,
+    );
+    return this.#adjustments.get(order) ?? [];
+  }
+}

@@ -1,0 +1,38 @@
+/** Arithmetic on lots. */
+import { sumBy } from '../../lib/arrays.ts';
+import { canonical } from '../canonical.ts';
+import type { Lot, Lots } from '../parts/lot-schema.ts';
+
+export const countOfLots = (lots: Lots): number => sumBy(lots, 'quantity');
+
+export const negatedLots = (lots: Lots): Lots => lots.map((lot) => ({ ...lot, quantity: -lot.quantity }));
+
+const keyOf = ({ print, unitCost }: Lot) => print ?? (unitCost ? canonical(unitCost) : '');
+
+/** Adds up the lots of each print, in the order of their first mention, and drops those of which nothing is left. */
+export function joinLots(...lists: readonly Lots[]): Lots {
+  const joined = new Map<string, Lot>();
+  for (const lot of lists.flat())
+    joined.set(keyOf(lot), { ...lot, quantity: lot.quantity + (joined.get(keyOf(lot))?.quantity ?? 0) });
+  return [...joined.values()].filter(({ quantity }) => quantity > 0);
+}
+
+/** As many of `wanted` as `lots` has. */
+export function commonLots(lots: Lots, wanted: Lots): Lots {
+  const quantities = new Map(lots.map((lot) => [keyOf(lot), lot.quantity]));
+  return joinLots(wanted)
+    .map((lot) => ({ ...lot, quantity: Math.min(lot.quantity, quantities.get(keyOf(lot)) ?? 0) }))
+    .filter(({ quantity }) => quantity > 0);
+}
+
+/** Takes up to `count` parts: those among `preferred` first, and then the oldest. */
+export function takeLots(lots: Lots, count: number, preferred: Lots = []): { taken: Lots; rest: Lots } {
+  const first = commonLots(lots, preferred);
+  const taken: Lot[] = [];
+  let left = count;
+  for (const lot of [...first, ...joinLots(lots, negatedLots(first))]) {
+    if (left > 0) taken.push({ ...lot, quantity: Math.min(left, lot.quantity) });
+    left -= lot.quantity;
+  }
+  return { taken: joinLots(taken), rest: joinLots(lots, negatedLots(taken)) };
+}

@@ -1,0 +1,90 @@
+/** What a customer pays for an order, and for each of its units. All amounts are whole cents, without tax. */
+import { sumBy } from '../../lib/arrays.ts';
+import { weakMemo } from '../../lib/weak-memo.ts';
+import { type Order, type OrderLine, refundedCentsOf, shippedUnits } from './schema.ts';
+
+/** The share of `cents` that falls on units `from` to `to` of `total`. Rounding the running total makes the shares add up. */
+export const shareOf = (cents: number, from: number, to: number, total: number): number =>
+  Math.round((cents * to) / total) - Math.round((cents * from) / total);
+
+/** Splits an amount in proportion to the weights, or equally if none is above 0. 1.00 by 1:1:1 is 0.33, 0.34 and 0.33. */
+export function split(cents: number, given: readonly number[]): number[] {
+  const weights = given.some((weight) => weight > 0) ? given : given.map(() => 1);
+  const total = sumBy(weights, (weight) => weight);
+  let weighed = 0;
+  return weights.map((weight) => shareOf(cents, weighed, (weighed += weight), total));
+}
+
+export const listPriceOf = ({ priceCents, quantity }: OrderLine): number => (priceCents ?? 0) * quantity;
+
+/** A line's list price less its own discount. */
+export const linePriceOf = (line: OrderLine): number => Math.max(0, listPriceOf(line) - line.discountCents);
+
+/**
+ * What all units of each line bring in, by line id. A line keeps its own discount, and the order's is split by list price:
+ * with 5.00 off the order, lines of 10.00 and 40.00 bring in 9.00 and 36.00.
+ */
+export const netPricesOf = weakMemo(
+  ({ lines, discountCents, setupCents }: Order): ReadonlyMap<number, number> => {
+    const discount = Math.min(discountCents, sumBy(lines, linePriceOf) + setupCents);
+    const shares = split(discount, lines.map(listPriceOf));
+    return new Map(lines.map((line, position) => [line.id, linePriceOf(line) - (shares[position] ?? 0)]));
+  },
+);
+
+/** What a line's units from `from` to `to` bring in. */
+export const priceOfUnits = (order: Order, line: OrderLine, from: number, to: number): number =>
+  shareOf(netPricesOf(order).get(line.id) ?? 0, from, to, line.quantity);
+
+/** What the customer pays for a line. If an order is cancelled after 4 of 10 were shipped, that is the price of 4. */
+export function paidFor(order: Order, line: OrderLine): number {
+  const isCutShort = order.state === 'cancelled' && order.shipments.length > 0;
+  return priceOfUnits(
+    order,
+    line,
+    0,
+    isCutShort ? shippedUnits(order, line) : line.quantity - line.cancelled,
+  );
+}
+
+/** What the customer pays before refunds, with the set-up fee and shipping. */
+export const paidOf = (order: Order): number =>
+  sumBy(order.lines, (line) => paidFor(order, line)) + order.setupCents + order.shippingCents;
+
+export const isPriced = ({ lines }: Order): boolean => lines.every(({ priceCents }) => priceCents !== null);
+
+/** What was paid, after discounts and refunds. If a line has no price, `cents` is what is known. */
+export function priceOf(order: Order) {
+  const cents = paidOf(order) - refundedCentsOf(order);
+  const complete = isPriced(order);
+  return { cents: complete || cents > 0 ? cents : null, complete };
+}
+
+/** What a quote adds to its price. */
+export const taxOf = (order: Order): number =>
+  Math.round(((priceOf(order).cents ?? 0) * (order.taxPercent ?? 0)) / 100);
+
+/**
+ * A store's order earns what was paid, however its lines are edited: a third hook on an order that paid 20.00 for two is
+ * a discount of 10.00. Only a discount that a person types, or a price that was missing, changes what it earns.
+ */
+export function withSamePayment(before: Order, after: Order): Order {
+  const old = new Map(before.lines.map((line) => [line.id, line]));
+  const kept = new Set(after.lines.map(({ id }) => id));
+  const removed = before.lines.filter(({ id }) => !kept.has(id));
+  const lines = after.lines.map((line) => {
+    // A line in another colour is a new one, and takes over from the one that it replaces.
+    const earlier = old.get(line.id) ?? removed.shift();
+    const isTyped =
+      line.discountCents !== (old.get(line.id)?.discountCents ?? 0) &&
+      line.discountCents !== earlier?.discountCents;
+    if (isTyped || earlier?.priceCents === null) return line;
+    const priceCents = line.priceCents ?? earlier?.priceCents ?? 0;
+    return {
+      ...line,
+      priceCents,
+      discountCents: priceCents * line.quantity - (earlier ? linePriceOf(earlier) : 0),
+    };
+  });
+  return { ...after, lines, discountCents: after.discountCents - sumBy(removed, linePriceOf) };
+}

@@ -1,0 +1,69 @@
+/** Pays money back. A refund counts on its own day, and refunding units that have not been shipped cancels them. */
+import { sumBy } from '../../lib/arrays.ts';
+import { ById, command, edit, notFound, refuse } from '../handler.ts';
+import { Count, Parts, Price } from '../quantities.ts';
+import type { CommandResult, Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { withLines } from './lines.ts';
+import { isPriced, paidOf } from './price.ts';
+import { dueUnits, type Order, refundedCentsOf } from './schema.ts';
+import type { Refund } from './shipment-schema.ts';
+
+type NewRefund = Omit<Refund, 'at'>;
+
+function checkUnits(order: Order, { line: id, units }: NewRefund): Refusal | null {
+  const line = order.lines.find((listed) => listed.id === id);
+  if (line === undefined) return id === null ? null : { code: 'noSuchLine', params: { line: id } };
+  const most = dueUnits(order, line);
+  return units > most ? { code: 'tooManyToCancel', params: { name: line.name, asked: units, most } } : null;
+}
+
+/** Stores refunds, at most one for each line, unless that would pay back more than was paid. */
+export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund[]): CommandResult {
+  const refunds = given.filter(({ units, cents }) => units > 0 || cents !== 0);
+  const refusal = refunds.map((refund) => checkUnits(order, refund)).find(Boolean);
+  if (refusal) return refuse(refusal);
+  const cancelled = new Map(refunds.map(({ line, units }) => [line, units]));
+  const lines = order.lines.map((line) => ({
+    ...line,
+    cancelled: line.cancelled + (cancelled.get(line.id) ?? 0),
+  }));
+  const asked = sumBy(refunds, 'cents');
+  const most = paidOf({ ...order, lines }) - refundedCentsOf(order);
+  const isLess = asked > 0 || refunds.some(({ units }) => units > 0);
+  const isWithdrawn = order.shipments.length === 0 && lines.every((line) => line.cancelled === line.quantity);
+  if (isLess && asked > most && isPriced(order) && !isWithdrawn)
+    return refuse({ code: 'refundTooHigh', params: { askedCents: asked, mostCents: most } });
+  return edit(draft, 'orders', order.id, {
+    ...withLines(order.items, lines),
+    refunds: [...order.refunds, ...refunds.map((refund) => ({ at: draft.at, ...refund }))],
+    ...(isWithdrawn && { state: 'cancelled', cancelledAt: draft.at }),
+  });
+}
+
+/** Makes an order's refunds add up to a total, by adding the difference today. */
+export const setRefunded = (draft: Draft, order: Order, cents: number): CommandResult =>
+  addRefunds(draft, order, [{ line: null, units: 0, cents: cents - refundedCentsOf(order) }]);
+
+export const refundOrder = command(
+  {
+    permission: 'jobs.manage',
+    summary: 'Record money that was paid back, or cancel units of a line that have not been shipped.',
+    sets: ['orders.refunds'],
+  },
+  ById.extend({
+    line: Count.optional().meta({ description: "The line's `id`. Without it, all lines share the refund." }),
+    units: Parts.optional().meta({
+      description: 'Unshipped units of the line. Their price leaves the order.',
+    }),
+    cents: Price.default(0).meta({ description: 'Paid back beyond the price of `units`, without tax.' }),
+  }),
+  (draft, { id, line = null, units = 0, cents }) => {
+    const order = draft.get('orders', id);
+    if (order === undefined) return notFound('orders', id);
+    if (order.state === 'quote')
+      return refuse({ code: 'orderState', params: { order: id, state: order.state } });
+    if (units === 0 ? cents === 0 : line === null) return refuse({ code: 'emptyRefund', params: {} });
+    return addRefunds(draft, order, [{ line, units, cents }]);
+  },
+);

@@ -1,0 +1,40 @@
+/** Which prints a part's pieces came from. Only quantities and dates are stored; `costing/` works out what they cost. */
+import { z } from 'zod';
+import { Count } from '../quantities.ts';
+
+/** What some printing has cost, in thousandths of a cent, and how long it took. */
+export const PrintCost = z.strictObject({
+  filament: z.int(),
+  machine: z.int(),
+  energy: z.int(),
+  printMs: z.int(),
+  isComplete: z.boolean().meta({ description: 'False if a price or an amount is missing.' }),
+});
+export type PrintCost = Readonly<z.output<typeof PrintCost>>;
+
+export const Lot = z.strictObject({
+  print: z.string().nullable().meta({ description: 'Null for parts that were only counted or imported.' }),
+  quantity: z.int(),
+  unitCost: PrintCost.optional().meta({ description: 'Of imported parts, whose print stayed behind.' }),
+});
+export type Lot = Readonly<z.output<typeof Lot>>;
+
+/** Oldest first. */
+export const Lots = z.array(Lot).readonly();
+export type Lots = readonly Lot[];
+
+export const ChargedTo = z
+  .strictObject({ order: z.string(), line: Count })
+  .nullable()
+  .meta({ description: 'The order line that bears a write-off. Null if the stock does.' });
+export type ChargedTo = Readonly<z.output<typeof ChargedTo>>;
+
+export const Adjustment = z.strictObject({
+  at: z.number(),
+  cause: z.string().meta({
+    description: 'What changed the stock, such as `print/P-0007`. Its reversal has the same cause.',
+  }),
+  chargedTo: ChargedTo,
+  lots: Lots.meta({ description: 'Negative quantities were written off, and positive ones found.' }),
+});
+export type Adjustment = Readonly<z.output<typeof Adjustment>>;
