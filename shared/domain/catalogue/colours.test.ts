@@ -240,7 +240,7 @@ it("leaves an order as it was when the shop's setting changes, but not a minimum
 describe('an item in any colour', () => {
   const lids = (id: string, quantity: number) => order(id, [{ fileId: LID, quantity }]);
   const heldBy = (id: string) =>
-    shop.order(id).items[0]?.held.map(({ colours, quantity }) => `${quantity} ${colours[0]?.colour}`);
+    shop.order(id).items[0]?.allocated.map(({ colours, quantity }) => `${quantity} ${colours[0]?.colour}`);
   beforeEach(() => void shop.do({ type: 'settings.edit', anyColour: true }));
 
   it('takes only an entry that covers all of it', () => {

@@ -41,8 +41,8 @@ function madeBy(draft: Draft, print: Print, output: Output | undefined): Made | 
   // A substitute is not what the job asked for.
   const owner = print.substitute ? null : job.id;
   // After a split, the stock stays with the old part.
-  const part =
-    output?.job === owner && output.booked.quantity > 0 ? output.part : partMadeBy(draft, print, job);
+  const isFirstGood = output?.booked.quantity === 0 && goodPartsOn(print) > 0;
+  const part = output?.job === owner && !isFirstGood ? output.part : partMadeBy(draft, print, job);
   return {
     part,
     job: owner,

@@ -36,7 +36,7 @@ const ordered = (quantity: number) => newShop().do(lids(quantity));
 
 /** What order `O` has, what is in stock, and how many plates wait. */
 function books(shop: OrderShop, part = PART) {
-  const held = shop.order('O').items.flatMap((item) => item.held);
+  const held = shop.order('O').items.flatMap((item) => [...item.allocated, ...item.shipped]);
   return {
     order: Object.fromEntries(held.map((entry) => [stockKey(entry), entry.quantity])),
     stock: shop.stockByColour(part),
@@ -443,7 +443,11 @@ describe("an edit of an order's job", () => {
 
   it('cannot set the quantity of a plate that has been deleted', () => {
     const shop = new OrderShop().do(order('O', [{ fileId: LID, quantity: 4 }])).printPlates(J1);
-    shop.do(deliver(), { type: 'file.delete', id: LID }, { type: 'job.reject', id: J1, reason: 'Returned' });
+    shop.do(
+      deliver(),
+      { type: 'file.delete', id: LID },
+      { type: 'order.reject', id: 'O', parts: 4, reason: 'Returned' },
+    );
     expect(shop.try(edit({ partsPerPlate: 500 })).ok).toBe(false);
   });
 });
@@ -479,7 +483,7 @@ describe('a change to a part', () => {
 
   it('prints the right plate for a delivered order after a merge is undone', () => {
     const shop = ordered(4).printPlates(J1).do(deliver(), merge()).undo();
-    shop.do({ type: 'job.reject', id: J1, reason: 'Returned' });
+    shop.do({ type: 'order.reject', id: 'O', parts: 4, reason: 'Returned' });
     expect(shop.openJobs()).toMatchObject([{ part: PART, fileId: LID }]);
   });
 });

@@ -147,19 +147,16 @@ describe('a finished plate', () => {
 });
 
 describe('returned parts', () => {
-  const returned: CommandInput[] = [
-    { type: 'job.reject', id: J1, parts: 5, reason: 'Cracked' },
-    { type: 'order.reject', id: 'A', parts: 5, reason: 'Cracked' },
-  ];
+  const command: CommandInput = { type: 'order.reject', id: 'A', parts: 5, reason: 'Cracked' };
 
-  it.each(returned)('are all owed after $type, whoever got the spares', (command) => {
+  it('are all owed, whoever got the spares', () => {
     const shop = newShop().do(lids('A', 21), lids('B', 3)).printPlates(J1).do(deliver('A'), command);
     expect([held(shop), toPrint(shop), shop.order('A').state]).toEqual([[16, 3], [5], 'open']);
     expect([held(shop.undo()), toPrint(shop), shop.order('A').state]).toEqual([[21, 3], [], 'delivered']);
     expect([held(shop.undo()), toPrint(shop)]).toEqual([[16, 3], [5]]);
   });
 
-  it.each(returned)('are replaced from stock after $type, and delivered again', (command) => {
+  it('are replaced from stock, and delivered again by an undo', () => {
     const shop = newShop().do(lids('A', 6)).printPlates(J1).do(deliver('A'), command);
     expect([shop.order('A').state, shop.stock(), shop.openJobs()]).toEqual(['ready', 13, []]);
     expect([shop.undo().order('A').state, shop.stock()]).toEqual(['delivered', 18]);
@@ -173,11 +170,11 @@ describe('returned parts', () => {
   });
 });
 
-it("an order's cost follows its part's average until it is delivered", () => {
+it('a failed print is charged only to the order that it was for', () => {
   const shop = newShop().do({ type: 'settings.edit', hourlyRateCents: 40, powerWatts: 0 });
-  shop.do(lids('A', 6), lids('B', 6)).printPlates(J1).do(deliver('A'));
-  const costs = () => ['A', 'B'].map((id) => shop.order(id).cost.cents);
-  expect(costs()).toEqual([60, 60]);
-  shop.do(lids('C', 13)).start(J3).do({ type: 'job.fail', id: J3, usedMg: 100_000 });
-  expect(costs()).toEqual([60, 120]);
+  shop.do(lids('A', 6), lids('B', 6)).printPlates(J1).do(deliver('A'), lids('C', 13));
+  const costs = () => ['A', 'B', 'C'].map((id) => shop.order(id).cost.cents);
+  expect(costs()).toEqual([60, 60, 120]);
+  shop.start(J3).do({ type: 'job.fail', id: J3, usedMg: 100_000 }).clear();
+  expect(costs()).toEqual([60, 60, 360]);
 });

@@ -39,8 +39,8 @@ describe('an archived order', () => {
 
   it('is reopened by rejected parts, and delivered again by an undo', () => {
     const shop = archived(delivered().archiveJobs()).do({
-      type: 'job.reject',
-      id: J1,
+      type: 'order.reject',
+      id: 'O',
       parts: 1,
       reason: 'Warped',
     });
@@ -52,7 +52,7 @@ describe('an archived order', () => {
   it('books a print that was still running when it was cancelled', () => {
     const shop = archived(new OrderShop().do(lids()).start(J1).do({ type: 'order.cancel', id: 'O' }));
     expect(shop.finish(J1).stock()).toBe(4);
-    expect(shop.order('O').items).toMatchObject([{ held: [] }]);
+    expect(shop.order('O').items).toMatchObject([{ allocated: [] }]);
   });
 
   it("follows a corrected print's cost while that lacks a rate", () => {

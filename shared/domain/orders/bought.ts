@@ -7,13 +7,16 @@ import { edit } from '../handler.ts';
 import type { Part, Shop } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { dueUnits, isActive, type Order } from './schema.ts';
+import { dueUnits, isActive, type Order, shippedUnits } from './schema.ts';
+import { boughtPartsIn } from './shipment-schema.ts';
 
-/** The bought parts of an order's lines and parcels that have no price. */
-export function unpricedPartsOf({ parts }: Pick<Shop, 'parts'>, { lines, shipments }: Order): Part[] {
+/** The bought parts that the order's cost leaves out, since they have no price. */
+export function unpricedPartsOf({ parts }: Pick<Shop, 'parts'>, order: Order): Part[] {
   const used = [
-    ...lines.flatMap(({ boughtParts = [] }) => boughtParts),
-    ...shipments.flatMap(({ packaging }) => packaging),
+    ...order.lines.flatMap(
+      (line) => (line.cancelled + shippedUnits(order, line) < line.quantity && line.boughtParts) || [],
+    ),
+    ...order.shipments.flatMap(boughtPartsIn).filter(({ unitMillicents }) => unitMillicents === null),
   ];
   return [...new Set(used.map(({ part }) => part))]
     .flatMap((part) => parts.get(part) ?? [])

@@ -70,7 +70,10 @@ describe('an order', () => {
     shop.do({ type: 'job.repeat', job: J1 }, { type: 'order.deliver', id: 'O' });
     expect(shop.job('J-0002')).toMatchObject({ order: null, stockKey: null });
     shop.do({ type: 'job.cancel', id: 'J-0002' }, { type: 'file.delete', id: LID });
-    shop.do({ type: 'job.reject', id: J1, reason: 'Cracked' }, { type: 'settings.edit', v1Enabled: true });
+    shop.do(
+      { type: 'order.reject', id: 'O', parts: 4, reason: 'Cracked' },
+      { type: 'settings.edit', v1Enabled: true },
+    );
     expect(shop.as({ kind: 'v1' }).refusal({ type: 'job.cancel', id: J1 })).toMatchObject({
       code: 'closedToV1',
     });
@@ -117,7 +120,7 @@ describe('bad and missing parts', () => {
 
   it('reopens a delivered order, unless the rejection is undone', () => {
     const shop = new OrderShop().do(lids(4)).printPlates(J1).do({ type: 'order.deliver', id: 'O' });
-    shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Returned' });
+    shop.do({ type: 'order.reject', id: 'O', parts: 1, reason: 'Returned' });
     expect(shop.order('O').state).toBe('open');
     expect(shop.undo().order('O').state).toBe('delivered');
     expect(shop.undo().printPlates(J1).order('O').state).toBe('ready');

@@ -11,8 +11,8 @@ import { goodPartsOn } from '../jobs/parts.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Order, Part, Print } from '../model.ts';
 import { findPart, isInDoubt, latestVersion } from '../parts/plates.ts';
-import type { MadeOf, StockEntry } from '../parts/schema.ts';
-import { countOf, covering } from '../parts/stock.ts';
+import { isCondemned, type MadeOf, type StockEntry } from '../parts/schema.ts';
+import { countOf, covering, negated } from '../parts/stock.ts';
 import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
 import { settingsOf } from '../settings/schema.ts';
@@ -53,8 +53,8 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
     return;
   }
   const own = printsOf(shop, [job.id]).filter((print) => isOnPrinter(print) && !print.substitute);
-  const coming = sumBy(own, (print) => partsOn(print) - (print.booked?.gone ?? 0));
-  if (own.every(({ booked }) => booked === null))
+  const coming = sumBy(own, (print) => partsOn(print) - (print.outputs[0]?.gone ?? 0));
+  if (own.every(({ outputs }) => outputs.length === 0))
     expect(waitingParts(job) + job.coveredParts).toBe(Math.max(0, lacks - coming));
   const shared = job.coveredBy.map((id) => shop.print(id));
   expect(shared.every(isOnPrinter)).toBe(true);
@@ -72,8 +72,9 @@ function checkOrders(shop: OrderShop): void {
     StoredOrder.parse(order);
     for (const item of order.items) checkItem(shop, order, item);
     const lacksParts =
-      order.lines.some(hasUnknownSku) || order.items.some((item) => neededParts(order, item) > 0);
-    if (order.state === 'quote') expect(order.items.flatMap(({ held }) => held)).toEqual([]);
+      order.lines.some((line) => hasUnknownSku(line) && line.cancelled < line.quantity) ||
+      order.items.some((item) => neededParts(order, item) > 0);
+    if (order.state === 'quote') expect(order.items.flatMap(({ allocated }) => allocated)).toEqual([]);
     else if (order.state !== 'cancelled') expect(order.state === 'open').toBe(lacksParts);
   }
 }
@@ -89,7 +90,7 @@ function checkPlates(shop: OrderShop): void {
     return job ? Math.max(0, neededParts(order, item) - waitingParts(job)) : 0;
   });
   expect(promised).toBeLessThanOrEqual(sumBy(started, partsOn));
-  for (const print of started.filter((one) => !one.substitute && one.booked === null)) {
+  for (const print of started.filter((one) => !one.substitute && one.outputs.length === 0)) {
     const { part } = shop.job(print.job ?? '');
     if (isInDoubt(shop, findPart(shop, part))) continue;
     const suits = (item: OrderItem) =>
@@ -133,13 +134,13 @@ function checkVersions(shop: OrderShop): void {
   expect(asking.filter(({ part }) => shop.parts.get(part)?.supersededBy)).toEqual([]);
 }
 
-/** Once a part's old ones are no good, no undelivered order has any of them. */
+/** Once a part's old ones are no good, all that were on hand are scrapped. */
 function checkGivenBack(shop: OrderShop, before: readonly Order[], old: Part | undefined): void {
-  const undelivered = before.filter((order) => isActive(order) && order.deliveredAt === null);
-  const held = undelivered.flatMap(({ items }) =>
-    items.flatMap((one) => (one.part === old?.id ? one.held : [])),
+  const allocated = before.flatMap(({ items }) =>
+    items.flatMap((one) => (one.part === old?.id ? one.allocated : [])),
   );
-  expect(shop.stock(old?.id)).toBe(countOf([...(old?.stock ?? []), ...held]));
+  const { stock, lots, scrapped = [] } = shop.parts.get(old?.id) ?? {};
+  expect([stock, lots, countOf(scrapped)]).toEqual([[], [], countOf([...(old?.stock ?? []), ...allocated])]);
 }
 
 function expectSettled(shop: OrderShop): void {
@@ -172,14 +173,19 @@ const thingOf = (partOrFile: string | null, colour: string) =>
 const entriesOf = (part: string, entries: readonly StockEntry[]) =>
   entries.map((entry) => [thingOf(part, colourOf(entry)), entry.quantity] as const);
 
-/** For each thing, such as `Pink lid`: how many more are held, in stock or written off than were collected. */
+/** For each thing, such as `Pink lid`: how many more are in orders, in stock or scrapped than were collected. */
 function excessOf(shop: OrderShop): Map<string, number> {
   const excess = new Map<string, number>();
-  const held = [...shop.orders.values()].flatMap(({ items, rejects }) => [
-    ...items.flatMap((item) => entriesOf(item.part, item.held)),
+  const held = [...shop.orders.values()].flatMap(({ items, rejects, returns }) => [
+    ...items.flatMap((item) => entriesOf(item.part, [...item.allocated, ...item.shipped])),
+    ...returns
+      .flatMap(({ restock, items: rows }) => (restock ? rows : []))
+      .flatMap(({ part, parts }) => entriesOf(part, negated(parts))),
     ...rejects.flatMap(({ item, parts }) => entriesOf(items[item]?.part ?? '', parts)),
   ]);
-  const stock = [...shop.parts.values()].flatMap((part) => entriesOf(part.id, part.stock));
+  const stock = [...shop.parts.values()].flatMap((part) =>
+    entriesOf(part.id, [...part.stock, ...part.scrapped]),
+  );
   for (const [thing, quantity] of [...held, ...stock]) addTo(excess, thing, quantity);
   for (const print of shop.prints.values())
     if (!isOnPrinter(print)) addTo(excess, thingOf(print.fileId, realColourOf(print)), -goodPartsOn(print));
@@ -187,11 +193,19 @@ function excessOf(shop: OrderShop): Map<string, number> {
 }
 
 /** The parts that a correction has not taken back, because they had left the shop. */
-const goneOf = (prints: Iterable<Print>) => sumBy([...prints], ({ booked }) => booked?.gone ?? 0);
+const goneOf = (prints: Iterable<Print>) => sumBy([...prints], ({ outputs }) => outputs[0]?.gone ?? 0);
 
 /** Whether the command has changed what a print's parts are. Those that have left the shop stay what they were. */
 const isRecoloured = (shop: OrderShop, before: readonly Print[]) =>
-  before.some((print) => print.booked !== null && realColourOf(shop.print(print.id)) !== realColourOf(print));
+  before.some(
+    (print) => print.outputs.length > 0 && realColourOf(shop.print(print.id)) !== realColourOf(print),
+  );
+
+const isCondemnedPrintChanged = (shop: OrderShop, before: readonly Print[]) =>
+  [...shop.prints.values()].some((print) => {
+    const part = before.includes(print) ? undefined : findPart(shop, shop.job(print.job ?? '').part);
+    return part !== undefined && isCondemned(part);
+  });
 
 /** The command of an activity, or the one that it undoes. */
 function actionOf(shop: OrderShop, activity: string): string {
@@ -199,18 +213,21 @@ function actionOf(shop: OrderShop, activity: string): string {
   return undoes === null ? action : actionOf(shop, undoes);
 }
 
-const heldBy = ({ items }: Order) => items.map(({ held }) => held);
-
-/** An item gets only what suits it, unless a person has accepted it. Only a rejection reaches a delivered order. */
-function checkHeld(shop: OrderShop, before: readonly Order[], action: string, hasAccepted: boolean): void {
-  for (const order of before.filter(({ state }) => state === 'delivered'))
-    if (!action.endsWith('.reject'))
-      expect(heldBy(shop.orders.get(order.id) as Order)).toEqual(heldBy(order));
-  for (const { held, colours = [] } of hasAccepted
+/** An item gets only what suits it, unless a person has accepted it. Only shipping changes what has been shipped. */
+function checkAllocated(
+  shop: OrderShop,
+  before: readonly Order[],
+  action: string,
+  hasAccepted: boolean,
+): void {
+  for (const { id, shipments } of ['order.ship', 'order.deliver'].includes(action) ? [] : before)
+    expect(shop.orders.get(id)?.shipments).toEqual(shipments);
+  for (const { allocated, colours = [] } of hasAccepted
     ? []
     : [...shop.orders.values()].flatMap(({ items }) => items)) {
     const asked = inPlaces(colours.map((colour) => nameOf(colour ?? '')));
-    if (!colours.includes(null)) expect(held.map(colourOf).filter((colour) => colour !== asked)).toEqual([]);
+    if (!colours.includes(null))
+      expect(allocated.map(colourOf).filter((colour) => colour !== asked)).toEqual([]);
   }
   // Nothing changes what an item was ordered in.
   for (const { id, items } of before)
@@ -262,6 +279,7 @@ it('every part is in exactly one order or in the stock of its colour, and orders
       let excess = new Map<string, number>();
       let hasCancelled = false;
       let hasAccepted = false;
+      let hasCondemned = false;
       for (const step of log) {
         const command = step(shop);
         const prints = [...shop.prints.values()];
@@ -279,13 +297,17 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         const now = excessOf(shop);
         const action = command.type === 'activity.undo' ? actionOf(shop, String(command.id)) : command.type;
         const gone = goneOf(shop.prints.values()) - goneOf(prints);
-        if (action !== 'part.count') {
+        // The parts of a condemned version are discarded when their plate is cleared, and forgotten if it is used again.
+        const isScrapping = hasCondemned || [...shop.parts.values()].some(isCondemned);
+        hasCondemned = [...shop.parts.values()].some(isCondemned);
+        const mayDiscard = isScrapping && (action === 'part.revise' || isCondemnedPrintChanged(shop, prints));
+        if (action !== 'part.count' && !mayDiscard) {
           expect(sum([...now.values()])).toBe(sum([...excess.values()]) + gone);
           if (gone === 0 && !isRecoloured(shop, prints)) expect(now).toEqual(excess);
         }
         hasAccepted ||=
           command.type === 'print.accept' || ('acceptParts' in command && command.acceptParts === true);
-        checkHeld(shop, orders, action, hasAccepted);
+        checkAllocated(shop, orders, action, hasAccepted);
         excess = now;
         for (const { id, parts } of prints.filter(({ outcome }) => outcome === 'done'))
           if (shop.print(id).outcome === 'done') expect(shop.print(id).parts).toBe(parts);
@@ -296,12 +318,14 @@ it('every part is in exactly one order or in the stock of its colour, and orders
       const gone = goneOf(shop.prints.values());
       printEverything(shop);
       checkOrders(shop);
-      if (gone === 0) expect(excessOf(shop)).toEqual(excess);
+      if (gone === 0 && !hasCondemned) expect(excessOf(shop)).toEqual(excess);
     }),
     { numRuns: fuzzRuns(100, 25) },
   );
   const rare = [
     'order.deliver',
+    'order.ship',
+    'order.return',
     'job.reject',
     'order.reject',
     'job.changeSpool',

@@ -22,10 +22,10 @@ it('adds up lines for the same thing, and the bought parts of all', () => {
   );
   const { rows, boughtParts } = pickList(shop, [...shop.orders.values()]);
   expect(
-    rows.map(({ line, items, orders }) => [
+    rows.map(({ line, units, items, orders }) => [
       line.name,
-      line.quantity,
-      items[0]?.held[0]?.quantity,
+      units,
+      items[0]?.parts[0]?.quantity,
       orders.length,
     ]),
   ).toEqual([
@@ -51,8 +51,15 @@ it("keeps lines with other values apart, and each buyer's text", () => {
   ] as const;
   for (const [n, [option, value]] of chosen.entries())
     shop.do(order(`O${n}`, [{ sku: 'LID', name: 'Lid', quantity: 1, values: [{ option, value }] }]));
-  const { rows } = pickList(shop, [...shop.orders.values()]);
-  expect(rows.map(({ line }) => `${line.quantity} ${line.values[0]?.value}`)).toEqual([
+  // Each line is made ready, whatever it would wait for.
+  const allocated = [{ material: 'PLA', colours: [], quantity: 1 }];
+  const ready = [...shop.orders.values()].map((stored) => ({
+    ...stored,
+    lines: stored.lines.map((line) => ({ ...line, product: 'PD' })),
+    items: stored.items.map((item) => ({ ...item, allocated })),
+  }));
+  const { rows } = pickList(shop, ready);
+  expect(rows.map(({ line, units }) => `${units} ${line.values[0]?.value}`)).toEqual([
     '2 Yes',
     '1 No',
     '1 Emma',

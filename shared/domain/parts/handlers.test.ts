@@ -113,11 +113,11 @@ describe('undo and redo', () => {
     expect(part('Clip').distinct).toBe(true);
   });
 
-  it('take back what a merged part had printed, and what that cost', () => {
+  it('move the lots of a merged part, and bring them back', () => {
     shop.do(order('O', [{ part: 'Hook', quantity: 2 }]), start('J-0001'), finish('J-0001'), clear());
     const before = records();
     shop.do(merge('Clip', 'Hook'));
-    expect([part('Clip').printed, countOf(part('Clip').stock)]).toEqual([3, 1]);
+    expect([part('Clip').lots, countOf(part('Clip').stock)]).toEqual([[{ print: 'P-0001', quantity: 3 }], 1]);
     undo();
     expect(records()).toEqual(before);
   });

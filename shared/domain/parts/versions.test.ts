@@ -96,22 +96,22 @@ describe('if the old parts are good', () => {
 });
 
 describe('if the old parts are no good', () => {
-  it('a ready order gives them back, and no order gets them', () => {
+  it('they are scrapped, also those set aside for a ready order', () => {
     const shop = lidShop().do(count(8), lids('O', 4), revise(false), lids('B', 4));
-    expect([shop.order('O').state, shop.order('B').state, shop.stock(OLD)]).toEqual(['open', 'open', 8]);
+    expect([shop.order('O').state, shop.order('B').state, shop.stock(OLD)]).toEqual(['open', 'open', 0]);
     expect(waiting(shop)).toEqual([
       [NEW, 4],
       [NEW, 4],
     ]);
   });
 
-  it("a running plate goes to the old part's stock, and the order keeps its place in the queue", () => {
+  it('a running plate is discarded, and the order keeps its place in the queue', () => {
     const shop = lidShop().do(lids('O', 6));
     const { id = '', rank } = shop.openJobs()[0] ?? {};
     shop.start(id).do(revise(false));
     expect(waiting(shop)).toEqual([[NEW, 6]]);
     expect(shop.finish(id).openJobs()).toMatchObject([{ part: NEW, parts: 6, rank }]);
-    expect([shop.stock(OLD), shop.stock(NEW)]).toEqual([4, 0]);
+    expect([shop.stock(OLD), shop.stock(NEW)]).toEqual([0, 0]);
   });
 
   it('a delivered order keeps them, and is owed the new version for those that come back', () => {
@@ -152,7 +152,7 @@ describe('a plate that replaces another', () => {
 
   it('can become a new version afterwards', () => {
     const shop = lidShop().do(count(4), replace, lids('O', 4), revise(false));
-    expect([doubts(shop), shop.stock(OLD), waiting(shop)]).toEqual([[], 4, [['PT-0004', 4]]]);
+    expect([doubts(shop), shop.stock(OLD), waiting(shop)]).toEqual([[], 0, [['PT-0004', 4]]]);
     expect(printable(shop, 'PT-0004')).toEqual([FIXED]);
     expect([waiting(shop.undo()), doubts(shop).length]).toEqual([[[OLD, 4]], 1]);
   });

@@ -1,7 +1,7 @@
 /** Generates the life of a shop from `orderLogShop`. Steps pick their records from the shop as it is. */
 import * as fc from 'fast-check';
 import type { CommandInput } from '../commands.ts';
-import type { Job, State } from '../model.ts';
+import type { Job, Order, State } from '../model.ts';
 import { fileId } from './files.ts';
 import { BOX, colouredFile, LID, OrderShop, product } from './orders.ts';
 import { partOfFiles, plateFile } from './parts.ts';
@@ -47,6 +47,8 @@ const pick = (records: Iterable<Readonly<{ id: string }>>, n: number) => {
 };
 const jobWhere = (shop: State, n: number, test: (job: Job) => boolean) =>
   pick([...shop.jobs.values()].filter(test), n);
+const orderWhere = (shop: State, n: number, test: (order: Order) => boolean) =>
+  pick(shop.orders.values().filter(test), n);
 const openJob = (shop: State, n: number) => jobWhere(shop, n, ({ completedAt }) => completedAt === null);
 
 function runningPrint(shop: State, n: number) {
@@ -149,13 +151,31 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     (shop, n, amount) => ({
       type: 'order.reject',
       id: pick(
-        shop.orders.values().filter(({ items }) => items[0]?.held[0]),
+        shop.orders.values().filter(({ items }) => items[0]?.allocated[0] ?? items[0]?.shipped[0]),
         n,
       ),
       parts: Math.ceil(amount / 3),
       reason: 'Returned',
     }),
   ],
+  [
+    2,
+    (shop, n) => ({
+      type: 'order.ship',
+      id: orderWhere(shop, n, ({ items }) => items.some(({ allocated }) => allocated.length > 0)),
+    }),
+  ],
+  [
+    2,
+    (shop, n, amount) => ({
+      type: 'order.return',
+      id: orderWhere(shop, n, ({ shipments }) => shipments.length > 0),
+      items: [{ item: 0, parts: Math.ceil(amount / 4) }],
+      restock: n % 2 === 0,
+      replace: amount % 2 === 0,
+    }),
+  ],
+  [1, (shop, n) => ({ type: 'order.refund', id: pick(shop.orders.values(), n), line: 1, units: 1 })],
   [8, (_, n) => ({ type: 'printer.clear', id: n % 3 === 0 ? 'P2' : 'P1' })],
   [1, (shop, n, amount) => ({ type: 'job.move', id: openJob(shop, n), before: openJob(shop, amount) })],
   [
