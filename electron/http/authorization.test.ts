@@ -163,6 +163,7 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   check('report', 'viewer', [...(await both('report', {})), await rest('GET', '/api/v2/reports')]);
   check('forecast', 'viewer', [
     ...(await both('forecast', {})),
+    ...(await both('orderCosts', { ids: ['missing'] })),
     ...(await both('plateAdvice', { id: 'missing' })),
   ]);
   check('estimate', 'operator', await both('estimate', { command: { type: 'order.edit', id: 'missing' } }));

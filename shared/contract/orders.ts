@@ -1,7 +1,18 @@
 /** What `/api/v2` computes for an order, and the response of `POST /api/v2/orders/estimate`. */
 import { z } from 'zod';
+import type { OrderSummary } from '../domain/costing/summary.ts';
 import { Reason } from './preflight.ts';
 import { Cost } from './reports.ts';
+
+/** The most orders whose costs one request can ask for. */
+export const MAX_COSTED_ORDERS = 500;
+
+/** What a window cannot work out about an order, because it has no archived prints. */
+export type OrderCost = Pick<
+  OrderSummary,
+  'cost' | 'expectedCost' | 'margin' | 'arePrintsPriced' | 'unpriced'
+> &
+  Readonly<{ id: string }>;
 
 const outlook = {
   expectedAt: z.number().nullable().meta({

@@ -39,7 +39,7 @@ import type { RecentUse } from '../domain/buying/recent-use.ts';
 import type { PrinterJournal, SpoolLedger } from './journal.ts';
 import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
-import type { MissingPlates } from './orders.ts';
+import { MAX_COSTED_ORDERS, type MissingPlates, type OrderCost } from './orders.ts';
 import type { OwnWork } from './own-work.ts';
 import type { PrinterStatus } from './printer-status.ts';
 import { ProfitQuery, type ProfitReport } from './profit.ts';
@@ -146,6 +146,13 @@ export const CONNECTION_REQUESTS = {
     params: z.object({ command: CommandSchema }),
     result: returns<TimedEstimate | null>(),
     permission: 'jobs.manage',
+    isLarge: true,
+  }),
+  /** Returns the costs of those of the orders that exist, live or archived. They are not pushed, so refetch on `changes`. */
+  orderCosts: connectionRequest({
+    params: z.object({ ids: z.array(Id).max(MAX_COSTED_ORDERS) }),
+    result: returns<readonly OrderCost[]>(),
+    permission: 'shop.view',
     isLarge: true,
   }),
   /** Returns the plates that would make an open order finish sooner, if any would. */

@@ -8,7 +8,7 @@ import { ENGLISH } from '../i18n/translator.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { type Forecast, forecast } from './forecast.ts';
 import { formatOrderObstacle } from './messages.ts';
-import { estimateOrder, type OrderChange } from './order-estimate.ts';
+import { estimateOrder, type OrderChange, priceTrial } from './order-estimate.ts';
 import { orderOutlook } from './order-outlook.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7, 9);
@@ -28,7 +28,10 @@ const outlook = (id: string) => orderOutlook(shop, saved(id), { ...drain(forecas
 const obstacle = (id: string) => formatOrderObstacle(ENGLISH, outlook(id).obstacle!);
 
 const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
-  drain(estimateOrder({ ...input(), shop, baseline }, CommandSchema.parse(command) as OrderChange));
+  priceTrial(
+    shop,
+    drain(estimateOrder({ ...input(), shop, baseline }, CommandSchema.parse(command) as OrderChange)),
+  );
 
 /** Estimates the command, then runs it and checks that the saved order shows the same. */
 function estimateAndSave(command: CommandInput) {
@@ -117,7 +120,7 @@ describe('estimateOrder', () => {
     expect(estimateAndSave(command)).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
       fromStock: 2,
-      summary: { expectedCost: { cents: 1_000 }, margin: { cents: 1_500 } },
+      summary: { expectedCost: { cents: 600 }, margin: { cents: 1_900 } },
       toBuy: [],
       onceSupplied: null,
       makesLate: [],

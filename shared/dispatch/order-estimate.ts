@@ -5,7 +5,7 @@ import { applySteps } from '../domain/apply.ts';
 import { type Command, CommandSchema } from '../domain/commands.ts';
 import type { Shortage } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
-import type { Shop, State } from '../domain/model.ts';
+import type { ArchiveAppend, Change, Shop, State } from '../domain/model.ts';
 import { goodPartsOf, type Order } from '../domain/orders/schema.ts';
 import { type OrderSummary, summariseOrder } from '../domain/costing/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
@@ -55,14 +55,41 @@ export type OrderEstimate = Readonly<{
   makesLate: readonly Delay[];
 }>;
 
-export type Estimated = OrderEstimate | Readonly<{ ok: false; refusal: Refusal }>;
+type Refused = Readonly<{ ok: false; refusal: Refusal }>;
+export type Estimated = OrderEstimate | Refused;
+
+type Commit = Readonly<{ changes: readonly Change[]; appends: readonly ArchiveAppend[] }>;
+
+/** An estimate that still lacks its cost, with what saving the order would write. */
+export type Trial = (Omit<OrderEstimate, 'summary'> & Readonly<{ commits: readonly Commit[] }>) | Refused;
 
 /** The log index for the trial command. The index orders the queue, so this is greater than any real one. */
 const NEXT_INDEX = 2 ** 40;
 
+class TrialShop extends ShopOverlay {
+  readonly commits: Commit[] = [];
+
+  override commit(changes: readonly Change[], appends: readonly ArchiveAppend[]): void {
+    super.commit(changes, appends);
+    this.commits.push({ changes, appends });
+  }
+}
+
+/**
+ * Adds the cost. Parts from stock cost what their prints did, and the thread that plans lacks the archived ones.
+ * @param base the shop that the trial started from, with its archives
+ */
+export function priceTrial(base: State, trial: Trial): Estimated {
+  if (!trial.ok) return trial;
+  const { commits, ...estimate } = trial;
+  const shop = new ShopOverlay(base);
+  for (const { changes, appends } of commits) shop.commit(changes, appends);
+  return { ...estimate, summary: summariseOrder(shop, estimate.order) };
+}
+
 /** A quote is estimated as if it were accepted now. Changes nothing, and yields often so that the caller can run it in time slices. */
-export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Estimated> {
-  const shop = new ShopOverlay(input.shop);
+export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Trial> {
+  const shop = new TrialShop(input.shop);
   const answer = yield* run(shop, change, input);
   if (!answer.ok) return answer;
   if (shop.orders.get(answer.id)?.state === 'quote') {
@@ -86,7 +113,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   return {
     ok: true,
     order,
-    summary: summariseOrder(shop, order),
+    commits: shop.commits,
     outlook,
     fromStock: sumBy([...order.items.entries()], ([position, item]) => {
       const old = input.shop.orders.get(order.id)?.items[position];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { drain } from '../domain/steps.ts';
 import { BOX, order, OrderShop } from '../domain/testing/orders.ts';
 import { DAY_MS } from '../lib/time.ts';
-import { estimateOrder } from './order-estimate.ts';
+import { estimateOrder, priceTrial } from './order-estimate.ts';
 import { offerOf } from './quote-offer.ts';
 
 it('prices and times even an expired quote as if it were accepted now, and keeps what a person entered', () => {
@@ -12,7 +12,7 @@ it('prices and times even an expired quote as if it were accepted now, and keeps
   ];
   const shop = new OrderShop().do(order('Q', lines, { quote: true })).advance(40 * DAY_MS);
   const input = { shop, now: shop.now, statuses: new Map() };
-  const estimate = drain(estimateOrder(input, { type: 'order.edit', id: 'Q' }));
+  const estimate = priceTrial(shop, drain(estimateOrder(input, { type: 'order.edit', id: 'Q' })));
   if (!estimate.ok) throw new Error(estimate.refusal.code);
   // A box takes an hour, and 2.00 of filament.
   expect(offerOf(shop.orders.get('Q')!, estimate, shop.now, 1)).toMatchObject({

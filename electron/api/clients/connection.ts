@@ -33,6 +33,7 @@ import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';
 import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
 import { chooseWatchedFolder } from './folder.ts';
+import { readOrderCosts } from './order-costs.ts';
 import { readPage } from './pages.ts';
 import { readProfit, readReport } from './reports.ts';
 import { readRecentUse } from './recent-use.ts';
@@ -179,6 +180,7 @@ export function createClientConnection(
       command.type === 'order.create' || command.type === 'order.edit'
         ? (workstation) => workstation.forecasts.estimate(command, workstation.principal)
         : badRequest('params.command: must create or edit an order'),
+    orderCosts: (params) => (workstation) => readOrderCosts(workstation, params.ids, closing.signal),
     plateAdvice: (params) => (workstation) => workstation.forecasts.advice(params.id),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),

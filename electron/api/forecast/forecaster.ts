@@ -4,9 +4,9 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { TimedForecast } from '#shared/dispatch/answers.ts';
-import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
+import { type OrderChange, priceTrial } from '#shared/dispatch/order-estimate.ts';
 import type { Principal } from '#shared/domain/access/permissions.ts';
-import type { ArchiveAppend, State } from '#shared/domain/model.ts';
+import type { ArchiveAppend, LiveState, State } from '#shared/domain/model.ts';
 import { findByExternalId } from '#shared/domain/orders/lookup.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { Id } from '#shared/domain/text.ts';
@@ -81,10 +81,18 @@ export class Forecaster implements Forecasts {
   };
 
   estimate = async (change: OrderChange, principal: Principal) => {
-    const compared = await this.#compare(() => {
-      return { ask: 'estimate', change, principal, archived: archivedFor(this.#source.shop, change) };
-    });
-    return compared && { estimated: compared.answer, now: compared.now };
+    let snapshot: ReturnType<LiveState['readSnapshot']> | undefined;
+    try {
+      const compared = await this.#compare(() => {
+        snapshot = this.#source.shop.readSnapshot();
+        return { ask: 'estimate', change, principal, archived: archivedFor(snapshot, change) };
+      });
+      return compared && snapshot
+        ? { estimated: priceTrial(snapshot, compared.answer), now: compared.now }
+        : null;
+    } finally {
+      snapshot?.end();
+    }
   };
 
   stop(): void {

@@ -5,7 +5,7 @@ import type { TimedForecast } from '#shared/dispatch/answers.ts';
 import { agenda, forecast } from '#shared/dispatch/forecast.ts';
 import { missingPlates } from '#shared/dispatch/missing-plates.ts';
 import type { PlanInput } from '#shared/dispatch/model.ts';
-import { type Estimated, estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
+import { estimateOrder, type OrderChange, type Trial } from '#shared/dispatch/order-estimate.ts';
 import type { Principal } from '#shared/domain/access/permissions.ts';
 import type { ArchiveAppend, Change } from '#shared/domain/model.ts';
 import { ShopOverlay } from '#shared/domain/state/overlay.ts';
@@ -28,7 +28,7 @@ export type Answers = Readonly<{
   forecast: TimedForecast;
   agenda: Pick<AttentionPlan, 'agenda' | 'stock'>;
   advice: MissingPlates | null;
-  estimate: Estimated;
+  estimate: Trial;
 }>;
 
 export class ShopCopy {

@@ -15,7 +15,8 @@ import {
 } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
-import type { Order } from '#shared/domain/orders/schema.ts';
+import { type Order, refundedCentsOf } from '#shared/domain/orders/schema.ts';
+import { Costs } from '#shared/domain/costing/costs.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
 import { withMeanPrices } from '#shared/domain/prints/job-cost.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
@@ -97,9 +98,10 @@ function outlookOf(shop: State, order: Order, planned: JobOutlooks | null): Orde
   return orderOutlook(shop, order, { jobs, now });
 }
 
-const present = (shop: State, order: Order, outlook: OrderOutlook | null): Order & OrderFigures => ({
+const present = (costs: Costs, order: Order, outlook: OrderOutlook | null) => ({
   ...order,
-  ...toFigures(translatorFor(shop), outlook, summariseOrder(shop, order)),
+  refundedCents: refundedCentsOf(order),
+  ...toFigures(translatorFor(costs.shop), outlook, summariseOrder(costs.shop, order, costs)),
 });
 
 /** Resolves with JSON, or rejects with a 404. */
@@ -111,7 +113,7 @@ export const readOrder = (workstation: AuthorizedWorkstation, id: string): Promi
     const outlook = outlookOf(shop, order, isOpen ? await workstation.outlooks() : null);
     const isWanted = isOpen && workstation.submitter === null && needsAdvice(outlook);
     const missingPlates = isWanted ? await workstation.forecasts.advice(id) : null;
-    return JSON.stringify({ ...present(shop, order, outlook), missingPlates });
+    return JSON.stringify({ ...present(new Costs(shop), order, outlook), missingPlates });
   });
 
 /** Resolves with a page as JSON. Only a page with an open order takes a forecast. */
@@ -120,14 +122,15 @@ export const readOrders = (workstation: AuthorizedWorkstation, query: ListQuery)
     const index = workstation.appliedIndex;
     const read = (toItem: (order: Order) => object) =>
       readPage(shop, index, 'orders', query, (order) => toItem(order as Order));
+    const costs = new Costs(shop);
     const seen = { hasOpen: false };
     const closed = await read((order) => {
       seen.hasOpen ||= order.state === 'open';
-      return seen.hasOpen ? {} : present(shop, order, outlookOf(shop, order, null));
+      return seen.hasOpen ? {} : present(costs, order, outlookOf(shop, order, null));
     });
     if (!seen.hasOpen) return closed;
     const planned = await workstation.outlooks();
-    return read((order) => present(shop, order, outlookOf(shop, order, planned)));
+    return read((order) => present(costs, order, outlookOf(shop, order, planned)));
   });
 
 async function readEstimate({ workstation }: FastifyRequest, change: OrderChange): Promise<EstimateResponse> {

@@ -5,6 +5,7 @@ import { byUrgency } from '#shared/domain/inventory/booking.ts';
 import { LineValue } from '#shared/domain/catalogue/option-schema.ts';
 import { MAX_PACKED_ORDERS, pickList } from '#shared/domain/orders/pick-list.ts';
 import { StockEntry } from '#shared/domain/parts/schema.ts';
+import { countOf } from '#shared/domain/parts/stock.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { refusalToHttpError } from './errors.ts';
@@ -34,7 +35,7 @@ export const PickListResponse = z
         name: z.string(),
         sku: z.string().nullable(),
         values: z.array(LineValue).readonly(),
-        quantity: z.int(),
+        quantity: z.int().meta({ description: 'Units. 0 if its `parts` replace returned ones.' }),
         orders: ids,
         parts: z.array(z.object({ ...part, held: z.array(StockEntry).readonly() })),
       }),
@@ -64,17 +65,17 @@ export function readPickList(shop: State, _index: number, query: z.output<typeof
   const { rows, boughtParts } = pickList(shop, chosen);
   return JSON.stringify({
     orders: chosen.map(({ id }) => id),
-    lines: rows.map(({ line: { name, sku, values, quantity }, items, orders }) => ({
+    lines: rows.map(({ line: { name, sku, values }, units, items, orders }) => ({
       name,
       sku,
       values,
-      quantity,
+      quantity: units,
       orders: orders.map(({ id }) => id),
-      parts: items.map((item) => ({
+      parts: items.map(({ item, parts }) => ({
         part: item.part,
         name: item.name,
-        quantity: item.wanted,
-        held: item.held,
+        quantity: countOf(parts),
+        held: parts,
       })),
     })),
     boughtParts,

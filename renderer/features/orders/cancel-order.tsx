@@ -4,7 +4,7 @@ import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ChoiceField } from '../../components/forms/fields.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { runningPrintsOf } from './selectors.ts';
-import { useSummary } from './use-summary.ts';
+import { useProgress } from './use-progress.ts';
 
 const CHOICES = ['finish', 'stop'] as const;
 const schema = z.object({ prints: z.enum(CHOICES) });
@@ -12,7 +12,7 @@ const schema = z.object({ prints: z.enum(CHOICES) });
 export function CancelOrder({ order }: Readonly<{ order: Order }>) {
   const { t } = useTranslator();
   const { id, customer } = order;
-  const count = runningPrintsOf(useSummary(order));
+  const count = runningPrintsOf(useProgress(order));
   return (
     <CommandForm
       title={t('orderScreens.cancel.title', { id, customer })}

@@ -18,7 +18,7 @@ function contents(colour: string | null, held?: string, material = 'PLA') {
   );
   const item = shop.orders.get('O')!.items[0]!;
   const entries = held ? [{ material, colours: [{ colour: held, hex: null }], quantity: 4 }] : [];
-  return contentsOf(shop, { ...item, held: entries }).map((entry) =>
+  return contentsOf(shop, { ...item, allocated: entries }).map((entry) =>
     [entry.quantity, entry.material, entry.colours[0]?.colour ?? 'any'].filter(Boolean).join(' '),
   );
 }

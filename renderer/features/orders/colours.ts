@@ -4,7 +4,7 @@ import { usableBy, wantedBy } from '#shared/domain/catalogue/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
-import { countOf, madeOf, type Stock } from '#shared/domain/parts/stock.ts';
+import { countOf, madeOf, type Stock, withEntries } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
@@ -36,14 +36,14 @@ export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>
 
 /** What the customer gets: the colours that were asked for, except for the parts that really have others. */
 export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
-  const ordered = { ...item, held: [] };
+  const ordered = { ...item, allocated: [], shipped: [] };
   const required = requiredBy(shop, ordered);
   const suits = suitsChoice(shop, ordered);
   const usual = requiredBy(shop, { ...ordered, fileId: null, plateIndex: null, material: null });
   const isUsual = usual.material !== null && canBeSame(usual.material, item.material);
   const isAsAsked = (made: MadeOf) =>
     suits(made) && (required.colours.length > 0 || made.colours.length === 0);
-  const others = item.held.filter((entry) => !isAsAsked(entry));
+  const others = withEntries(item.allocated, item.shipped).filter((entry) => !isAsAsked(entry));
   return [{ ...required, quantity: item.wanted - countOf(others) }, ...others]
     .filter(({ quantity }) => quantity > 0)
     .map((entry) => (isUsual ? comparedWith(required, entry) : entry));

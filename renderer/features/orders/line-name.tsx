@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
-import type { LineSummary } from '#shared/domain/costing/summary.ts';
+import type { LineProgress } from '#shared/domain/orders/progress.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -29,7 +29,7 @@ export function NamedSwatch({ colour }: Readonly<{ colour: string }>) {
 type SlipProps = Readonly<{ onSlip?: boolean }>;
 
 /** A line's picture, name and colour, and the parts of a product that has several. */
-export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'line' | 'items'> & SlipProps) {
+export function LineName({ line, items, onSlip = false }: Pick<LineProgress, 'line' | 'items'> & SlipProps) {
   const translator = useTranslator();
   const { t, number } = translator;
   const [first] = items;

@@ -1,6 +1,6 @@
 import { CircleSlash, Download, ListPlus, PackageX, Pencil, Printer, Truck } from 'lucide-react';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
-import type { OrderSummary } from '#shared/domain/costing/summary.ts';
+import type { OrderProgress } from '#shared/domain/orders/progress.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -9,10 +9,10 @@ import { openDialog } from '../../store/ui-store.ts';
 import { useExport } from '../imports/import-export-menu.tsx';
 import { useQuoteActions } from '../quotes/quote-actions.tsx';
 
-type ActionsProps = Readonly<{ order: Order; summary: OrderSummary }>;
+type ActionsProps = Readonly<{ order: Order; progress: OrderProgress }>;
 
 /** `next` is the step that the order waits for, if there is one. The page shows it and `usual` as buttons. */
-function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usual' | 'rare', MenuAction[]> {
+function useOrderActions({ order, progress }: ActionsProps): Record<'next' | 'usual' | 'rare', MenuAction[]> {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const save = useExport();
@@ -64,11 +64,11 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
   };
   if (state === 'quote') return { next: [quote.next], usual: [edit, quote.print], rare: [csv, cancel] };
   // A failed print puts its job on hold, and so keeps its parts out of the queue too.
-  const isStalled = state === 'open' && (summary.missing > 0 || summary.openJobs.some(({ held }) => held));
+  const isStalled = state === 'open' && (progress.missing > 0 || progress.openJobs.some(({ held }) => held));
   return {
     next: [...(state === 'ready' ? [deliver] : []), ...(isStalled ? [requeue] : [])],
     usual: state === 'cancelled' ? [edit] : [edit, slip],
-    rare: [csv, ...(summary.good > 0 ? [reject] : []), ...(isActive(order) ? [cancel] : [])],
+    rare: [csv, ...(progress.good > 0 ? [reject] : []), ...(isActive(order) ? [cancel] : [])],
   };
 }
 

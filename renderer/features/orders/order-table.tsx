@@ -16,7 +16,8 @@ import { formatContents } from './format-order.ts';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderThumbnail } from './order-thumbnail.tsx';
 import { OrderFinish } from './order-times.tsx';
-import { customerReferenceOf, type OrderColumn, sortOrders, summariesOf } from './selectors.ts';
+import { customerReferenceOf, type OrderColumn, progressIn, sortOrders } from './selectors.ts';
+import { useCost, useCosts } from './use-costs.ts';
 
 const STACKED_GRID = `
   'order order price actions'
@@ -29,7 +30,11 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
   const shop = useReplica(({ tables }) => tables);
   const order = useFilters((filters) => filters.orders.order);
   const forecast = useForecast();
-  const rows = useMemo(() => sortOrders(orders, order, shop, forecast), [orders, order, shop, forecast]);
+  const costs = useCosts(order.column === 'cost' || order.column === 'margin' ? orders.map(idOf) : []);
+  const rows = useMemo(
+    () => sortOrders(orders, order, shop, forecast, costs),
+    [orders, order, shop, forecast, costs],
+  );
   const columns = useMemo(() => orderColumns(translator, shop), [translator, shop]);
   return (
     <DataTable
@@ -51,7 +56,7 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
 
 function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderColumn>[] {
   const { t, number } = translator;
-  const summaryOf = summariesOf(shop);
+  const progress = progressIn(shop.jobs);
   const header = (id: OrderColumn) => ({ id, sortKey: id, label: t(`orderScreens.columns.${id}`) });
   return [
     { ...header('order'), width: '1fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
@@ -61,7 +66,7 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
       width: '7rem',
       tightWidth: '6rem',
       cell(order) {
-        const { good, wanted } = summaryOf(order);
+        const { good, wanted } = progress(order);
         return (
           wanted > 0 && (
             <>
@@ -90,23 +95,28 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
       width: '6.4rem',
       align: 'end',
       priority: 'low',
-      cell: (order) => <Money amount={summaryOf(order).expectedCost} />,
+      cell: ({ id }) => <CostCell id={id} figure="expectedCost" />,
     },
     {
       ...header('price'),
       width: '6.4rem',
       align: 'end',
-      cell: (order) => <Money amount={summaryOf(order).price} currency={order.currency} />,
+      cell: (order) => <Money amount={progress(order).price} currency={order.currency} />,
     },
     {
       ...header('margin'),
       width: '6.4rem',
       align: 'end',
       priority: 'low',
-      cell: (order) => <Money amount={summaryOf(order).margin} bound="≤" />,
+      cell: ({ id }) => <CostCell id={id} figure="margin" />,
     },
-    actionsColumn(translator, 1, (order) => <OrderMenu order={order} summary={summaryOf(order)} />),
+    actionsColumn(translator, 1, (order) => <OrderMenu order={order} progress={progress(order)} />),
   ];
+}
+
+function CostCell({ id, figure }: Readonly<{ id: string; figure: 'expectedCost' | 'margin' }>) {
+  const cost = useCost(id);
+  return cost && <Money amount={cost[figure]} bound={figure === 'margin' ? '≤' : '≥'} />;
 }
 
 function Customer({ order }: Readonly<{ order: Order }>) {

@@ -1,14 +1,15 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
+import { rowsOf } from '#shared/domain/orders/pick-list.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { sheetRowsOf } from '../packing/sheet-rows.ts';
 import { LineName } from './line-name.tsx';
 import { customerReferenceOf } from './selectors.ts';
-import { useSummary } from './use-summary.ts';
 
 type OrderProps = Readonly<{ order: Order }>;
 
@@ -78,17 +79,19 @@ export function PackingSlip({ order }: OrderProps) {
           </tr>
         </thead>
         <tbody>
-          {useSummary(order).lines.map(({ line, items }) => (
-            <tr key={line.id}>
-              <th scope="row">
-                <LineName line={line} items={items} onSlip />
-              </th>
-              <td>{number(line.quantity)}</td>
-              <td>
-                <span className="slip-box" />
-              </td>
-            </tr>
-          ))}
+          {rowsOf(order)
+            .flatMap(sheetRowsOf)
+            .map(({ key, line, items }) => (
+              <tr key={key}>
+                <th scope="row">
+                  <LineName line={line} items={items} onSlip />
+                </th>
+                <td>{number(line.quantity)}</td>
+                <td>
+                  <span className="slip-box" />
+                </td>
+              </tr>
+            ))}
         </tbody>
       </table>
     </div>

@@ -42,7 +42,7 @@ function Fields({ order: { items } }: OrderProps) {
             <option key={position} value={position}>
               {joinFacts(
                 item.name,
-                formatMadeOf(translator, item.held[0] ?? { material: null, colours: [] }),
+                formatMadeOf(translator, item.allocated[0] ?? { material: null, colours: [] }),
               )}
             </option>
           ))}

@@ -5,10 +5,11 @@ import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
 import { orderMatches } from '#shared/domain/orders/search.ts';
-import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
+import { type OrderProgress, progressOf } from '#shared/domain/orders/progress.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
+import type { OrderCosts } from './use-costs.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
 export type OrderColumn = 'order' | 'state' | 'parts' | 'due' | 'finish' | 'cost' | 'price' | 'margin';
@@ -19,8 +20,10 @@ const byState = weakMemo((orders: Shop['orders']) => Map.groupBy([...orders.valu
 export const countOrders = (orders: Shop['orders'], state: OrderState) =>
   byState(orders).get(state)?.length ?? 0;
 
-/** Returns a function that summarises each order once for this state of the shop. */
-export const summariesOf = weakMemo((shop: Shop) => weakMemo((order: Order) => summariseOrder(shop, order)));
+/** Returns a function that counts each order's parts once for this state of the jobs. */
+export const progressIn = weakMemo((jobs: Shop['jobs']) =>
+  weakMemo((order: Order) => progressOf({ jobs }, order)),
+);
 
 const RANKS: Readonly<Record<OrderState, number>> = {
   ready: 0,
@@ -61,17 +64,18 @@ export function sortOrders(
   { column, descending }: SortOrder<OrderColumn>,
   shop: Shop,
   forecast: JobOutlooks | null,
+  costs: OrderCosts = new Map(),
 ): readonly Order[] {
   if (column === 'state') return descending ? orders.toReversed() : orders;
-  const summaryOf = summariesOf(shop);
+  const progress = progressIn(shop.jobs);
   const values: Record<typeof column, (order: Order) => string | number | null> = {
     order: ({ customer }) => customer,
-    parts: (order) => summaryOf(order).good,
+    parts: (order) => progress(order).good,
     due: ({ dueAt }) => dueAt,
     finish: (order) => orderOutlook(shop, order, forecast)?.finishAt ?? null,
-    cost: (order) => summaryOf(order).expectedCost.cents,
-    price: (order) => summaryOf(order).price.cents,
-    margin: (order) => summaryOf(order).margin.cents,
+    cost: ({ id }) => costs.get(id)?.expectedCost.cents ?? null,
+    price: (order) => progress(order).price.cents,
+    margin: ({ id }) => costs.get(id)?.margin.cents ?? null,
   };
   return sortRows(orders, values[column], descending);
 }
@@ -83,4 +87,4 @@ const IMPORTED = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):(.*?)\\+*(?:@.*)?$`
 export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
   externalId?.replace(IMPORTED, '$1') ?? null;
 
-export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumBy(openJobs, 'running');
+export const runningPrintsOf = ({ openJobs }: OrderProgress) => sumBy(openJobs, 'running');

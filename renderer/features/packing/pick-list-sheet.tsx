@@ -1,5 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
-import { pickList, wasDelivered } from '#shared/domain/orders/pick-list.ts';
+import { pickList } from '#shared/domain/orders/pick-list.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useNow } from '../../components/time.tsx';
@@ -7,6 +7,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { LineName } from '../orders/line-name.tsx';
 import { customerReferenceOf } from '../orders/selectors.ts';
+import { sheetRowsOf } from './sheet-rows.ts';
 
 /** The same on paper and on a phone, where its boxes can be ticked. */
 export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>) {
@@ -29,12 +30,14 @@ export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ line, items, orders: own }) => (
-            <Row key={`${own[0]?.id}/${line.id}`} name={line.name} quantity={line.quantity}>
-              <LineName line={line} items={items} onSlip />
-              <ForOrders orders={own} />
-            </Row>
-          ))}
+          {rows.flatMap(({ orders: own, ...row }) =>
+            sheetRowsOf(row).map(({ key, line, items, isReplacement }) => (
+              <Row key={`${own[0]?.id}/${key}`} name={line.name} quantity={line.quantity}>
+                <LineName line={line} items={items} onSlip />
+                <ForOrders orders={own} isReplacement={isReplacement} />
+              </Row>
+            )),
+          )}
           {boughtParts.map(({ part, name, quantity, short }) => (
             <Row key={part} name={name} quantity={quantity}>
               <strong>{name}</strong>
@@ -68,7 +71,10 @@ function Row({
   );
 }
 
-function ForOrders({ orders }: Readonly<{ orders: readonly Order[] }>) {
+function ForOrders({
+  orders,
+  isReplacement,
+}: Readonly<{ orders: readonly Order[]; isReplacement: boolean }>) {
   const { t } = useTranslator();
   const [only] = orders;
   return (
@@ -77,7 +83,7 @@ function ForOrders({ orders }: Readonly<{ orders: readonly Order[] }>) {
         ? joinFacts(
             only.customer,
             customerReferenceOf(only) ?? only.id,
-            wasDelivered(only) && t('packing.replaced'),
+            isReplacement && t('packing.replaced'),
           )
         : t('packing.orders', { count: orders.length })}
     </p>

@@ -11,11 +11,11 @@ const NAMES = [
   'taxPercent',
   'leadDays',
   'expiresAt',
-  'refundedCents',
+  'shippingCents',
   'feeCents',
 ] as const;
 
-/** The order form's amounts besides its lines: a quote's terms, or else what was refunded and what the store kept. */
+/** The order form's amounts besides its lines: a quote's terms, or else what the store kept. */
 export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
   const { t, number } = useTranslator();
   const taxPercent = useShopSetting('taxPercent');
@@ -26,6 +26,7 @@ export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
     <Allowed needs="jobs.manage">
       <MoreFields label={t('sales.fields.title')} names={NAMES}>
         {field('setupCents')}
+        {field('shippingCents')}
         {field('discountCents')}
         {order === undefined || order.state === 'quote' ? (
           <>
@@ -34,10 +35,7 @@ export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
             <DeadlineField name="expiresAt" label={t('sales.fields.expiresAt')} width={3} />
           </>
         ) : (
-          <>
-            {field('refundedCents')}
-            {field('feeCents', t('sales.fields.usualFees'))}
-          </>
+          field('feeCents', t('sales.fields.usualFees'))
         )}
       </MoreFields>
     </Allowed>

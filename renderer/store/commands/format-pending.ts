@@ -71,7 +71,12 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'order.accept':
     case 'order.fill':
     case 'order.requeue':
+    case 'order.reject':
+    case 'order.ship':
     case 'order.deliver':
+    case 'order.setPostage':
+    case 'order.return':
+    case 'order.refund':
     case 'order.cancel':
     case 'order.import':
       return t('shell.pending.subject.order');

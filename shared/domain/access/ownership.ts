@@ -4,6 +4,9 @@
  */
 import { type Entities, isPublicTable, type PublicTable, type TableName } from '../entities.ts';
 import { newRecord } from '../fields.ts';
+import type { Order } from '../orders/schema.ts';
+import type { ShippedParts } from '../orders/shipment-schema.ts';
+import type { Lots } from '../parts/lot-schema.ts';
 import type { Part } from '../parts/schema.ts';
 import { printerFields } from '../printers/schema.ts';
 import { DEFAULT_SETTINGS } from '../settings/schema.ts';
@@ -32,13 +35,32 @@ const isOwn = ({ submittedBy }: Readonly<{ submittedBy: Id | null }>, submitter:
 const pick = <R, K extends keyof R>(record: R, ...names: K[]) =>
   Object.fromEntries(names.map((name) => [name, record[name]])) as Pick<R, K>;
 
+const unpriced = (lots: Lots): Lots => lots.map(({ quantity }) => ({ print: null, quantity }));
+const unpricedRows = (rows: readonly ShippedParts[]) =>
+  rows.map((row) => ({ ...row, lots: unpriced(row.lots) }));
+
+/** A submitter sees what was sent and when, but not what it cost the shop. */
+const withoutCosts = (order: Order): Order => ({
+  ...order,
+  shipments: order.shipments.map((shipment) => ({
+    ...shipment,
+    lines: shipment.lines.map((line) => ({ ...line, boughtParts: [], labourMinutes: 0, labourCents: null })),
+    items: unpricedRows(shipment.items),
+    packaging: [],
+    postageCents: null,
+    feeCents: null,
+  })),
+  returns: order.returns.map((returned) => ({ ...returned, items: unpricedRows(returned.items) })),
+});
+
 const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   // A printer's reason for a failed start may name what it was printing.
   jobs: { read: isOwn, change: isOwn, show: (job) => ({ ...job, failedStarts: [] }) },
-  orders: { read: isOwn, change: isOwn },
+  orders: { read: isOwn, change: isOwn, show: withoutCosts },
   parts: {
     read: isOwn,
     change: (part, submitter, records) => isOwn(part, submitter) && !isShared(records, part, submitter),
+    show: (part) => ({ ...part, lots: unpriced(part.lots), adjustments: [] }),
   },
   files: {
     read: ({ id }, submitter, records) =>

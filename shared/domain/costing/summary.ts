@@ -1,5 +1,5 @@
 /** An order's cost and margin. They depend on archived prints, so only a workstation can work them out. */
-import { sumBy } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { wantedBy } from '../catalogue/colours.ts';
 import { viewJob } from '../jobs/figures.ts';
 import { isComplete, materialsOf } from '../jobs/plates.ts';
@@ -37,6 +37,8 @@ export type OrderSummary = Omit<OrderProgress, 'lines'> &
     expectedCost: Amount;
     /** Whether `expectedCost` lacks nothing for the printed parts. */
     arePrintsPriced: boolean;
+    /** The kinds of amount in `cost` that lack a price. */
+    unpriced: readonly Entry['kind'][];
     /** The lines' suggested prices. If not `complete`, it is a lower bound. */
     suggestedPrice: Amount;
     /** `price` less `expectedCost`. Null unless the whole price and some of the cost are known. If not `complete`, it is an upper bound. */
@@ -137,6 +139,7 @@ export function summariseOrder(shop: State, order: Order, costs = new Costs(shop
     cost: addAmounts(entries.map(toAmount)),
     expectedCost,
     arePrintsPriced: isKnown(isPrinting),
+    unpriced: distinct(entries.filter((entry) => !entry.isComplete).map(({ kind }) => kind)),
     suggestedPrice: addAmounts(
       lines.map(({ line, suggestedCents }) => ({
         cents: suggestedCents && suggestedCents * line.quantity,

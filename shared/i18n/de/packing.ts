@@ -20,7 +20,7 @@ export const packing: Translation<typeof english> = {
   picked: 'Geholt',
   pickedOne: '{{name}} geholt',
   bought: 'Zukaufteil',
-  replaced: 'Schon ausgeliefert: nur die Ersatzteile senden',
+  replaced: 'Ersatz',
   forOrder: '{{number}} für {{customer}} ({{order}})',
   toStock: '{{number}} ins Lager',
 };

@@ -5,6 +5,7 @@ export const sales: Translation<typeof english> = {
   fields: {
     title: 'Preis und Angebot',
     setupCents: 'Einrichtungsgebühr',
+    shippingCents: 'Berechneter Versand',
     discountCents: 'Rabatt',
     refundedCents: 'Erstattet',
     feeCents: 'Shop-Gebühren',

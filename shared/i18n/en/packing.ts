@@ -18,7 +18,7 @@ export const packing = {
   picked: 'Picked',
   pickedOne: 'Picked {{name}}',
   bought: 'Bought part',
-  replaced: 'Delivered before: send only the replaced parts',
+  replaced: 'Replacement',
   forOrder: '{{number}} for {{customer}} ({{order}})',
   toStock: '{{number}} to stock',
 } as const;

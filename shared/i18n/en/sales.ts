@@ -3,6 +3,7 @@ export const sales = {
   fields: {
     title: 'Price and quote',
     setupCents: 'Set-up fee',
+    shippingCents: 'Shipping charged',
     discountCents: 'Discount',
     refundedCents: 'Refunded',
     feeCents: 'Store fees',

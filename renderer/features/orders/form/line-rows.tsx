@@ -263,7 +263,7 @@ function StartsAgain({ line, texts, order }: Readonly<{ line: string; texts: Lin
     order.items.some(
       (item) =>
         item.line === stored?.id &&
-        (item.held.length > 0 || item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
+        (item.allocated.length > 0 || item.jobs.some((id) => (tables.jobs.get(id)?.running ?? 0) > 0)),
     ),
   );
   const isSame =

@@ -20,7 +20,7 @@ import { useFieldMatches, useFieldSearch, withOlder } from '../older-orders.ts';
 import { runningPrintsOf } from '../selectors.ts';
 import { useEstimate } from '../use-estimate.ts';
 import { useOrderShop } from '../use-order-shop.ts';
-import { useSummary } from '../use-summary.ts';
+import { useProgress } from '../use-progress.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
@@ -108,7 +108,7 @@ function ReferenceField() {
 
 function RunningPrintsNote({ order }: Readonly<{ order: Order }>) {
   const { t } = useTranslator();
-  const count = runningPrintsOf(useSummary(order));
+  const count = runningPrintsOf(useProgress(order));
   return count > 0 && <p className="order-note hint">{t('orderScreens.form.running', { count })}</p>;
 }
 

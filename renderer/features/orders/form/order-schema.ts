@@ -107,7 +107,7 @@ export function orderSchema(decimal: DecimalSeparator, shop: OptionShop & Pick<S
   const amounts = {
     setupCents: orZero(fields.shape.setupCents),
     discountCents: orZero(fields.shape.discountCents),
-    refundedCents: orZero(fields.shape.refundedCents),
+    shippingCents: orZero(fields.shape.shippingCents),
   };
   return fields
     .extend({ externalId, ...amounts })

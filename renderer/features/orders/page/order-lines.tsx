@@ -1,5 +1,5 @@
 import { hasUnknownSku, isActive, type Order } from '#shared/domain/orders/schema.ts';
-import type { LineSummary, OrderSummary } from '#shared/domain/costing/summary.ts';
+import type { LineProgress, OrderProgress } from '#shared/domain/orders/progress.ts';
 import { slicingStep } from '#shared/domain/slicing/tasks.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
@@ -11,7 +11,7 @@ import { ShortParts } from '../../buying/line-parts.tsx';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
-export function OrderLines({ order, summary }: Readonly<{ order: Order; summary: OrderSummary }>) {
+export function OrderLines({ order, progress }: Readonly<{ order: Order; progress: OrderProgress }>) {
   const { t } = useTranslator();
   return (
     <section className="card order-items">
@@ -26,7 +26,7 @@ export function OrderLines({ order, summary }: Readonly<{ order: Order; summary:
           </tr>
         </thead>
         <tbody role="rowgroup">
-          {summary.lines.map((line) => (
+          {progress.lines.map((line) => (
             <Line key={line.line.id} order={order} {...line} />
           ))}
         </tbody>
@@ -36,11 +36,11 @@ export function OrderLines({ order, summary }: Readonly<{ order: Order; summary:
   );
 }
 
-type LineProps = LineSummary & Readonly<{ order: Order }>;
+type LineProps = LineProgress & Readonly<{ order: Order }>;
 
-function Line(summary: LineProps) {
+function Line(progress: LineProps) {
   const { t, number } = useTranslator();
-  const { order, line, items, totalCents } = summary;
+  const { order, line, items, totalCents } = progress;
   const zone = takesFile(useLibrary(), order, line) ? zoneOf({ order: order.id, line: line.id }) : undefined;
   return (
     <tr role="row" data-drop={zone}>
@@ -59,14 +59,14 @@ function Line(summary: LineProps) {
             t('orderScreens.obstacles.unanswered')
           )
         ) : (
-          <Parts {...summary} />
+          <Parts {...progress} />
         )}
       </td>
       <td role="cell" data-label={t('orderScreens.unitPrice')}>
-        <Money amount={{ cents: line.priceCents, complete: true }} currency={summary.order.currency} />
+        <Money amount={{ cents: line.priceCents, complete: true }} currency={progress.order.currency} />
       </td>
       <td role="cell" data-label={t('orderScreens.total')}>
-        <Money amount={{ cents: totalCents, complete: true }} currency={summary.order.currency} />
+        <Money amount={{ cents: totalCents, complete: true }} currency={progress.order.currency} />
       </td>
     </tr>
   );

@@ -1,6 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import { type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
-import { costOfPrintedParts, type OrderSummary } from '#shared/domain/costing/summary.ts';
+import { goodPartsOf, type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
+import type { OrderProgress } from '#shared/domain/orders/progress.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
@@ -10,7 +10,7 @@ import { formatPriority } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
 import { QuoteOverview } from '../../quotes/quote-overview.tsx';
 import { CostGaps } from '../../reports/cost-gaps.tsx';
@@ -18,7 +18,8 @@ import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
 import { OrderAdvice } from '../plate-advice.tsx';
-import { useSummary } from '../use-summary.ts';
+import { useCost } from '../use-costs.ts';
+import { useProgress } from '../use-progress.ts';
 import { Adjustments, MissingCharges } from './adjustments.tsx';
 import { OrderLines } from './order-lines.tsx';
 import { Substitutes } from './substitutes.tsx';
@@ -52,7 +53,7 @@ export function OrderPage({ id }: Readonly<{ id: string }>) {
 function Contents({ order }: OrderProps) {
   const translator = useTranslator();
   const { t, day } = translator;
-  const summary = useSummary(order);
+  const progress = useProgress(order);
   const { id, customer, externalId, createdAt, priority } = order;
   return (
     <>
@@ -70,28 +71,28 @@ function Contents({ order }: OrderProps) {
             )}
           </p>
         </div>
-        <OrderButtons order={order} summary={summary} />
+        <OrderButtons order={order} progress={progress} />
       </header>
       <InlineNotice scope={`order:${id}`} />
       {order.state === 'quote' ? (
         <QuoteOverview quote={order} />
       ) : (
-        <Overview order={order} summary={summary} />
+        <Overview order={order} progress={progress} />
       )}
       {order.items.map((item, position) => (
         <Substitutes key={position} order={order} item={item} />
       ))}
-      <OrderLines order={order} summary={summary} />
+      <OrderLines order={order} progress={progress} />
       <Jobs order={order} />
     </>
   );
 }
 
-function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSummary }>) {
+function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderProgress }>) {
   const { t, number } = useTranslator();
   const { state, dueAt, deliveredAt, cancelledAt, note } = order;
-  const { good, wanted, cost, expectedCost, price, margin } = summary;
-  const printingCost = costOfPrintedParts({ parts: useTable('parts') }, order);
+  const { good, wanted, price } = progress;
+  const costs = useCost(order.id);
   const isOpen = state === 'open';
   const endedAt = state === 'cancelled' ? cancelledAt : state === 'delivered' ? deliveredAt : null;
   return (
@@ -112,30 +113,20 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
             {endedAt === null ? null : <Timestamp at={endedAt} />}
           </Fact>
           <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
-          {printingCost.cents !== cost.cents && (
-            <Fact name={t('reports.printingCost')}>
-              <Money amount={printingCost} />
-            </Fact>
-          )}
-          {isOpen && (
-            <Fact name={t('orderScreens.page.costSoFar')}>
-              <Money amount={cost} />
-            </Fact>
-          )}
-          <Fact name={t(isOpen ? 'orderScreens.page.expectedCost' : 'orderScreens.columns.cost')}>
-            <Money amount={expectedCost} />
+          <Fact name={t('orderScreens.columns.cost')}>
+            {costs ? <Money amount={costs.expectedCost} /> : '…'}
           </Fact>
           <Fact name={t('orderScreens.columns.price')}>
             <Money amount={price} currency={order.currency} />
           </Fact>
           <Adjustments order={order} />
           <Fact name={t('orderScreens.columns.margin')}>
-            <Money amount={margin} bound="≤" />
+            {costs ? <Money amount={costs.margin} bound="≤" /> : '…'}
           </Fact>
         </dl>
         <OrderAdvice order={order.id} />
-        {!summary.arePrintsPriced && <CostGap order={order} summary={summary} />}
-        <MissingCharges order={order} />
+        {costs?.arePrintsPriced === false && <CostGap order={order} progress={progress} />}
+        {costs && <MissingCharges order={order} unpriced={costs.unpriced} />}
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
     </section>
@@ -143,18 +134,17 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
 }
 
 /** Says why the cost is incomplete. Setting a price helps only in the last case. */
-function CostGap({ order, summary }: OrderProps & Readonly<{ summary: OrderSummary }>) {
+function CostGap({ order, progress }: OrderProps & Readonly<{ progress: OrderProgress }>) {
   const { t } = useTranslator();
   if (
-    summary.unknownSkus.length > 0 ||
-    summary.missing > 0 ||
+    progress.unknownSkus.length > 0 ||
+    progress.missing > 0 ||
     order.items.some((item) => partsToSlice(order, item) > 0)
   )
     return <p className="hint">{t('orderScreens.page.unqueuedCost')}</p>;
-  const isFromStock =
-    order.items.some(({ held, jobs }) => held.length > 0 && jobs.length === 0) && !summary.cost.complete;
+  const isFromStock = order.items.some((item) => goodPartsOf(item) > 0 && item.jobs.length === 0);
   if (isFromStock) return <p className="hint">{t('orderScreens.page.stockCost')}</p>;
-  return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} open={summary.openJobs} />;
+  return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} open={progress.openJobs} />;
 }
 
 function Jobs({ order }: OrderProps) {
