@@ -18,6 +18,7 @@ import { BOX, type OrderShop } from '../testing/orders.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { Draft } from '../state/draft.ts';
 import { drain } from '../steps.ts';
+import { ledgerViolations } from '../testing/ledger-invariants.ts';
 import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
@@ -203,7 +204,7 @@ const isRecoloured = (shop: OrderShop, before: readonly Print[]) =>
 
 const isCondemnedPrintChanged = (shop: OrderShop, before: readonly Print[]) =>
   [...shop.prints.values()].some((print) => {
-    const part = before.includes(print) ? undefined : findPart(shop, shop.job(print.job ?? '').part);
+    const part = before.includes(print) ? undefined : findPart(shop, print.outputs[0]?.part);
     return part !== undefined && isCondemned(part);
   });
 
@@ -292,6 +293,7 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         checkStock(shop);
         checkPlates(shop);
         checkVersions(shop);
+        expect(ledgerViolations(shop)).toEqual([]);
         if (command.type === 'part.revise' && !command.oldPartsGood) checkGivenBack(shop, orders, revised);
         expectSettled(shop);
         const now = excessOf(shop);

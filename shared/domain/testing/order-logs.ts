@@ -159,14 +159,14 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     }),
   ],
   [
-    2,
+    6,
     (shop, n) => ({
       type: 'order.ship',
       id: orderWhere(shop, n, ({ items }) => items.some(({ allocated }) => allocated.length > 0)),
     }),
   ],
   [
-    2,
+    6,
     (shop, n, amount) => ({
       type: 'order.return',
       id: orderWhere(shop, n, ({ shipments }) => shipments.length > 0),
