@@ -220,7 +220,7 @@ export function awaitsSlicing(library: Library, { part: id, material = null }: P
 export function defaultPlate(
   library: Library,
   choice: Partial<PartChoice | OrderItem>,
-  shows = 'held' in choice ? choice.colours?.length : undefined,
+  shows = 'allocated' in choice ? choice.colours?.length : undefined,
 ): LibraryPlate | undefined {
   const { fileId = null, plateIndex = null, material = null } = choice;
   const part = findPart(library, choice.part);
