@@ -223,6 +223,8 @@ const rules = [
   layer('shared/lib', []),
   layer('shared/domain', []),
   layer('shared/i18n', []),
+  // A migration must mean the same in every later build, so it imports no live rules, not even their types.
+  layer('shared/migrations', []),
   layer('shared/sample', ['shared/domain']),
   layer('shared/drivers', ['shared/domain', 'shared/i18n']),
   layer('shared/contract', ['shared/domain', 'shared/drivers', 'shared/i18n', 'shared/dispatch/answers']),
@@ -233,6 +235,7 @@ const rules = [
   pure('shared/lib', []),
   pure('shared/domain', ['zod', 'jsep']),
   pure('shared/i18n', ['i18next', '@internationalized/date']),
+  pure('shared/migrations', []),
   pure('shared/drivers', []),
   pure('shared/sample', []),
   pure('shared/contract', ['zod']),

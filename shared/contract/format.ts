@@ -1,9 +1,9 @@
 /**
- * The version of everything that PrintRaft stores and that workstations exchange. It governs data folders, backups, the
- * transport's hello and joining, so computers work together only in the same format.
+ * The version of everything that PrintRaft stores and that workstations exchange. It governs data folders, backups, JSON
+ * exports, the transport's hello and joining, so computers work together only in the same format.
  *
  * The first change to the stored form or to a rule after a release raises it. Every such change extends
- * `electron/node/upgrade/migrate.ts` in the same commit.
+ * `shared/migrations/` in the same commit.
  */
 export const FORMAT = 13;
 

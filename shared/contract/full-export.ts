@@ -4,10 +4,9 @@
  */
 
 export const EXPORT_FORMAT = 'printraft-export';
-export const EXPORT_VERSION = 1;
 
-/** The prefix of a full export that has not been reformatted. */
-export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":${EXPORT_VERSION},\n`;
+/** The prefix of a full export of any release that has not been reformatted. Its data format follows. */
+export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":`;
 
 /** @param bytes at least the first `EXPORT_START.length` bytes of the file */
 export const isExport = (bytes: Uint8Array): boolean =>

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { FORMAT } from '../contract/format.ts';
 import { fuzzRuns } from '../testing/depth.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { jobViews } from '../domain/testing/records.ts';
@@ -11,7 +12,7 @@ const parseExport = (shop: Tables) => JSON.parse([...exportShop(shop)].join(''))
 it('exports an empty shop', () => {
   expect(parseExport(new Tables())).toEqual({
     format: 'printraft-export',
-    version: 1,
+    version: FORMAT,
     settings: [],
     filaments: [],
     spools: [],

@@ -1,5 +1,6 @@
 /** Exports the whole shop as JSON, for migration, inspection or backup. */
-import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
+import { FORMAT } from '../contract/format.ts';
+import { EXPORT_START } from '../contract/full-export.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import { hasArchive, type State } from '../domain/model.ts';
 import { viewRecord } from '../domain/jobs/figures.ts';
@@ -15,7 +16,7 @@ const CHUNK_LENGTH = 32_768;
  * @param state must not change until the last chunk has been read; pass a read snapshot of a live state
  */
 export function* exportShop(state: State): Generator<string, undefined> {
-  let chunk = `{"format":${JSON.stringify(EXPORT_FORMAT)},"version":${EXPORT_VERSION}`;
+  let chunk = `${EXPORT_START}${FORMAT}`;
   for (const [name, records] of sections(state)) {
     chunk += `,\n${JSON.stringify(name)}:[`;
     let separator = '\n';

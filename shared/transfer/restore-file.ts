@@ -1,6 +1,7 @@
 /** Parses a full export, skipping finished jobs, and stock jobs, which their products queue again. */
 import { z } from 'zod';
-import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
+import { FORMAT } from '../contract/format.ts';
+import { EXPORT_FORMAT } from '../contract/full-export.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
 import { type Entities, type EntityTable, viewFieldsOf } from '../domain/entities.ts';
 import { DEFAULT_SETTINGS, settingsFields } from '../domain/settings/schema.ts';
@@ -12,22 +13,7 @@ import type { Change, JobView, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
-import { OrderItem, OrderLine, type Product } from '../domain/orders/schema.ts';
-import { withoutCounters } from './released-items.ts';
-import { withOwnScale } from './released-plates.ts';
-import { AliasColours, withOptions, withValues } from './released-options.ts';
-
-/** An import leaves out what ties a record to a printer or a store, so these fields may have the form of any release. */
-const ignored = z.null().catch(null);
-const ADAPTED: Partial<Record<EntityTable, z.ZodRawShape>> = {
-  printers: { connection: ignored },
-  products: { aliasColours: AliasColours.optional() },
-  orders: {
-    source: ignored,
-    lines: z.array(z.preprocess((line) => withValues(line), OrderLine)),
-    items: z.array(z.preprocess(withoutCounters, OrderItem)).default([]),
-  },
-};
+import { migrateExport } from './migrate-export.ts';
 
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
@@ -35,7 +21,7 @@ function exportedRecord<T extends EntityTable>(table: T) {
     const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
-  return z.object({ ...shape, ...ADAPTED[table] }) as z.ZodType as z.ZodType<Entities[T]>;
+  return z.object(shape) as z.ZodType as z.ZodType<Entities[T]>;
 }
 
 /** An export has no prints, so a job whose last plate had yet to be cleared prints again. Its order says how much. */
@@ -55,7 +41,7 @@ const RECORDS = {
   spools: exportedRecord('spools'),
   printers: exportedRecord('printers'),
   tasks: exportedRecord('tasks'),
-  parts: z.preprocess(withOwnScale, exportedRecord('parts')),
+  parts: exportedRecord('parts'),
   products: exportedRecord('products'),
   orders: exportedRecord('orders'),
   jobs: exportedRecord('jobs').transform((job) => withPartsToPrint(withOwnFigures(job as JobView))),
@@ -63,7 +49,7 @@ const RECORDS = {
 
 const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
 const list = z.custom<readonly unknown[]>(Array.isArray);
-const Lists = z.object({
+const ExportedLists = z.object({
   settings: list.default([]),
   filaments: list,
   spools: list,
@@ -84,22 +70,28 @@ const hasLongList = (record: unknown): boolean =>
 
 type ParseFailure = Readonly<{ errors: readonly PathNote[] }>;
 
+const notExport = (path: string): ParseFailure => ({ errors: [{ path, ...fileMessage('notExport') }] });
+
 /**
  * Yields after each record. The returned shop is for reading only, as its derived fields are not maintained.
  * @param json the parsed file
  */
 export function* readExport(json: unknown): Generator<undefined, State | ParseFailure> {
   const version = Header.safeParse(json).data?.version ?? null;
-  if (version !== null && version > EXPORT_VERSION)
-    return { errors: [{ path: '', ...fileMessage('newerExport') }] };
-  const lists = Lists.safeParse(json).data;
-  if (version === null || lists === undefined) return { errors: [{ path: '', ...fileMessage('notExport') }] };
+  if (version !== null && version > FORMAT) return { errors: [{ path: '', ...fileMessage('newerExport') }] };
+  const given = ExportedLists.safeParse(json).data;
+  if (version === null || given === undefined) return notExport('');
+  const tables = ExportedLists.keyof().options;
+  for (const table of tables) {
+    const position = given[table].findIndex(hasLongList);
+    if (position >= 0) return notExport(formatPath([table, position]));
+  }
+  const lists = yield* migrateExport(given, version);
+  if (lists === null) return notExport('');
   const shop = new Tables();
   const errors: PathNote[] = [];
-  for (const table of Lists.keyof().options)
-    for (const [position, record] of lists[table].entries()) {
-      if (hasLongList(record))
-        return { errors: [{ path: formatPath([table, position]), ...fileMessage('notExport') }] };
+  for (const table of tables)
+    for (const [position, record] of (lists[table] ?? []).entries()) {
       const { data: entity, error } = RECORDS[table].safeParse(record);
       for (const issue of error?.issues ?? [])
         errors.push({ path: formatPath([table, position, ...issue.path]), ...zodIssueMessage(issue) });
@@ -109,7 +101,5 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;
     }
-  for (const entity of withOptions<Product>([...shop.products.values()]))
-    shop.commit([{ table: 'products', id: entity.id, entity }]);
   return errors.length > 0 ? { errors } : shop;
 }

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
+import { FORMAT } from '../contract/format.ts';
 import { withoutHistory } from '../contract/full-export.ts';
 import { SHEET_NAMES } from '../contract/import-export.ts';
 import { type CommandInput, CommandSchema } from '../domain/commands.ts';
@@ -208,7 +209,11 @@ describe('an export file', () => {
 
   it.each([
     ['is truncated', text.slice(0, 200), /not JSON/],
-    ['is from a newer version', text.replace('"version":1', '"version":2'), /newer version of PrintRaft/],
+    [
+      'is from a newer version',
+      text.replace(/"version":\d+/, `"version":${FORMAT + 1}`),
+      /newer version of PrintRaft/,
+    ],
     [
       'has an oversized list',
       text.replace('"moreHexes":[]', `"moreHexes":[${'1,'.repeat(400_000)}1]`),

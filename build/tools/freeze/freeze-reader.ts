@@ -52,7 +52,7 @@ async function bundle(checkout: string): Promise<string> {
 }
 
 /**
- * Writes the commit's reader, with its migration, to `readers/` and adds it to `releases.json`.
+ * Writes the commit's reader to `readers/` and adds it to `releases.json`.
  * @param beforeWriting may use the commit's checkout. If it rejects, nothing is written.
  * @throws if the commit's format is not newer than the last release's
  */

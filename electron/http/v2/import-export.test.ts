@@ -1,5 +1,6 @@
 /** Import and export over REST, including atomicity and dry runs. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { etsyCsv, PRIVATE, shopifyCsv } from '#shared/transfer/testing/order-files.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
 
@@ -119,7 +120,7 @@ it('exports all data as one JSON file', async () => {
   await importFile('printers', 'ID,Maker,Model\nP1,Prusa,MK4S\n');
   expect(JSON.parse(await getText('export'))).toMatchObject({
     format: 'printraft-export',
-    version: 1,
+    version: FORMAT,
     printers: [{ id: 'P1' }],
     activity: [{ action: 'printer.create' }],
   });

@@ -12,7 +12,7 @@ import type { UpgradeStep } from '#shared/contract/format.ts';
 import { recordsDir, shopKeysDir } from '../data-dir/access.ts';
 import { assertNotLost, assertOwner, assertOwnRecords } from '../data-dir/own-records.ts';
 import { readOwner } from '../data-dir/owner-file.ts';
-import { keyIdsIn, upgradeRecords, usesKey } from './chain.ts';
+import { keyIdsIn, upgradeRecords, usesKey } from './upgrade-records.ts';
 import { readCopy } from './read-copy.ts';
 import type { Release } from './releases.ts';
 import { stageSideFiles } from './side-files.ts';
@@ -44,7 +44,7 @@ export async function convertFolder(
   // If the shop's key is out of reach, such as in a locked keychain, `SecretStore` seals the new secrets with it later.
   const key = shopKey ?? randomBytes(KEY_BYTES);
   const records =
-    stored.meta.index === 0 ? [] : await upgradeRecords(from, stored.records, { at: Date.now(), key });
+    stored.meta.index === 0 ? [] : await upgradeRecords(from.format, stored.records, Date.now(), key);
 
   onStep('saving');
   if (shopKey === null && usesKey(records, key))

@@ -7,7 +7,7 @@ import { errorDetail, KnownErrorDetail, SystemError } from '#shared/contract/sys
 import { StateError } from '../../cluster/replica/errors.ts';
 import { readBytes } from '../../platform/files.ts';
 import { readerFile, type Release } from './releases.ts';
-import type { MigrationContext, Records, SideFiles, StoredState } from './types.ts';
+import type { Records, StoredState } from './types.ts';
 import { WORKER_SCRIPT } from './worker-script.ts';
 import type { Call, Failure, Reply } from './worker.ts';
 
@@ -19,9 +19,6 @@ export const frozenReader = (release: Release) => ({
   readFolder: (directory: string) => call<StoredState>(release, 'readFolder', [directory]),
   readBackup: (records: Records, options: Readonly<{ withoutSecrets: boolean }>) =>
     call<readonly string[]>(release, 'readBackup', [options], records),
-  migrate: (records: Records, context: MigrationContext) =>
-    call<readonly string[]>(release, 'migrate', [context], records),
-  migrateFiles: (files: SideFiles) => call<SideFiles>(release, 'migrateFiles', [files]),
 });
 
 async function call<T>(release: Release, name: string, args: unknown[], records?: Records): Promise<T> {

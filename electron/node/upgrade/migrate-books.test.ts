@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { statementOf } from '#shared/domain/journal/statement.ts';
-import { makeRecord } from '#shared/domain/testing/records.ts';
-import { migrate } from './migrate.ts';
-import { load, snapshotRecords } from './testing/snapshot-records.ts';
+import { load, migrate, oldRecord, snapshotRecords } from './testing/snapshot-records.ts';
 
 const G = 1_000;
 const place = (position: number) => ({
@@ -25,9 +23,8 @@ const report = (position: number, grams: number) => {
 };
 
 function oldPrint(id: string, fields: object) {
-  const print = makeRecord('prints', { id, job: null, printer: 'K', spool: 'S', startedAt: 1 });
-  const { span, reportedSpools, chargedByReports, ...old } = print;
-  return { ...old, reports: { spools: [], own: [] }, endedAt: 5, outcome: 'done', ...fields };
+  const print = { id, job: null, printer: 'K', spool: 'S', materials: [], startedAt: 1 };
+  return oldRecord('prints', { ...print, endedAt: 5, outcome: 'done', ...fields });
 }
 const usage = [
   { tool: 0, slot: 1, spool: 'S', usedMg: 0, source: 'estimated', centsPerKg: null, material: '' },
@@ -40,13 +37,13 @@ async function migrated(
   prints: object[] = [],
 ) {
   const weight = { totalMg: 1_000 * G, remainingMg: grams * G };
-  const { weightDoubts, ...spool } = makeRecord('spools', {
+  const spool = oldRecord('spools', {
     id: 'S',
     filament: 'F',
     ...weight,
     createdAt: 1,
   });
-  const { usageFrom, ...printer } = makeRecord('printers', {
+  const printer = oldRecord('printers', {
     id: 'K',
     maker: 'Voron',
     model: '2',
@@ -60,7 +57,7 @@ async function migrated(
     journals: [{ id: 'K', rows: rows.filter((row) => row.printer === 'K'), readUpTo: 0, counts: null }],
     counters: ['position', 'positionLead'].map((id) => ({ id, next: 99 })),
   };
-  const { shop } = await load(migrate(snapshotRecords(tables, { prints: [oldPrint('E', { usage })] })));
+  const { shop } = await load(await migrate(snapshotRecords(tables, { prints: [oldPrint('E', { usage })] })));
   const ledger = shop.ledgers.get('S')!;
   expect([statementOf(ledger).balanceMg, shop.spools.get('S')?.remainingMg]).toEqual([grams * G, grams * G]);
   expect(ledger.rows).toHaveLength(rows.length);

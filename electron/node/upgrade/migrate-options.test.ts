@@ -3,15 +3,13 @@ import { configure, optionContext } from '#shared/domain/orders/configure.ts';
 import { skusOf } from '#shared/domain/orders/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { parseOptions } from '#shared/domain/stores/values.ts';
-import { makeRecord } from '#shared/domain/testing/records.ts';
-import { migrate } from './migrate.ts';
-import { load, snapshotRecords } from './testing/snapshot-records.ts';
+import { load, migrate, oldRecord, snapshotRecords } from './testing/snapshot-records.ts';
 
 const CHOICE = { fileId: null, plateIndex: null, material: null, colour: null };
 
 function oldProduct(sku: string, part: string, aliases: string[], colours: Record<string, string> = {}) {
   const parts = [{ ...CHOICE, part, quantity: 1 }];
-  const { options: _, ...product } = makeRecord('products', {
+  const product = oldRecord('products', {
     id: sku,
     sku,
     name: sku,
@@ -54,7 +52,7 @@ it.each([
   ['HOOK', 'Wall:Brick,Screws:Yes', 'hook null'],
   ['VASE', 'Size:Huge', ''],
 ])('still answers %s with %j', async (sku, values, expected) => {
-  const { shop } = await load(migrate(snapshotRecords({ products: PRODUCTS })));
+  const { shop } = await load(await migrate(snapshotRecords({ products: PRODUCTS })));
   const made = [...shop.products.values()]
     .filter((product) => skusOf(product).includes(sku))
     .flatMap(
@@ -80,7 +78,7 @@ it('gives waiting lines their values, and the shop what its stores left out', as
     line(3, 'VASE (Size:Small)', 'VASE'),
   ];
   const order = (id: string) => ({
-    ...makeRecord('orders', { id, customer: 'Ada', lines: [], createdAt: 1 }),
+    ...oldRecord('orders', { id, customer: 'Ada', lines: [], createdAt: 1 }),
     lines,
   });
   const settings = {
@@ -101,7 +99,7 @@ it('gives waiting lines their values, and the shop what its stores left out', as
     chosen: null,
   };
   const tables = { products: PRODUCTS, orders: [order('A')], stores: [store] };
-  const { shop } = await load(migrate(snapshotRecords(tables, { orders: [order('B')] })));
+  const { shop } = await load(await migrate(snapshotRecords(tables, { orders: [order('B')] })));
   for (const migrated of [shop.orders.get('A'), shop.archive.orders.get('B')])
     expect(migrated?.lines).toMatchObject([
       { sku: 'VASE', values: [{ option: 'Size', value: 'Huge' }] },

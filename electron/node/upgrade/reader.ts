@@ -4,11 +4,7 @@ import { loadSnapshot } from '../../cluster/replica/snapshots/snapshots.ts';
 import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
 import { openStorage } from '../../cluster/storage/open.ts';
 import { recordsDir } from '../data-dir/access.ts';
-import { migrateFiles } from './migrate-files.ts';
-import { migrate } from './migrate.ts';
-import type { MigrationContext, Reader, Records } from './types.ts';
-
-const migration: (records: Records, context: MigrationContext) => Records = migrate;
+import type { Reader } from './types.ts';
 
 export const reader: Reader = {
   format: FORMAT,
@@ -32,10 +28,4 @@ export const reader: Reader = {
     if (withoutSecrets) machine.dropSecrets();
     return [...machine.freeze().records];
   },
-  async migrate(records, context) {
-    const migrated: string[] = [];
-    for await (const record of migration(records, context)) migrated.push(record);
-    return migrated;
-  },
-  migrateFiles,
 };

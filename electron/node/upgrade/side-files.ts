@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { FORMAT } from '#shared/contract/format.ts';
+import { migrateFiles, migrationsAfter } from '#shared/migrations/migrations.ts';
+import type { SideFiles } from '#shared/migrations/types.ts';
 import { readBytes, writeAtomically } from '../../platform/files.ts';
 import { type MembershipRecord, parseShopFile } from '../data-dir/shop-file.ts';
-import { upgradeFiles } from './chain.ts';
 import type { Release } from './releases.ts';
-import type { SideFiles } from './types.ts';
 
 /** Writes the files that change to `staging`. They always include `shop.json`, whose contents it returns. */
 export async function stageSideFiles(
@@ -17,7 +17,7 @@ export async function stageSideFiles(
   staging: string,
 ): Promise<MembershipRecord> {
   const before = await readSideFiles(directory);
-  const after = await upgradeFiles(from, before);
+  const after = migrateFiles(before, migrationsAfter(from.format));
   const shop = { ...z.looseObject({}).parse(after['shop.json']), format: FORMAT };
   const membership = parseShopFile(join(directory, 'shop.json'), shop);
   for (const [name, value] of Object.entries({ ...after, 'shop.json': shop }))

@@ -17,16 +17,6 @@ export type StoredState = Readonly<{
   warnings: readonly ErrorReport[];
 }>;
 
-/** The parsed JSON files at the top of a data folder, by name. */
-export type SideFiles = Readonly<Record<string, unknown>>;
-
-export type MigrationContext = Readonly<{
-  /** The time of the conversion, or of the backup, in epoch ms. */
-  at: number;
-  /** Seals any secret that the migration creates. */
-  key: Uint8Array;
-}>;
-
 /** What each release leaves to later ones. Released bundles implement it, so it can only gain optional parts. */
 export type Reader = Readonly<{
   format: number;
@@ -37,8 +27,4 @@ export type Reader = Readonly<{
     records: Records,
     options: Readonly<{ withoutSecrets: boolean }>,
   ) => Promise<readonly string[]>;
-  /** Converts the records of the release before this one. */
-  migrate: (records: Records, context: MigrationContext) => Promise<readonly string[]>;
-  /** Converts the side files of the release before this one. */
-  migrateFiles: (files: SideFiles) => SideFiles;
 }>;

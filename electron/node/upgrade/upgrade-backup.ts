@@ -1,7 +1,7 @@
 /** Converts the records of an earlier release's backup. */
 import { randomBytes } from 'node:crypto';
 import { KEY_BYTES } from '../../platform/aes-gcm.ts';
-import { upgradeRecords, usesKey } from './chain.ts';
+import { upgradeRecords, usesKey } from './upgrade-records.ts';
 import { frozenReader } from './frozen-reader.ts';
 import type { Release } from './releases.ts';
 import type { Records } from './types.ts';
@@ -19,6 +19,6 @@ export async function upgradeBackup(
 ): Promise<Readonly<{ records: readonly string[]; key: Uint8Array | null }>> {
   const checked = await frozenReader(from).readBackup(records, { withoutSecrets: shopKey === null });
   const key = shopKey ?? randomBytes(KEY_BYTES);
-  const upgraded = await upgradeRecords(from, checked, { at: createdAt, key });
+  const upgraded = await upgradeRecords(from.format, checked, createdAt, key);
   return { records: upgraded, key: usesKey(upgraded, key) ? key : null };
 }

@@ -15,7 +15,7 @@ import { createTempDir, readTree } from '../../test/support/fixtures.ts';
 import { recordsDir, shopKeysDir } from '../data-dir/access.ts';
 import { readStoredState } from '../data-dir/export-records.ts';
 import { readOwner, writeOwner } from '../data-dir/owner-file.ts';
-import { keyIdsIn } from './chain.ts';
+import { keyIdsIn } from './upgrade-records.ts';
 import { formatOf } from './folder-format.ts';
 import { frozenReader } from './frozen-reader.ts';
 import { reader } from './reader.ts';

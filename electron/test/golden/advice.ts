@@ -10,5 +10,5 @@ export const ADVICE = [
   ...(IS_RELEASED
     ? [`raise FORMAT in shared/contract/format.ts, because format ${FORMAT} is released. Then`]
     : []),
-  'extend electron/node/upgrade/migrate.ts for the stored data, and run `npm run golden`',
+  'extend shared/migrations/ for the stored data, and run `npm run golden`',
 ].join(' ');

@@ -20,7 +20,7 @@ type Differences = Readonly<Record<string, readonly Difference[]>>;
 
 const withoutExtension = ({ name }: Fields) => String(name).replace(/\.(gcode|ufp)(\.3mf)?/, '');
 
-/** Every plate got a part, and parts took over from files. `format-8.test.ts` checks what is left unchecked. */
+/** Every plate got a part, and parts took over from files. `format-8.sim.test.ts` checks what is left unchecked. */
 function after8({ stored, at }: Fixture): Differences {
   const parts = stored?.records['parts'] ?? [];
   /** A part was a plate in one colour. Those of a plate have become one. */
@@ -174,7 +174,7 @@ const AFTER_12: Differences = {
     set('approvalWaived', false),
   ],
   tokens: [set('person', null)],
-  // `migrate-owners.test.ts` checks whose they become.
+  // `format-13/owners.test.ts` checks whose they become.
   filaments: [set('ordered', null)],
   products: [
     dropped('aliasColours'),
@@ -188,7 +188,7 @@ const AFTER_12: Differences = {
     set('template', null),
     set('personal', null),
     unchecked('submittedBy'),
-    // A scaled part is named after its scale, and its file gets one as drawn. `migrate-scales.test.ts` checks that.
+    // A scaled part is named after its scale, and its file gets one as drawn. `format-13/scales.test.ts` checks that.
     set('supersededBy', null),
     dropped('plates.scalePercent'),
     derived('name', ({ name, model }) => (model && isScaled({ model } as Part) ? ANY : name)),
@@ -234,7 +234,7 @@ const AFTER_12: Differences = {
     set('span', null),
     set('reportedSpools', []),
     set('chargedByReports', false),
-    // `migrate-jobs.test.ts` checks that it is the job's.
+    // `format-13/jobs.test.ts` checks that it is the job's.
     derived('estimateSeconds', ({ estimateSeconds }) => estimateSeconds ?? ANY),
     ...['collectedAt', 'booked'].map(unchecked),
   ],
@@ -268,14 +268,14 @@ const AFTER_12: Differences = {
     renamed('earlier', 'preexistingOrderRefs'),
     renamed('chosen', 'orderRefsToImport'),
   ],
-  // `/orders` shows that they keep their cost, and `migrate-orders.test.ts` checks the prints.
+  // `/orders` shows that they keep their cost, and `invariants.ts` checks the rest.
   orders: [
     renamed('source.told', 'readyWrittenBack'),
     ...['fromStock', 'printed', 'spare', 'coming', 'printCost', 'stockCost'].map((field) =>
       dropped(`items.${field}`),
     ),
     ...['fixedCost', 'toSlice'].map((field) => unchecked(`items.${field}`)),
-    // What an item left to its plate is written down. `migrate-colours.test.ts` checks that.
+    // What an item left to its plate is written down. `format-13/colours.test.ts` checks that.
     derived('items.material', ({ material }) => material ?? ANY),
     derived('items.colour', ({ colour }) => colour ?? ANY),
     unchecked('items.colours'),

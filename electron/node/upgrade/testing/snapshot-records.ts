@@ -1,10 +1,13 @@
 /** Builds snapshot records from plain JSON in any format, and loads the migrated ones. */
 import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName } from '#shared/domain/model.ts';
+import defaults from '#shared/migrations/defaults/12.json' with { type: 'json' };
 import { SnapshotVerifier } from '../../../cluster/replica/snapshots/verifier.ts';
 import { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
 import { firstEntry } from '../../../cluster/replica/testing/node.ts';
+import { KEY_BYTES } from '../../../platform/aes-gcm.ts';
 import type { Records } from '../types.ts';
+import { upgradeRecords } from '../upgrade-records.ts';
 
 /** The digest does not cover `tables`. An archive seals a segment after 256 records at most. */
 export function snapshotRecords(
@@ -32,3 +35,12 @@ export async function load(records: Records): Promise<StateMachine> {
   verifier.assertValid();
   return machine;
 }
+
+/** Migrates records of format 12 to today's. */
+export const migrate = (records: Records) => upgradeRecords(12, records, 0, new Uint8Array(KEY_BYTES));
+
+/** A record of format 12. */
+export const oldRecord = <T extends object>(table: keyof typeof defaults.stored, fields: T): T => ({
+  ...defaults.stored[table],
+  ...fields,
+});

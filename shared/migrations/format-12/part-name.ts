@@ -1,0 +1,74 @@
+/** Names a part after its file, as format 12 did. */
+import { POLYMERS } from '../filaments/materials.ts';
+import type { LibraryFile } from '../library/plates.ts';
+
+/** The input is cut to this length, which also limits the time that the patterns below can take. */
+const MAX_LENGTH = 300;
+
+/** A file's extensions, after the number that a browser gives to a second download. */
+const EXTENSIONS = /(?: ?\(\d+\))?(?:\.(?:b?gcode|gco|gx?|3mf|ufp|stl|obj|ste?p|amf)(?![a-z\d]))+/gi;
+
+const TIME = String.raw`(?:\d+[dhms]){1,4}`;
+
+const DECIMAL = String.raw`\d[.,]\d+`;
+
+/** A type such as `PETG-CF`, or a profile's name such as `Hyper PLA`. */
+const MATERIAL = `(?=[^_]*(?<![A-Za-z])(?:${[...POLYMERS.keys(), 'FLEX'].join('|')})(?![A-Za-z]))[^_]+`;
+
+const PLATE = String.raw`(?:_plate_\d+)?`;
+
+/** The slicers' default output names. Each captures the model's name, and the first that matches applies. */
+const TEMPLATES = [
+  // Anycubic: 1026-1206-clip_plate(01)_PLA_0.2_48m26s
+  String.raw`(?:\d{4,8}-\d{4,6}-)?(.+)_plate\(\d+\).*`,
+  // Elegoo: ECC_0.4_clip_Elegoo PLA _0.2_48m26s
+  `E[A-Z][^_]*_${DECIMAL}_(.+?)${PLATE}_${MATERIAL}(?:_${DECIMAL})?_${TIME}`,
+  // Creality Print 4: clip-Ender-3 V3 KE_0.4_CR-PLA_48m
+  `(.+)-(?:K\\d|Ender|CR-|Sermoon)[^_]*_${DECIMAL}_[^_]+_${TIME}`,
+  // PrusaSlicer: clip_0.4n_0.2mm_PLA_MK4S_48m
+  `(.+?)_${DECIMAL}n(?:ozzle)?_(?:${DECIMAL}mm|${MATERIAL}|${TIME}).*`,
+  // Its profiles for Creality: clip_48m_0.20mm_205C_PLA_ENDER3
+  `(.+)_${TIME}_${DECIMAL}mm_\\d+C_.+`,
+  // Its earlier profiles, and SuperSlicer: clip_0.2mm_PLA_MK3S_48m
+  `(.+)_0[.,]\\d+mm_(?:[A-Z][^_]*_[^_]+_${TIME}|${MATERIAL}_(?!${TIME}$).+)`,
+  // Without the printer, a size such as 0.5mm is more likely the model's than a layer's: clip_0.2mm_PLA_48m
+  `(.+)_0[.,][0-3]\\d*mm_(?:${MATERIAL}(?:_${TIME})?|${TIME})`,
+  // OrcaSlicer and its forks: clip_PLA_48m26s
+  `(.+?)${PLATE}_${MATERIAL}(?:_${DECIMAL})?_${TIME}`,
+  // Cura, for common printers: CE3PRO_clip
+  String.raw`(?:CE\d|CCR\d|CFFFP|UM[S\d]|PI3MK|AI3M)[A-Z\d]*_(.+)`,
+  // Bambu Studio: clip_plate_1
+  `(.+?)${PLATE}`,
+].map((template) => new RegExp(`^${template}$`));
+
+/** Cura's prefix for a printer: `AKMAX` for `Anycubic Kobra Max`. */
+function curaPrefix(printerModel: string): string {
+  const words = printerModel.toUpperCase().match(/\w+/g) ?? [];
+  return words.map((word) => (word.length > 3 && /\D/.test(word) ? word[0] : word)).join('');
+}
+
+type Slicing = Pick<LibraryFile, 'printerModel' | 'plates'>;
+
+/** Whether a word describes the plate rather than the thing: its quantity, its material or its printer. */
+function describesPlate(word: string, file?: Slicing): boolean {
+  const model = file?.printerModel ?? '';
+  const materials = file?.plates.flatMap(({ filaments }) => filaments.map(({ material }) => material));
+  // `P1S` stands for `Bambu Lab P1S`, but `A1` and `mini` could be anything.
+  const isShortModel = /^[A-Z]+\d./.test(word) && model.split(' ').includes(word);
+  return /^x\d+$/.test(word) || word === model || isShortModel || (materials?.includes(word) ?? false);
+}
+
+/**
+ * The name of the thing in a file, without what the slicer added: `cable clip` for
+ * `cable_clip_x4_0.4n_0.2mm_PLA_MK4S_2h51m.gcode`. It is empty only if `fileName` is.
+ */
+export function partName(fileName: string, file?: Slicing): string {
+  const whole = fileName.slice(0, MAX_LENGTH);
+  const stem = whole.replace(EXTENSIONS, '').trim();
+  const model = TEMPLATES.map((template) => template.exec(stem)?.[1]).find(Boolean) ?? stem;
+  const words = model.split(/[_ ]/).filter(Boolean);
+  const prefix = `${curaPrefix(file?.printerModel ?? '')}_`;
+  if (words.length > 1 && prefix.length > 3 && model.startsWith(prefix)) words.shift();
+  while (words.length > 1 && describesPlate(words.at(-1) ?? '', file)) words.pop();
+  return words.join(' ') || whole;
+}
