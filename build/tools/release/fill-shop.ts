@@ -9,6 +9,7 @@ import type { WooStore } from '#electron/stores/testing/woo-store.ts';
 import { type Fields, KEYS } from '#electron/test/released/fixtures.ts';
 import type { ShopApi } from '#electron/test/released/shop-api.ts';
 import { until } from '#electron/test/support/until.ts';
+import { sellAndTakeBack, startSelling } from './fill-sales.ts';
 import type { OldBuild } from './old-build.ts';
 
 export type Shop = Readonly<{
@@ -169,6 +170,12 @@ const sliceModel: Step = async ({ api }) => {
   await itemOf(api, '/attention', /"toSlice".*"failed"/);
 };
 
+/** Needs OpenSCAD, which a workstation looks for once the shop has a template. */
+const addTemplate: Step = async ({ api }) => {
+  const source = 'name = "Kim";\ncube([40, 12, 2]);\nlinear_extrude(3) text(name);\n';
+  await api.send('POST', '/commands', { type: 'part.addTemplate', id: 'sign', name: 'Sign', source });
+};
+
 /** The channel fails, so its events wait. Maintenance that is due raises an alert. */
 const notify: Step = async ({ api, brokenUrl }) => {
   await api.send('PUT', '/channels/hook', {
@@ -202,6 +209,10 @@ const workInShop: Step = async ({ api, build }) => {
 export async function addPeople({ api }: Shop) {
   await api.create('/users', { ...KEYS.admin, role: 'admin' });
   await api.create('/users', { name: 'Operator', role: 'operator', pin: '2468' });
+  await api.send(
+    'DELETE',
+    `/users/${await api.create('/users', { name: 'Intern', role: 'operator', pin: '1357' })}`,
+  );
   const { token } = await api.send('POST', '/tokens', { name: 'Scripts', scope: 'admin' });
   const response = await fetch(api.url + SESSION_PATH, {
     method: 'POST',
@@ -213,8 +224,18 @@ export async function addPeople({ api }: Shop) {
 
 /** What a snapshot covers, and what only the log holds. */
 export const STEPS = {
-  inSnapshot: [changeSettings, watchFolder, addProducts, fillArchives, connectStore, sliceModel, useSpoolman],
-  inLog: [notify, addCamera, followStore, revisePart, workInShop],
+  inSnapshot: [
+    changeSettings,
+    watchFolder,
+    addProducts,
+    startSelling,
+    fillArchives,
+    connectStore,
+    addTemplate,
+    sliceModel,
+    useSpoolman,
+  ],
+  inLog: [notify, addCamera, followStore, revisePart, sellAndTakeBack, workInShop],
 };
 
 /** Starts a print that takes a few seconds, and returns its id. */
