@@ -54,7 +54,7 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
   const { directory, build, logs, settings, translatorStore, log } = options;
   const version = app.getVersion();
   const languages = () => app.getPreferredSystemLanguages();
-  app.setAboutPanelOptions({ applicationName: 'PrintRaft', applicationVersion: version, version: build });
+  app.setAboutPanelOptions({ applicationName: 'PrintRaft', applicationVersion: version });
   // The package registers the scheme on Linux, and the installer on Windows.
   if (process.platform === 'darwin' && app.isPackaged) app.setAsDefaultProtocolClient(LINK_SCHEME);
 
@@ -98,7 +98,7 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     login,
     updates: options.updates,
     slicers,
-    about: { version, build, records: directory },
+    about: { version, records: directory },
     copyDiagnostics,
     openLogs,
     openNetworkSettings: () => shell.openExternal('ms-settings:network-status'),

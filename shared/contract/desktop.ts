@@ -90,7 +90,6 @@ export const DesktopStatus = z.object({
   languages: z.array(z.string()),
   about: z.object({
     version: z.string(),
-    build: z.string(),
     /** The data directory. */
     records: z.string(),
   }),

@@ -5,7 +5,7 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createDesktopHandler, OsError } from './desktop-handler.ts';
 
 const diskFull = Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
-const about = { version: '0.1.0', build: 'b', records: '/srv/shop' };
+const about = { version: '0.1.0', records: '/srv/shop' };
 
 function setup(translator = ENGLISH, now = () => 0, can: (permission: string) => boolean = () => true) {
   const mocks = {

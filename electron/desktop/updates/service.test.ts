@@ -117,6 +117,12 @@ it.each([
   expect(steps).toEqual([]);
 });
 
+it('offers 1.1.0 to a computer that has 1.0.0', async () => {
+  const { feed, enable } = await setup();
+  feed.version = '1.1.0';
+  expect(await enable()).toEqual({ phase: 'ready', version: '1.1.0' });
+});
+
 it.each(['1.0.0', '0.9.0', '2.0.0-beta.1'])('ignores version %s', async (version) => {
   const { feed, enable } = await setup();
   feed.version = version;

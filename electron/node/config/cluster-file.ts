@@ -71,7 +71,7 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   const header = z.object({ format: z.number() }).safeParse(value);
   if (header.success && header.data.format > FORMAT) {
     throw new ClusterFileError(
-      `The cluster file ${path} has format ${header.data.format}, which is newer than this version of PrintRaft can read (${FORMAT}).`,
+      `The cluster file ${path} is from a newer version of PrintRaft. Update this computer.`,
     );
   }
   if (header.success && header.data.format < FORMAT) {

@@ -506,7 +506,7 @@ describe('cluster file', () => {
 
   it.each([
     { name: 'has no members', change: { members: [] }, expected: /does not describe a shop at members: / },
-    { name: 'is of a newer format', change: { format: 5 }, expected: /has format 5, which is newer than/ },
+    { name: 'is of a newer format', change: { format: 5 }, expected: /is from a newer version of PrintRaft/ },
     {
       name: 'is of an earlier format',
       change: { format: 2 },

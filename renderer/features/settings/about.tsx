@@ -27,7 +27,7 @@ export function BrowserAbout() {
     <SettingsGroup title={t('settings.about.title')}>
       <dl className="settings-facts">
         <dt>{t('settings.about.version')}</dt>
-        <dd>{t('settings.about.versionIs', { version: __VERSION__, build: __BUILD__ })}</dd>
+        <dd>{__VERSION__}</dd>
       </dl>
       <LicencesRow />
     </SettingsGroup>
@@ -42,12 +42,12 @@ export function AboutRows({ about, request }: AboutProps) {
     setCopied(false);
     setCopied(await request({ type: 'copyDiagnostics' }));
   };
-  const { version, build, records } = about;
+  const { version, records } = about;
   return (
     <>
       <dl className="settings-facts">
         <dt>{t('settings.about.version')}</dt>
-        <dd>{t('settings.about.versionIs', { version, build })}</dd>
+        <dd>{version}</dd>
         <dt>{t('settings.about.records')}</dt>
         <dd className="settings-path">{records}</dd>
       </dl>

@@ -39,7 +39,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
           />
           <Detail name={t('shop.details.cluster')} value={details.clusterId} />
           <Detail name={t('shop.details.digest')} value={details.digest} />
-          <Detail name={t('shop.details.build')} value={__BUILD__} />
+          <Detail name={t('shop.details.version')} value={__VERSION__} />
           <Detail
             name={t('shop.details.dropped')}
             value={

@@ -10,7 +10,7 @@ const STATE: DesktopStatus = {
   startAtLogin: { on: true, fixed: false, message: null },
   updates: { feed: '', state: { phase: 'off' } },
   languages: ['de-AT', 'en'],
-  about: { version: '0.1.0', build: 'b', records: '/srv/shop' },
+  about: { version: '0.1.0', records: '/srv/shop' },
   problem: null,
 };
 

@@ -38,7 +38,7 @@ it('shows the desktop sections of Settings', async () => {
   await goTo(page, 'Settings');
   await page.getByRole('region', { name: 'Startup' }).waitFor();
   await openSettings(page, 'about');
-  await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
+  await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /^\d+\.\d+\.\d+\S*$/m);
   expect(await page.getByRole('region', { name: 'Updates' }).count()).toBe(1);
   expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(2);
   await button(page, 'Show licences').click();

@@ -92,7 +92,7 @@ describe('settings', () => {
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
     expect(await page.getByRole('region', { name: 'Startup' }).count()).toBe(0);
     await openSettings(page, 'about');
-    await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
+    await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /^\d+\.\d+\.\d+\S*$/m);
     expect(await page.getByRole('region', { name: 'Updates' }).count()).toBe(0);
     expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(0);
   });

@@ -83,7 +83,6 @@ export const settings: Translation<typeof english> = {
   about: {
     title: 'Über PrintRaft',
     version: 'Version',
-    versionIs: '{{version}} (Build {{build}})',
     records: 'Datenordner',
     diagnostics: 'Diagnose',
     diagnosticsDescription:

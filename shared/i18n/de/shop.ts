@@ -201,7 +201,7 @@ export const shop: Translation<typeof english> = {
     damagedNo: 'nein',
     cluster: 'Cluster',
     digest: 'Prüfsumme (bis zu 1 s alt)',
-    build: 'Stand dieser Seite',
+    version: 'PrintRaft-Version',
     recent: 'Dieser Computer in den letzten fünf Minuten',
     earliest: 'vor 5 Min.',
     latest: 'jetzt',

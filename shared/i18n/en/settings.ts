@@ -80,7 +80,6 @@ export const settings = {
   about: {
     title: 'About PrintRaft',
     version: 'Version',
-    versionIs: '{{version}} (build {{build}})',
     records: 'Data folder',
     diagnostics: 'Diagnostics',
     diagnosticsDescription:

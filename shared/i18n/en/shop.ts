@@ -199,7 +199,7 @@ export const shop = {
     damagedNo: 'no',
     cluster: 'Cluster',
     digest: 'State digest (up to 1 s old)',
-    build: 'UI build',
+    version: 'PrintRaft version',
     recent: 'This computer in the last five minutes',
     earliest: '5 min ago',
     latest: 'now',

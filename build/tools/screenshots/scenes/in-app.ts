@@ -13,7 +13,6 @@ const DESKTOP_INFO: DesktopStatus = {
   languages: [],
   about: {
     version: '1.4.0',
-    build: '5c4ee7d1',
     records: 'C:\\Users\\Ada\\AppData\\Roaming\\PrintRaft',
   },
   problem: null,
