@@ -44,3 +44,10 @@ it('names only paths that exist', () => {
   );
   expect(missing).toEqual([]);
 });
+
+it('names no commit in the pages for users', () => {
+  const commits = globSync(['README.md', 'CHANGELOG.md', 'docs/guide/*.md']).flatMap((page) =>
+    captures(proseOf(page), /\b((?=\d*[a-f])(?=[a-f]*\d)[\da-f]{7,40})\b/g).map((hash) => `${page}: ${hash}`),
+  );
+  expect(commits).toEqual([]);
+});

@@ -13,7 +13,10 @@ export function writeCrashReport(directory: string, cause: unknown): string {
   let hint = '';
   try {
     const details = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
-    writeFileSync(file, `PrintRaft ${__VERSION__}, build ${__BUILD__}, ${new Date().toISOString()}\n${details}\n`);
+    writeFileSync(
+      file,
+      `PrintRaft ${__VERSION__}, build ${__BUILD__}, ${new Date().toISOString()}\n${details}\n`,
+    );
     const pidFile = pidFilePath(directory);
     if (readFileSync(pidFile, 'utf8').trim() === String(process.pid)) rmSync(pidFile);
     hint = ` Details are in ${file}.`;

@@ -32,7 +32,11 @@ it('reads a valid file', async () => {
 
 it.each([
   ['not JSON', '{', /is not valid JSON\.$/],
-  ['of a newer format', { ...valid, format: 5 }, /is from a newer version of PrintRaft\. Update this computer\.$/],
+  [
+    'of a newer format',
+    { ...valid, format: 5 },
+    /is from a newer version of PrintRaft\. Update this computer\.$/,
+  ],
   ['of an earlier format', { ...valid, format: 2 }, /is from an earlier version .* create a new shop/],
   ['without members', { ...valid, members: [] }, /does not describe a shop at members: .*\.$/],
   [
