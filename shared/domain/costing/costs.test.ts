@@ -81,3 +81,17 @@ it("scraps a cancelled order's personalised part until the order is reinstated, 
   expect([centsByKind(shop), shop.order('O').cost.cents]).toEqual([{ writeOffs: 200 }, 200]);
   expect([shop.undo().order('O').state, centsByKind(shop)]).toEqual(['ready', { writeOffs: 100 }]);
 });
+
+it('ships the oldest lot first, also after a return or an undo has put a younger one back', () => {
+  const shop = newShop()
+    .do(order('A', [{ fileId: BOX, quantity: 1 }]), order('B', [{ fileId: BOX, quantity: 1 }]))
+    .printPlates(J1)
+    .printPlates(J2)
+    .do({ type: 'print.correct', id: 'P-0002', usage: [{ usedMg: 600_000 }] });
+  shop.do({ type: 'job.reject', id: J2, reason: 'Warped' }).undo();
+  expect(shop.do(deliver('A')).order('A').cost.cents).toBe(200);
+  shop.do(deliver('B'));
+  for (const id of ['A', 'B'])
+    shop.do({ type: 'order.return', id, items: [{ item: 0, parts: 1 }], restock: true });
+  expect(shop.do(box('C'), deliver('C')).order('C').cost.cents).toBe(200);
+});

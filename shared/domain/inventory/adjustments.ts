@@ -105,7 +105,7 @@ export function matchLots(draft: Draft): void {
   }
 }
 
-/** Puts back lots that had left a part, as its oldest. */
+/** Puts back lots that had left a part. */
 export function restoreLots(draft: Draft, id: Id, lots: Lots): void {
   const part = getPart(draft, id);
   if (part !== undefined) setLots(draft, part, joinLots(lots, part.lots));

@@ -2,6 +2,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { canonical } from '../canonical.ts';
 import type { Lot, Lots } from '../parts/lot-schema.ts';
+import { byId } from '../text.ts';
 
 export const countOfLots = (lots: Lots): number => sumBy(lots, 'quantity');
 
@@ -9,12 +10,15 @@ export const negatedLots = (lots: Lots): Lots => lots.map((lot) => ({ ...lot, qu
 
 const keyOf = ({ print, unitCost }: Lot) => print ?? (unitCost ? canonical(unitCost) : '');
 
-/** Adds up the lots of each print, in the order of their first mention, and drops those of which nothing is left. */
+/** Prints are numbered as they start. Parts without a print count as older than any. */
+const byAge = (a: Lot, b: Lot) => byId(a.print ?? '', b.print ?? '');
+
+/** Adds up the lots of each print, oldest first, and drops those of which nothing is left. */
 export function joinLots(...lists: readonly Lots[]): Lots {
   const joined = new Map<string, Lot>();
   for (const lot of lists.flat())
     joined.set(keyOf(lot), { ...lot, quantity: lot.quantity + (joined.get(keyOf(lot))?.quantity ?? 0) });
-  return [...joined.values()].filter(({ quantity }) => quantity > 0);
+  return [...joined.values()].filter(({ quantity }) => quantity > 0).sort(byAge);
 }
 
 /** As many of `wanted` as `lots` has. */
