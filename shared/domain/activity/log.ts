@@ -27,6 +27,11 @@ export function* logActivity(
     if (isNamed && !changes.some((one) => one.table === 'spools' && one.id === spool))
       changes.push({ after: {}, before: {}, id: spool, table: 'spools' });
   }
+  const undoes = command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null;
+  // Undoing a count may only take back parts that orders have set aside, and those are not logged.
+  const [undone] = changes.length === 0 ? (draft.getArchived('activity', undoes)?.changes ?? []) : [];
+  if (undone?.table === 'parts' && draft.hasTouched(['orders']))
+    changes.push({ after: {}, before: {}, id: undone.id, table: 'parts' });
   if (changes.length === 0) return;
   draft.appendToArchive({
     archive: 'activity',
@@ -43,7 +48,7 @@ export function* logActivity(
         nameIn(draft, command, changes),
       operator: actor.operator,
       ...(actor.principal && { principal: actor.principal }),
-      undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
+      undoes,
       workstation: actor.workstation,
     },
   });

@@ -95,3 +95,10 @@ it('ships the oldest lot first, also after a return or an undo has put a younger
     shop.do({ type: 'order.return', id, items: [{ item: 0, parts: 1 }], restock: true });
   expect(shop.do(box('C'), deliver('C')).order('C').cost.cents).toBe(200);
 });
+
+it('logs the undo of a count whose parts an order has taken, so that it can be redone', () => {
+  const shop = newShop().do(order('O', [{ fileId: LID, quantity: 2 }]), count(2));
+  const counted = shop.lastActivity();
+  expect([shop.undo().order('O').state, shop.lastActivity() === counted]).toEqual(['open', false]);
+  expect(shop.undo().order('O').state).toBe('ready');
+});
