@@ -102,3 +102,12 @@ it('logs the undo of a count whose parts an order has taken, so that it can be r
   expect([shop.undo().order('O').state, shop.lastActivity() === counted]).toEqual(['open', false]);
   expect(shop.undo().order('O').state).toBe('ready');
 });
+
+it('brings back the lot of the rejection that is undone, not that of an earlier one', () => {
+  const shop = newShop()
+    .do(order('O', [{ fileId: BOX, quantity: 2 }]))
+    .printPlates(J1, 2)
+    .do({ type: 'print.correct', id: 'P-0002', usage: [{ usedMg: 600_000 }] });
+  const reject: CommandInput = { type: 'order.reject', id: 'O', parts: 1, reason: 'Warped' };
+  expect(centsByKind(shop.do(reject, reject).undo())).toEqual({ writeOffs: 200 });
+});

@@ -43,8 +43,9 @@ export const rejectOrderParts = command(
   },
 );
 
-const reasonFor = ({ id }: Order, { line }: OrderItem, position: number) => ({
-  cause: `order/${id}/${position}`,
+/** @param number of the rejection among the order's, from 1 */
+const reasonFor = ({ id }: Order, { line }: OrderItem, number: number) => ({
+  cause: `order/${id}/${number}`,
   chargedTo: { order: id, line },
 });
 
@@ -55,7 +56,7 @@ export function addRejection(draft: Draft, order: Order, rejection: Rejection): 
   const allocated = withEntries(item?.allocated ?? [], negated(rejection.parts));
   if (item === undefined || countOf(allocated) !== countOf(item.allocated) - count)
     return refuse({ code: 'changedSince', params: { kind: 'order', id: order.id } });
-  writeOff(draft, item.part, count, reasonFor(order, item, rejection.item));
+  writeOff(draft, item.part, count, reasonFor(order, item, order.rejects.length + 1));
   const items = order.items.with(rejection.item, { ...item, allocated });
   return edit(draft, 'orders', order.id, { items, rejects: [...order.rejects, rejection] });
 }
@@ -68,7 +69,7 @@ export function removeRejection(
 ): CommandResult {
   const item = order.items[position];
   const part = getPart(draft, item?.part);
-  const reason = item && reasonFor(order, item, position);
+  const reason = item && reasonFor(order, item, order.rejects.length);
   if (!item || !part || !reason || !part.adjustments.some(({ cause }) => cause === reason.cause))
     return refuse({ code: 'changedSince', params: { kind: 'order', id: order.id } });
   writeBack(draft, part.id, countOf(parts), reason);
