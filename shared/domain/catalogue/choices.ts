@@ -105,7 +105,9 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(
 ): T {
   const named = partOf(draft, choice, choice.part) ?? partOfModel(draft, choice.fileId, choice.part, before);
   const isMoved = named !== undefined && !isVersionOf(libraryOf(draft), named.id, choice.part);
-  return { ...choice, part: (isMoved ? named : getPart(draft, choice.part))?.id ?? choice.part };
+  // The file may be of the first version, when the third is undone.
+  const part = isMoved ? latestVersion(libraryOf(draft), named.id) : getPart(draft, choice.part);
+  return { ...choice, part: part?.id ?? choice.part };
 }
 
 /** Moves a choice to the latest version of its part. */

@@ -305,3 +305,10 @@ describe("a submitter's part", () => {
     expect(owners).toEqual([shop.parts.get(MINE)?.submittedBy]);
   });
 });
+
+it('returns orders and products to the second version when the third is undone, though the first was no good', () => {
+  const shop = lidShop().do(plateFile('third'), lids('O', 1), revise(false)).printPlates('J-0001');
+  shop.do(revise(true, fileId('third'))).undo();
+  expect(shop.order('O')).toMatchObject({ state: 'ready', items: [{ part: NEW }] });
+  expect(shop.products.get('PD')?.parts[0]?.part).toBe(NEW);
+});
