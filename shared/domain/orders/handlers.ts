@@ -29,6 +29,7 @@ import { findByExternalId } from './lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
 import {
+  hasNothingLeft,
   isActive,
   isClosed,
   isExpired,
@@ -43,7 +44,7 @@ import {
 import { withScrapped } from '../inventory/scrap.ts';
 import { Price } from '../quantities.ts';
 import { storeOf } from './charges.ts';
-import { withSamePayment } from './price.ts';
+import { withDiscountOnLines, withSamePayment } from './price.ts';
 import { setRefunded } from './refunds.ts';
 import { withLatestVersions } from './versions.ts';
 
@@ -144,10 +145,14 @@ export const editOrder = steppedCommand(
     if (order === undefined) return notFound('orders', id);
     const contents = lines === undefined ? { lines: order.lines } : yield* resolveLines(draft, lines, order);
     if ('code' in contents) return refuse(contents);
-    const edited = { ...order, ...omitUndefined(fields), ...contents };
+    const given = { ...order, ...omitUndefined(fields), ...contents };
+    const isResized = order.shipments.length > 0 && !isSameValue(quantitiesOf(order), quantitiesOf(given));
+    const [before, edited] = isResized
+      ? [withDiscountOnLines(order, order), withDiscountOnLines(order, given)]
+      : [order, given];
     const isPaid =
       lines !== undefined && order.state !== 'quote' && (order.source !== null || storeOf(order));
-    const result = yield* updateOrder(draft, order, isPaid ? withSamePayment(order, edited) : edited, meta);
+    const result = yield* updateOrder(draft, order, isPaid ? withSamePayment(before, edited) : edited, meta);
     return withRefunded(draft, result, refundedCents);
   },
 );
@@ -163,7 +168,9 @@ function changedShippedLine(order: Order, edited: Order) {
 }
 
 /** Replaces an order with its edited version, and passes the changes on to its jobs. */
-export function* updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): Steps<CommandResult> {
+export function* updateOrder(draft: Draft, order: Order, given: Order, meta: Meta): Steps<CommandResult> {
+  const edited: Order =
+    isActive(given) && hasNothingLeft(given) ? { ...given, state: 'cancelled', cancelledAt: meta.at } : given;
   if (isClosed(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
   const shipped = changedShippedLine(order, edited);
   if (shipped) return refuse({ code: 'lineShipped', params: { name: shipped.name } });

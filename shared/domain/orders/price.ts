@@ -1,5 +1,5 @@
 /** What a customer pays for an order, and for each of its units. All amounts are whole cents, without tax. */
-import { sumBy } from '../../lib/arrays.ts';
+import { sum, sumBy } from '../../lib/arrays.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import { type Order, type OrderLine, refundedCentsOf, shippedUnits } from './schema.ts';
 
@@ -31,6 +31,27 @@ export const netPricesOf = weakMemo(
     return new Map(lines.map((line, position) => [line.id, linePriceOf(line) - (shares[position] ?? 0)]));
   },
 );
+
+/**
+ * Moves the discount of `before` onto the lines that it fell on, so that editing some does not change what the shipped ones
+ * have earned. With 5.00 off lines of 10.00 and 40.00, the first keeps its 1.00 when the second is removed.
+ */
+export function withDiscountOnLines(before: Order, after: Order): Order {
+  const shares = new Map(
+    before.lines.map((line) => [
+      line.id,
+      linePriceOf(line) - Math.max(0, netPricesOf(before).get(line.id) ?? 0),
+    ]),
+  );
+  return {
+    ...after,
+    lines: after.lines.map((line) => ({
+      ...line,
+      discountCents: line.discountCents + (shares.get(line.id) ?? 0),
+    })),
+    discountCents: after.discountCents - sum(shares.values()),
+  };
+}
 
 /** What a line's units from `from` to `to` bring in. */
 export const priceOfUnits = (order: Order, line: OrderLine, from: number, to: number): number =>

@@ -6,7 +6,7 @@ import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { withLines } from './lines.ts';
 import { isPriced, paidOf } from './price.ts';
-import { dueUnits, type Order, refundedCentsOf } from './schema.ts';
+import { dueUnits, hasNothingLeft, type Order, refundedCentsOf } from './schema.ts';
 import type { Refund } from './shipment-schema.ts';
 
 type NewRefund = Omit<Refund, 'at'>;
@@ -31,7 +31,7 @@ export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund
   const asked = sumBy(refunds, 'cents');
   const most = paidOf({ ...order, lines }) - refundedCentsOf(order);
   const isLess = asked > 0 || refunds.some(({ units }) => units > 0);
-  const isWithdrawn = order.shipments.length === 0 && lines.every((line) => line.cancelled === line.quantity);
+  const isWithdrawn = hasNothingLeft({ ...order, lines });
   if (isLess && asked > most && isPriced(order) && !isWithdrawn)
     return refuse({ code: 'refundTooHigh', params: { askedCents: asked, mostCents: most } });
   return edit(draft, 'orders', order.id, {

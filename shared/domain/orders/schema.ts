@@ -272,6 +272,10 @@ export const isOwed = (order: Order) =>
   order.lines.some((line) => dueUnits(order, line) > 0) ||
   order.items.some((item) => dueParts(order, item) > 0);
 
+/** Whether all its units were cancelled before any had been shipped. Such an order is cancelled. */
+export const hasNothingLeft = ({ shipments, lines }: Pick<Order, 'shipments' | 'lines'>) =>
+  shipments.length === 0 && lines.every(({ cancelled, quantity }) => cancelled === quantity);
+
 /** A delivered order opens again when a return or an undo leaves something due. */
 export const reopenedIfOwed = (order: Order): Order =>
   order.state === 'delivered' && isOwed(order) ? { ...order, state: 'open' } : order;

@@ -241,3 +241,36 @@ it("keeps a price that was typed on a line when the line's product is undone", (
   shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 1, priceCents: 700 }] }).undo(creation);
   expect(shop.orders.get('O')?.lines).toMatchObject([{ product: null, priceCents: 700 }]);
 });
+
+describe('editing the lines', () => {
+  const lines = [
+    { fileId: LID, quantity: 1, priceCents: 1_000 },
+    { fileId: BOX, quantity: 1, priceCents: 4_000 },
+  ];
+  const edit = (...kept: { id: number; quantity: number }[]): CommandInput => ({
+    type: 'order.edit',
+    id: 'O',
+    lines: kept,
+  });
+  const lid = { id: 1, quantity: 1 };
+
+  it.each([
+    [[lid], 900],
+    [[lid, { id: 2, quantity: 2 }], 8_500],
+  ])("leaves a shipped line its share of the order's discount", (kept, cents) => {
+    const shop = newShop()
+      .do(order('O', lines, { discountCents: 500 }))
+      .printPlates(J1)
+      .do(ship(1), edit(...kept));
+    expect([centsByKind(shop).sales, shop.order('O').price.cents]).toEqual([900, cents]);
+    expect(shop.undo().order('O').price.cents).toBe(4_500);
+    expect(shop.undo().order('O').price.cents).toBe(cents);
+  });
+
+  it('cancels an order of which only refunded units are left', () => {
+    const shop = newShop().do(order('O', lines), refund({ line: 1, units: 1 }), edit(lid));
+    expect(shop.order('O').state).toBe('cancelled');
+    expect(shop.undo().order('O')).toMatchObject({ state: 'open', lines: { length: 2 } });
+    expect(shop.undo().order('O')).toMatchObject({ state: 'cancelled', lines: { length: 1 } });
+  });
+});

@@ -22,6 +22,7 @@ import {
   hasUnknownSku,
   isActive,
   isOrdered,
+  isOwed,
   nextNumberOf,
   type Order,
   shippedUnits,
@@ -113,7 +114,7 @@ const differenceOf = <T>(now: readonly T[], before: readonly T[]): [T | undefine
 
 function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, meta: Meta): CommandResult {
   const { id } = order;
-  if (before === null || (before.state === 'cancelled' && before.refunds === undefined))
+  if (before === null || (before.state === 'cancelled' && before.lines === undefined))
     return cancelOrder.handle(draft, { id, stopPrints: false }, meta);
   const reverted = revertRecords(draft, order, before);
   // A return may have come with a refund.
@@ -123,8 +124,11 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   if (restored.lines.some((line) => dueUnits(restored, line) < 0))
     return refuse({ code: 'changedSince', params: { kind: 'order', id } });
   const isReopened = !isOrdered(order) && isActive(restored);
+  // An edit that removed the last line to be shipped has made the order delivered.
+  const current: Order =
+    order.state === 'delivered' && isOwed(restored) ? { ...order, state: 'open' } : order;
   const result = drain(
-    isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, order, restored, meta),
+    isReopened ? supplyOrder(draft, restored, meta) : updateOrder(draft, current, restored, meta),
   );
   const stored = draft.get('orders', id);
   // A product may have been added in the meantime.
