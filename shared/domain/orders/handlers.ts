@@ -16,6 +16,7 @@ import {
   steppedCommand,
 } from '../handler.ts';
 import { cancelWithPrints } from '../prints/handlers.ts';
+import { runningPrints } from '../prints/lookup.ts';
 import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
@@ -46,6 +47,7 @@ import { Price } from '../quantities.ts';
 import { storeOf } from './charges.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
 import { setRefunded } from './refunds.ts';
+import { othersWaitingFor } from './shared-plates.ts';
 import { withLatestVersions } from './versions.ts';
 
 export const wrongState = ({ id, state }: Order) =>
@@ -210,10 +212,12 @@ export const isStarted = (jobs: readonly Job[]): boolean =>
   jobs.some(({ running, done }) => running + done > 0);
 
 /** The prints that other orders for the job's part count on. */
-const sharedPrints = (draft: Draft, { part, order }: Job): Id[] =>
-  draft
-    .find('jobs', byPart(part ?? ''))
-    .flatMap((other) => (other.order === null || other.order === order ? [] : other.coveredBy));
+function sharedPrints(draft: Draft, job: Job, order: Id): Id[] {
+  const jobs = draft.find('jobs', byPart(job.part ?? ''));
+  return runningPrints(draft, job)
+    .map(({ id }) => id)
+    .filter((print) => othersWaitingFor(jobs, print, order).length > 0);
+}
 
 export const cancelOrder = command(
   {
@@ -241,7 +245,7 @@ export const cancelOrder = command(
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
     edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
-      const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job));
+      const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job, id));
       if (!result.ok) return result;
     }
     return accept(id);

@@ -10,9 +10,15 @@ export function findByExternalId(shop: Draft | State, externalId: string | null)
 }
 
 /** A submitter who has been removed is known by the approval that their order needed. */
-export function isSubmitters(draft: Draft, { submittedBy, needsApproval }: Order): boolean {
-  const role = draft.get('users', submittedBy)?.role ?? draft.get('tokens', submittedBy)?.scope;
-  return role === undefined ? needsApproval : role === 'submitter';
+export const isSubmittersBy = (role: string | undefined, { needsApproval }: Order): boolean =>
+  role === undefined ? needsApproval : role === 'submitter';
+
+export function isSubmitters(draft: Draft, order: Order): boolean {
+  const { submittedBy } = order;
+  return isSubmittersBy(
+    draft.get('users', submittedBy)?.role ?? draft.get('tokens', submittedBy)?.scope,
+    order,
+  );
 }
 
 /**

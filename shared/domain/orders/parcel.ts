@@ -11,6 +11,7 @@ import {
   type OrderLine,
   shippedUnits,
 } from './schema.ts';
+import type { Shipment } from './shipment-schema.ts';
 
 /** Whole units by line id, and single parts that replace returned ones by position in the order's items. */
 export type Parcel = Readonly<{
@@ -63,4 +64,14 @@ export function partsIn(order: Order, { lines, replacements }: Parcel): number[]
     ({ line, perUnit }, position) =>
       perUnit * sumBy(units.get(line) ?? [], 'units') + sumBy(extra.get(position) ?? [], 'parts'),
   );
+}
+
+/** What a shipment held. The parts beyond those of its units were replacements. */
+export function parcelOf(order: Order, shipment: Shipment): Parcel {
+  const lines = shipment.lines.map(({ line, units }) => ({ line, units }));
+  const sold = partsIn(order, { lines, replacements: [] });
+  const replacements = shipment.items
+    .map(({ item, parts }) => ({ item, parts: countOf(parts) - (sold[item] ?? 0) }))
+    .filter(({ parts }) => parts > 0);
+  return { lines, replacements };
 }

@@ -6,8 +6,9 @@ import type { Shop } from '../model.ts';
 import { type Stock, stockKey, take, withEntries } from '../parts/stock.ts';
 import { lowerCase } from '../letter-case.ts';
 import { type Id, sameText } from '../text.ts';
-import { type Parcel, readyParcel } from './parcel.ts';
+import { type Parcel, parcelOf, readyParcel } from './parcel.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
+import type { Shipment } from './shipment-schema.ts';
 
 /** The most orders on one pick list. */
 export const MAX_PACKED_ORDERS = 200;
@@ -47,6 +48,13 @@ export function rowsOf(order: Order, parcel: Parcel = readyParcel(order)): Parce
       ...(replacements.length > 0 ? [{ line, units: 0, items: replacements }] : []),
     ];
   });
+}
+
+/** The same for a parcel that has left. */
+export function rowsOfShipment(order: Order, shipment: Shipment): ParcelRow[] {
+  const sent = new Map(shipment.items.map(({ item, parts }) => [item, parts]));
+  const items = order.items.map((item, position) => ({ ...item, allocated: sent.get(position) ?? [] }));
+  return rowsOf({ ...order, items }, parcelOf(order, shipment));
 }
 
 /** Red clips are one row, whether a store's option or the form's colour has asked for them. */

@@ -72,11 +72,14 @@ export function paidFor(order: Order, line: OrderLine): number {
 export const paidOf = (order: Order): number =>
   sumBy(order.lines, (line) => paidFor(order, line)) + order.setupCents + order.shippingCents;
 
+/** What was paid and has not been paid back. */
+export const refundableOf = (order: Order): number => paidOf(order) - refundedCentsOf(order);
+
 export const isPriced = ({ lines }: Order): boolean => lines.every(({ priceCents }) => priceCents !== null);
 
 /** What was paid, after discounts and refunds. If a line has no price, `cents` is what is known. */
 export function priceOf(order: Order) {
-  const cents = paidOf(order) - refundedCentsOf(order);
+  const cents = refundableOf(order);
   const complete = isPriced(order);
   return { cents: complete || cents > 0 ? cents : null, complete };
 }

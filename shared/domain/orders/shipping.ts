@@ -9,7 +9,7 @@ import { takeLots } from '../inventory/lots.ts';
 import { addStock } from '../inventory/stock.ts';
 import type { BoughtQuantity } from '../parts/bought-schema.ts';
 import { getPart } from '../parts/plates.ts';
-import { countOf, negated, take, withEntries } from '../parts/stock.ts';
+import { negated, take, withEntries } from '../parts/stock.ts';
 import { Count, Parts, Price } from '../quantities.ts';
 import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -18,7 +18,7 @@ import { labourCentsOf, usualFeeOf } from './charges.ts';
 import { unitMillicentsOf } from '../prints/prices.ts';
 import { activeOrder, wrongState } from './handlers.ts';
 import { isSubmitters } from './lookup.ts';
-import { isEmptyParcel, type Parcel, partsIn, readyParcel } from './parcel.ts';
+import { isEmptyParcel, type Parcel, parcelOf, partsIn, readyParcel } from './parcel.ts';
 import { MAX_ORDER_LINES, nextNumberOf, type Order } from './schema.ts';
 import {
   boughtPartsIn,
@@ -169,12 +169,7 @@ export function unship(draft: Draft, order: Order, shipment: Shipment): CommandR
 
 /** Sends a shipment again whose undo has been undone. */
 export function reship(draft: Draft, order: Order, shipment: Shipment): CommandResult {
-  const lines = shipment.lines.map(({ line, units }) => ({ line, units }));
-  const sold = partsIn(order, { lines, replacements: [] });
-  const replacements = shipment.items
-    .map(({ item, parts }) => ({ item, parts: countOf(parts) - (sold[item] ?? 0) }))
-    .filter(({ parts }) => parts > 0);
-  return ship(draft, order, { lines, replacements }, shipment, shipment.at);
+  return ship(draft, order, parcelOf(order, shipment), shipment, shipment.at);
 }
 
 export const shipOrder = command(
