@@ -7,7 +7,7 @@ import { parseGrams } from './format.ts';
 /** Tells the compiler what an option or argument is parsed to. The property never exists. */
 export type Parsed<V> = Readonly<{ parsed?: () => V }>;
 
-type ArgumentValue<Syntax> = Syntax extends `<${string}...>`
+type ArgumentValue<Syntax> = Syntax extends `${string}...${'>' | ']'}`
   ? string[]
   : Syntax extends `[${string}]`
     ? string | undefined

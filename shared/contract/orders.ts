@@ -51,16 +51,17 @@ export const OrderFigures = z.object({
       'Null if no plate would help. Only in an estimate, and in a late or blocked order that is read by its ID.',
   }),
   wantedParts: z.int(),
-  goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
+  goodParts: z.int().meta({ description: 'Set aside or shipped, less those that are to be replaced.' }),
   missingParts: z.int().meta({ description: 'Neither good nor in a job. `requeue` queues them.' }),
   unknownSkus: z.array(z.string()).readonly(),
   cost: Cost.meta({
     description:
-      'Ended prints, including failed ones, parts from stock, bought parts, labour and store fees.',
+      'Its parts, failed prints, bought parts, labour and store fees, and the packaging and postage of its shipments.',
   }),
   expectedCost: Cost.meta({ description: "`cost`, and the remaining plates at today's prices." }),
   price: Cost.meta({
-    description: "The lines and the set-up fee, less discount and refunds, in the order's currency.",
+    description:
+      "The lines, the set-up fee and shipping, less discounts and refunds, in the order's currency.",
   }),
   suggestedPrice: Cost.meta({ description: "`expectedCost` with the shop's markup." }),
   margin: Cost.meta({ description: '`price` less `expectedCost`. If not `complete`, an upper bound.' }),

@@ -56,10 +56,16 @@ export const LibraryFile = z
       .meta({ description: 'The part of its model or plates. Null if they make several.' }),
   })
   .meta({ id: 'File' });
-export const Order = z.object({ ...SHAPES.orders, ...OrderFigures.partial().shape }).meta({
-  id: 'Order',
-  description: 'The optional fields are computed, and are in every response to a GET.',
-});
+export const Order = z
+  .object({
+    ...SHAPES.orders,
+    refundedCents: z.int().meta({ description: 'The `cents` of all its `refunds`.' }),
+    ...OrderFigures.partial().shape,
+  })
+  .meta({
+    id: 'Order',
+    description: 'The optional fields are computed, and are in every response to a GET.',
+  });
 export const User = z.object(SHAPES.users).meta({ id: 'User' });
 export const Token = z.object(SHAPES.tokens).meta({ id: 'Token' });
 

@@ -287,8 +287,22 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   ),
   step('order.requeue', ORDER, {}, 'Queue its missing parts, if it has any.'),
   step('order.edit', ORDER, { lines: [{ id: 1, quantity: 3 }] }, 'Make it three pairs, so that it is ready.'),
-  step('order.deliver', ORDER, {}, 'Deliver it.'),
-  step('order.reject', ORDER, { parts: 1, reason: 'Cracked' }, 'Take back a part that was returned.'),
+  step('order.ship', ORDER, { lines: [{ line: 1, units: 1 }], postageCents: 420 }, 'Ship one pair ahead.'),
+  step('order.deliver', ORDER, {}, 'Ship the rest.'),
+  step(
+    'order.setPostage',
+    ORDER,
+    { postageCents: 450, trackingNumber: 'RR123456785GB' },
+    'Enter its postage afterwards.',
+  ),
+  step(
+    'order.return',
+    ORDER,
+    { items: [{ item: 0, parts: 2 }], refundCents: 450, reason: 'Too tight' },
+    'A pair comes back. Scrap it, and refund its price.',
+  ),
+  step('order.refund', ORDER, { cents: 100 }, 'Refund 1.00 for the trouble.'),
+  step('order.reject', ORDER, { parts: 1, reason: 'Cracked' }, 'Scrap and replace a bad part.'),
   create(
     'order.create',
     {

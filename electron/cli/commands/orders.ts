@@ -5,7 +5,7 @@ import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
 import { colourText } from '#shared/domain/parts/schema.ts';
-import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/schema.ts';
+import { goodPartsOf, hasUnknownSku, ORDER_STATES, shippedUnits } from '#shared/domain/orders/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
@@ -14,6 +14,7 @@ import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
 import { escapeText, formatPrice, formatTable, NONE } from '../format.ts';
 import { argument, choiceOption, dueOption, parseDue, priorityOption, textOption } from '../options.ts';
 import { ITEM_HELP, parseItem, PART_PREFIX, resolvePart } from './order-items.ts';
+import { addShippingCommands, formatHistory } from './order-shipping.ts';
 
 const Order = StoredOrder.extend(OrderFigures.shape);
 type Order = z.output<typeof Order>;
@@ -37,7 +38,7 @@ Examples:
   printraft orders add --customer Ada --material PETG bracket.stl=6`;
 
 export function addOrderCommands(program: Command, context: CliContext): void {
-  const orders = program.command('orders').description('List, add, deliver and cancel orders.');
+  const orders = program.command('orders').description('List, add, ship, refund and cancel orders.');
   addCommand(orders, 'list', {
     description: 'List open and ready orders, oldest first.',
     params: {
@@ -63,9 +64,9 @@ export function addOrderCommands(program: Command, context: CliContext): void {
     description: 'Turn a quote into an order.',
     message: ({ id }) => `Quote ${id} is accepted.`,
   });
-  action('order.deliver', { message: ({ id }) => `Order ${id} is delivered.` });
+  addShippingCommands(orders, context);
   action('order.reject', {
-    description: "Write off an order's bad parts, and replace them.",
+    description: "Scrap an order's bad parts, and replace them.",
     params: {
       item: 'which of its items, counted from 0',
       parts: 'how many are bad',
@@ -134,8 +135,8 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
       : NONE,
     Currency: currency,
     Price: formatAmount(order.price),
-    'Cost so far': formatAmount(order.cost),
-    'Expected cost': formatAmount(order.expectedCost),
+    Cost: formatAmount(order.cost),
+    'Expected cost': order.state === 'open' ? formatAmount(order.expectedCost) : NONE,
     Margin: formatAmount(order.margin, 'at most'),
     Note: order.note || NONE,
   }).filter(([, value]) => value !== NONE);
@@ -147,7 +148,9 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
           .map((item) => `${goodPartsOf(item)}/${item.wanted}`)
           .join(' + ');
   const lines = formatTable(order.lines, {
+    LINE: 'id',
     QUANTITY: 'quantity',
+    SHIPPED: { right: (line) => String(shippedUnits(order, line)) },
     SKU: 'sku',
     VALUES: ({ values }) => values.map(({ value }) => JSON.stringify(value)).join(' ') || NONE,
     COLOUR: colourText,
@@ -155,7 +158,10 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
     'GOOD PARTS': progressOf,
     NAME: 'name',
   });
-  print(order, `${facts.map(([name, value]) => `${name}: ${escapeText(value)}\n`).join('')}\n${lines}`);
+  print(
+    order,
+    `${facts.map(([name, value]) => `${name}: ${escapeText(value)}\n`).join('')}\n${lines}${formatHistory(order, timeZone)}`,
+  );
 }
 
 async function addOrder(

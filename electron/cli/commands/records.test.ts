@@ -333,6 +333,25 @@ describe('orders and products', () => {
     expect(await ok('export orders --id O-0001')).toContain('7,O-0001,Zed,delivered');
   });
 
+  it('ships an order in part, takes parts back and refunds', async () => {
+    await ok('orders add --customer Zed', `${samplePath('cable-clips.gcode')}=10@2.00`);
+    await served.solo.execute({ type: 'part.count', id: 'PT-0001', stock: 10 });
+    expect(await cli('orders ship O-0001 1=11')).toEqual(failure(1, /cannot ship 11 .* Ready to ship: 10/));
+    expect(await cli('orders ship O-0001 1')).toEqual(failure(2, /units in 1/));
+    expect(await ok('orders ship O-0001 1=4')).toBe('Order O-0001 is shipped in part.\n');
+    await ok('orders postage O-0001 --postage 4.50 --tracking-number RR1');
+    await ok('orders refund O-0001 --line 1 --units 1');
+    expect(await ok('orders ship O-0001 --handed-over')).toBe('Order O-0001 is delivered.\n');
+    await ok('orders return O-0001 --parts 2 --refund 4.00 --restock');
+    expect(await cli('orders refund O-0001 --amount 15')).toEqual(failure(1, /14.00 is left/));
+    await ok('orders refund O-0001 --amount 1');
+    const shown = await ok('orders show O-0001');
+    expect(shown).toContain('Price: 13.00\n');
+    expect(shown).toMatch(/Shipped \(1\) +4 × cable-clips, postage 4.50, RR1\n/);
+    expect(shown).toMatch(/Handed over \(2\) +5 × cable-clips\n/);
+    expect(shown).toMatch(/Returned +2 × cable-clips, restocked\n/);
+  });
+
   it('adds the plate of a file, and cancels', async () => {
     expect(await cli('orders add --customer Zed CLIP=two')).toEqual(failure(2, /quantity of CLIP/));
     expect(await json('orders add --customer Zed', `${samplePath('parts-box.gcode.3mf')}:2=3`)).toMatchObject(

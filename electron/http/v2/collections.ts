@@ -7,6 +7,7 @@ import type { KindName } from '#shared/contract/v2.ts';
 import type { Kind } from '#shared/domain/results.ts';
 import type { Activity, Entities, State } from '#shared/domain/model.ts';
 import { viewJob } from '#shared/domain/jobs/figures.ts';
+import { refundedCentsOf } from '#shared/domain/orders/schema.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
@@ -57,12 +58,18 @@ export function presentFile({ index, parts }: State, file: Records['files']) {
   return { ...file, plates, part: ids.length === 1 ? (ids[0] ?? null) : null };
 }
 
+export const presentOrder = (order: Records['orders']) => ({
+  ...order,
+  refundedCents: refundedCentsOf(order),
+});
+
 /** Adds the fields that the API computes to a record of this kind. */
 export function present(shop: State, kind: KindName, record: object): object {
   if (kind === 'tasks') {
     const task = record as Records['tasks'];
     return { ...task, due: isDue(task, shop.printers.get(task.printer), Date.now()) };
   }
+  if (kind === 'orders') return presentOrder(record as Records['orders']);
   if (kind === 'jobs') return viewJob(shop, record as Records['jobs']);
   if (kind === 'prints') return presentPrint(shop, record as Records['prints']);
   if (kind === 'files') return presentFile(shop, record as Records['files']);

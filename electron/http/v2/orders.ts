@@ -15,7 +15,7 @@ import {
 } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
-import { type Order, refundedCentsOf } from '#shared/domain/orders/schema.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
 import { Costs } from '#shared/domain/costing/costs.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
 import { withMeanPrices } from '#shared/domain/prints/job-cost.ts';
@@ -26,6 +26,7 @@ import { awaitConsistency } from '../consistency.ts';
 import type { ListQueue } from '../list-queue.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { sendJson } from '../responses.ts';
+import { presentOrder } from './collections.ts';
 import { refusalToHttpError, throwNoForecast, translatorFor } from './errors.ts';
 import { type ListQuery, readPage } from './pagination/list.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
@@ -99,8 +100,7 @@ function outlookOf(shop: State, order: Order, planned: JobOutlooks | null): Orde
 }
 
 const present = (costs: Costs, order: Order, outlook: OrderOutlook | null) => ({
-  ...order,
-  refundedCents: refundedCentsOf(order),
+  ...presentOrder(order),
   ...toFigures(translatorFor(costs.shop), outlook, summariseOrder(costs.shop, order, costs)),
 });
 

@@ -246,8 +246,8 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
 
   app.get('/api/v2/pick-list', {
     schema: {
-      summary: 'Add up what to fetch for several orders.',
-      description: 'To deliver them together, send a batch of `order.deliver`.',
+      summary: 'Add up what to fetch for the next parcels of several orders.',
+      description: 'To ship ready orders together, send a batch of `order.deliver`.',
       querystring: PickListQuery,
       response: { 200: PickListResponse, ...problems(404) },
     },

@@ -131,6 +131,14 @@ async function quoteAndAccept(context: Context): Promise<void> {
   await context.api.post(`/orders/${id}/accept`);
 }
 
+let oldOrders = '';
+
+/** The first page of delivered orders is still live, and the second is archived. */
+const findOldOrders: Step = async ({ api }) => {
+  const { next } = await api.get<{ next: string }>('/orders?state=delivered');
+  oldOrders = `/orders?state=delivered&cursor=${next}`;
+};
+
 export const FEATURES: readonly Feature[] = [
   afterWeighing('attention', '/attention'),
   read('attention', '/attention'),
@@ -141,6 +149,10 @@ export const FEATURES: readonly Feature[] = [
   read('delivered order', '/orders?externalId=old-5'),
   read('open order', '/orders/N5'),
   read('page of open orders', '/orders?state=open'),
+  ...needing(
+    findOldOrders,
+    rest('page of old orders', ({ api }) => api.get(oldOrders)),
+  ),
   list('queued jobs', '/jobs?status=Queued'),
   list('jobs of an order', '/jobs?order=H5'),
   rest('preflight', preflight),
