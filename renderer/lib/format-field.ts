@@ -3,7 +3,7 @@ import { formatMadeOf, formatMaterial } from '#shared/contract/blocker-messages.
 import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { Filament, JobMaterial, Product } from '#shared/domain/model.ts';
-import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
 import type { Duration, Figure } from '#shared/domain/prints/usage-schema.ts';
@@ -22,7 +22,16 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   spools: new Set(['id', 'createdAt', 'doubt', 'weighedAt']),
   printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
-  orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
+  orders: new Set([
+    'id',
+    'createdAt',
+    'state',
+    'submittedBy',
+    'needsApproval',
+    'deliveredAt',
+    'cancelledAt',
+    'rejects',
+  ]),
   products: new Set(['id', 'createdAt']),
   parts: new Set(['id', 'createdAt', 'model', 'submittedBy']),
   jobs: new Set([
@@ -121,6 +130,8 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as readonly OrderLine[])
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
+  if (field === 'shipments' || field === 'returns') return number(values.length);
+  if (field === 'refunds') return translator.money(sumBy(values as Order['refunds'], 'cents'));
   if (field === 'options') return (values as Product['options']).map(({ name }) => name).join(', ');
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
   if (field === 'boughtParts')

@@ -326,7 +326,7 @@ describe('orders', () => {
     });
     expect(words(shop)).toEqual(['Ada: 3 parts missing | No job will print them.']);
     expect(words(shop.do({ type: 'order.requeue', id: 'A' }))).toEqual([]);
-    expect(words(shop.printPlates('J-0002'))).toEqual(['1 order to deliver | Ada']);
+    expect(words(shop.printPlates('J-0002'))).toEqual(['1 order to ship | Ada']);
     expect(words(shop.do({ type: 'order.deliver', id: 'A' }))).toEqual([]);
   });
 

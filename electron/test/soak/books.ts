@@ -92,13 +92,14 @@ export function checkParts(farm: Farm, books: Books, sales: readonly Sale[]): st
     for (const [position, { article, quantity }] of lines.entries()) {
       const order = books.orders.find((one) => one.id === id);
       const item = order?.items[position];
-      const { held = [], jobs = [] } = item ?? {};
+      const { shipped = [], jobs = [] } = item ?? {};
       const runs = pairs
         .filter(({ claims }) => jobs.some((id) => id === claims[0]?.job))
         .map(({ run }) => run);
       const made = partsIn(runs, article);
       const counted = sumBy(books.jobs, (job) => (jobs.includes(job.id) ? job.goodParts : 0));
-      const isRight = item?.part === article.part && countOf(held, article) === quantity && counted === made;
+      const isRight =
+        item?.part === article.part && countOf(shipped, article) === quantity && counted === made;
       if (!isRight || made - quantity >= largestPlateOf(article) || order?.state !== 'delivered')
         problems.push(
           `${id} wanted ${quantity} ${article.part}, ${made} were made, and it has ${JSON.stringify(item)}`,

@@ -16,6 +16,7 @@ const Params = z.discriminatedUnion('reason', [
       'empty',
       'noItems',
       'noParts',
+      'noQuantity',
       'exists',
       'duration',
       'moment',

@@ -103,7 +103,6 @@ const CASES: {
   otherMaterial: [[job, { code: 'otherMaterial', params: { name: 'Clip' } }, null]],
   notForOrder: [[job, { code: 'notForOrder', params: { print: 'P-0001' } }, null]],
   ownedFilament: [[job, { code: 'ownedFilament', params: { job: 'J-1' } }, null]],
-  miscounted: [[job, { code: 'miscounted', params: { name: 'Clip' } }, null]],
   partsConflict: [[job, { code: 'partsConflict', params: { copies: 5 } }, null]],
   tooManyPlates: [[new Set(['parts']), { code: 'tooManyPlates', params: { copies: 20_000 } }, 'parts']],
   tooManyRejects: [
@@ -192,6 +191,16 @@ const CASES: {
   notProfile: [[job, { code: 'notProfile', params: { name: 'Lid' } }, null]],
   fileIsProfile: [[job, { code: 'fileIsProfile', params: { name: 'Lid' } }, null]],
   partFileDeleted: [[job, { code: 'partFileDeleted', params: { name: 'Lid' } }, null]],
+  refundTooHigh: [
+    [
+      new Set(['refundCents']),
+      { code: 'refundTooHigh', params: { askedCents: 900, mostCents: 800 } },
+      'refundCents',
+    ],
+  ],
+  tooManyToCancel: [
+    [new Set(['units']), { code: 'tooManyToCancel', params: { name: 'Lid', asked: 3, most: 2 } }, 'units'],
+  ],
   notHeld: [[new Set(['badParts']), { code: 'notHeld', params: { order: 'O-1', held: 2 } }, 'badParts']],
   covered: [[job, { code: 'covered', params: { job: 'J-1', printer: 'P1' } }, null]],
   ownedJob: [[new Set(['parts']), { code: 'ownedJob', params: { job: 'J-1' } }, 'parts']],

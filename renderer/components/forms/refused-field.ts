@@ -38,6 +38,10 @@ function candidateOf(refusal: Refusal): string | null {
     case 'tooManyRejects':
     case 'notHeld':
       return 'badParts';
+    case 'refundTooHigh':
+      return 'refundCents';
+    case 'tooManyToCancel':
+      return 'units';
     case 'tooFewCopies':
       return 'copies';
     case 'running':

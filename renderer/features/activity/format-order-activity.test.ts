@@ -41,6 +41,35 @@ it('describes orders, products and parts by name, and offers to undo what can be
   ]);
 });
 
+it('describes shipments, returns and refunds', () => {
+  const shop = new OrderShop().do(
+    product(),
+    { type: 'part.count', id: 'PT-0001', stock: 3 },
+    order('O', [{ sku: 'LID', quantity: 3 }]),
+  );
+  const { activity: log } = shop.archive;
+  const describe = (command: CommandInput) => {
+    shop.do(command);
+    return withoutIsolates(formatAction(ENGLISH, log.at(log.length - 1)!, (id) => log.get(id)));
+  };
+  const commands: CommandInput[] = [
+    { type: 'order.ship', id: 'O', lines: [{ line: 1, units: 1 }] },
+    { type: 'order.setPostage', id: 'O', postageCents: 400 },
+    { type: 'order.deliver', id: 'O', handedOver: true },
+    { type: 'order.return', id: 'O', items: [{ item: 0, parts: 1 }] },
+    { type: 'order.refund', id: 'O', cents: 100 },
+    { type: 'order.edit', id: 'O', shippingCents: 300, refundedCents: 200 },
+  ];
+  expect(commands.map(describe)).toEqual([
+    'shipped parts of the order for Ada',
+    'entered postage or a tracking number on the order for Ada',
+    'handed over parts of the order for Ada',
+    'took back parts of the order for Ada',
+    'recorded a refund on the order for Ada',
+    'edited the order for Ada: shipping charged changed from 0.00 to 3.00, refunded changed from 1.00 to 2.00',
+  ]);
+});
+
 it('names the part that a command was about, not one that gave up its plates', () => {
   const shop = new ShopFixture().do(
     ...part('clip', { quantity: 4 }),

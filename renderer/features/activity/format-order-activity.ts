@@ -1,4 +1,4 @@
-import type { Activity } from '#shared/domain/model.ts';
+import type { Activity, Order } from '#shared/domain/model.ts';
 import { subjectOf } from '#shared/domain/activity/orders.ts';
 import { orderActivity } from '#shared/i18n/en/order-activity.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -13,6 +13,10 @@ export function formatOrderAction(translator: Translator, activity: Activity): s
   const { action, note } = activity;
   const aboutPlates = formatPartEvents(translator, partEventsOf([activity]));
   if (aboutPlates !== null || !hasPhrase(action)) return aboutPlates;
+  if (action === 'order.ship' || action === 'order.deliver') {
+    const { shipments }: Partial<Order> = subjectOf(activity, action)?.after ?? {};
+    if (shipments?.at(-1)?.handedOver) return translator.t('orderActivity.handedOver', { name: note });
+  }
   const change =
     action.endsWith('.edit') || action === 'part.count' || action === 'part.receive'
       ? subjectOf(activity, action)

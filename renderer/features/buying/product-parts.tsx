@@ -46,7 +46,7 @@ export const useBoughtValues = (listed: Product['boughtParts'] = []): Values =>
     ]),
   );
 
-export function BoughtPartFields() {
+export function BoughtPartFields({ label, hint }: Readonly<{ label?: string; hint?: string }>) {
   const { t } = useTranslator();
   const id = useId();
   const parts = useBoughtParts();
@@ -66,7 +66,7 @@ export function BoughtPartFields() {
   return (
     <>
       <div className="field" data-width={6}>
-        <label htmlFor={id}>{t('shell.screens.bought')}</label>
+        <label htmlFor={id}>{label ?? t('shell.screens.bought')}</label>
         <select
           id={id}
           value=""
@@ -81,7 +81,7 @@ export function BoughtPartFields() {
           ))}
         </select>
         <p id={`${id}-hint`} className="hint">
-          {t('buying.quantityHint')}
+          {hint ?? t('buying.quantityHint')}
         </p>
       </div>
       {shown.map((part) => (

@@ -29,7 +29,7 @@ beforeEach(() => {
 
 const pass = (ms = 10) => vi.advanceTimersByTimeAsync(ms);
 const change = (jobs = new Map()) => useReplica.setState(({ tables }) => ({ tables: { ...tables, jobs } }));
-const packed = { timelines: [], jobs: [], plates: [], variants: [], late: [], now: 0 };
+const packed = { timelines: [], jobs: [], plates: [], jobPlates: [], late: [], now: 0 };
 async function answer(reply: Results['forecast']) {
   asked.at(-1)?.resolve(reply);
   await pass();

@@ -3,20 +3,36 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ChoiceField } from '../../components/forms/fields.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { runningPrintsOf } from './selectors.ts';
-import { useProgress } from './use-progress.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
+import { runningPlatesOf } from './running-plates.ts';
 
 const CHOICES = ['finish', 'stop'] as const;
 const schema = z.object({ prints: z.enum(CHOICES) });
 
 export function CancelOrder({ order }: Readonly<{ order: Order }>) {
-  const { t } = useTranslator();
-  const { id, customer } = order;
-  const count = runningPrintsOf(useProgress(order));
+  const { t, andList, printerName } = useTranslator();
+  const { id, customer, shipments } = order;
+  const plates = runningPlatesOf({ jobs: useTable('jobs'), prints: useTable('prints') }, order);
+  const shared = plates.filter(({ others }) => others.length > 0);
+  const count = plates.length - shared.length;
+  const description = [
+    t('orderScreens.cancel.description'),
+    ...(shipments.length > 0 ? [t('orderScreens.cancel.shipped')] : []),
+    ...shared.map(({ print, others }) =>
+      t('orderScreens.cancel.shared', {
+        printer: printerName(print.printer),
+        names: andList([
+          ...new Set(
+            others.map((job) => (job.order === null ? t('orderScreens.cancel.forStock') : job.customer)),
+          ),
+        ]),
+      }),
+    ),
+  ];
   return (
     <CommandForm
       title={t('orderScreens.cancel.title', { id, customer })}
-      description={t('orderScreens.cancel.description')}
+      description={description.join(' ')}
       submit={t('orderScreens.cancel.submit')}
       danger
       schema={schema}

@@ -34,7 +34,7 @@ export function DeliveryEstimate({ result, isStale, hasFailed }: EstimateState) 
         <>
           <Figures estimate={result.estimated} now={result.now} />
           <CostGaps open={result.estimated.summary.openJobs} />
-          <MissingCharges order={result.estimated.order} />
+          <MissingCharges order={result.estimated.order} unpriced={result.estimated.summary.unpriced} />
           {result.estimated.missingPlates && (
             <PlateAdvice missing={result.estimated.missingPlates} now={result.now} />
           )}

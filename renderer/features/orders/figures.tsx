@@ -1,13 +1,17 @@
 /** An order's figures, as the list and the page show them. */
 import { CircleCheck, CircleSlash, Clock, FileText, PackageCheck } from 'lucide-react';
-import type { OrderState } from '#shared/domain/orders/schema.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
 import type { Amount, PartCounts } from '#shared/domain/orders/progress.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';
 
-/** Returns a function that formats cents in the shop's currency. */
-export const useMoney = () => useReportFormats(useShopSetting('currency')).money;
+/** Returns a function that formats cents in a currency, by default the shop's. */
+export function useMoney(currency: string | null = null) {
+  const own = useShopSetting('currency');
+  return useReportFormats(currency ?? own).money;
+}
 
 type MoneyProps = Readonly<{
   amount: Amount;
@@ -19,8 +23,7 @@ type MoneyProps = Readonly<{
 
 export function Money({ amount: { cents, complete }, bound = '≥', currency }: MoneyProps) {
   const { t } = useTranslator();
-  const own = useShopSetting('currency');
-  const { money } = useReportFormats(currency ?? own);
+  const money = useMoney(currency);
   if (cents === null)
     return (
       <span role="img" className="muted" aria-label={t('reports.unknown')} title={t('reports.unknown')}>
@@ -42,13 +45,22 @@ const ICONS = {
   cancelled: CircleSlash,
 } as const;
 
-export function OrderBadge({ state }: Readonly<{ state: OrderState }>) {
-  const { t } = useTranslator();
+/** An order whose last parts were collected is not called shipped. */
+export const formatState = ({ t }: Translator, { state, shipments }: Order): string =>
+  t(
+    state === 'delivered' && shipments.at(-1)?.handedOver
+      ? 'shipping.handedOver'
+      : `orderScreens.states.${state}`,
+  );
+
+export function OrderBadge({ order }: Readonly<{ order: Order }>) {
+  const translator = useTranslator();
+  const { state } = order;
   const Icon = ICONS[state];
   return (
     <span className="state" data-state={state}>
       <Icon size={14} />
-      {t(`orderScreens.states.${state}`)}
+      {formatState(translator, order)}
     </span>
   );
 }

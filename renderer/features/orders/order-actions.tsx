@@ -1,4 +1,18 @@
-import { CircleSlash, Download, ListPlus, PackageX, Pencil, Printer, Truck } from 'lucide-react';
+import {
+  CircleSlash,
+  Download,
+  HandCoins,
+  Handshake,
+  ListPlus,
+  Package,
+  PackageX,
+  Pencil,
+  Printer,
+  Truck,
+  Undo2,
+} from 'lucide-react';
+import { isEmptyParcel, readyParcel } from '#shared/domain/orders/parcel.ts';
+import { countKept } from '#shared/domain/orders/returns.ts';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
 import type { OrderProgress } from '#shared/domain/orders/progress.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
@@ -8,6 +22,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useExport } from '../imports/import-export-menu.tsx';
 import { useQuoteActions } from '../quotes/quote-actions.tsx';
+import { useHandsOver } from '../shipping/use-hands-over.ts';
 
 type ActionsProps = Readonly<{ order: Order; progress: OrderProgress }>;
 
@@ -18,19 +33,37 @@ function useOrderActions({ order, progress }: ActionsProps): Record<'next' | 'us
   const save = useExport();
   const quote = useQuoteActions(order);
   const { id, state } = order;
-  const send = (type: 'order.deliver' | 'order.requeue') => ({
-    needs: type,
-    run: () => runCommand({ type, id }, `order:${id}`),
+  const handsOver = useHandsOver(order);
+  const deliver = (handedOver: boolean): MenuAction => ({
+    label: t(handedOver ? 'shipping.markHandedOver' : 'shipping.markShipped'),
+    icon: handedOver ? <Handshake size={15} /> : <Truck size={15} />,
+    needs: 'order.deliver',
+    run: () => runCommand({ type: 'order.deliver', id, handedOver }, `order:${id}`),
   });
-  const deliver = {
-    label: t('orderScreens.deliver'),
-    icon: <Truck size={15} />,
-    ...send('order.deliver'),
+  const opens = (form: 'order.ship' | 'order.return' | 'order.refund') => ({
+    needs: form,
+    run: () => openDialog({ form, id }),
+  });
+  const ship = {
+    label: t(state === 'ready' ? 'shipping.ship.options' : 'shipping.ship.inPart'),
+    icon: <Package size={15} />,
+    ...opens('order.ship'),
   };
-  const requeue = {
+  const takeBack = {
+    label: t('shipping.return.action'),
+    icon: <Undo2 size={15} />,
+    ...opens('order.return'),
+  };
+  const refund = {
+    label: t('shipping.refund.action'),
+    icon: <HandCoins size={15} />,
+    ...opens('order.refund'),
+  };
+  const requeue: MenuAction = {
     label: t('orderScreens.requeue'),
     icon: <ListPlus size={15} />,
-    ...send('order.requeue'),
+    needs: 'order.requeue',
+    run: () => runCommand({ type: 'order.requeue', id }, `order:${id}`),
   };
   const edit: MenuAction = {
     label: t('components.edit'),
@@ -65,10 +98,22 @@ function useOrderActions({ order, progress }: ActionsProps): Record<'next' | 'us
   if (state === 'quote') return { next: [quote.next], usual: [edit, quote.print], rare: [csv, cancel] };
   // A failed print puts its job on hold, and so keeps its parts out of the queue too.
   const isStalled = state === 'open' && (progress.missing > 0 || progress.openJobs.some(({ held }) => held));
+  const isReady = state === 'ready';
+  const canShip = !isEmptyParcel(readyParcel(order));
+  const canReturn = order.shipments.length > 0 && order.items.some((_, item) => countKept(order, item) > 0);
+  const isSold = isActive(order) || order.shipments.length > 0;
+  const offered = (...actions: (MenuAction | false)[]) => actions.filter((action) => action !== false);
   return {
-    next: [...(state === 'ready' ? [deliver] : []), ...(isStalled ? [requeue] : [])],
-    usual: state === 'cancelled' ? [edit] : [edit, slip],
-    rare: [csv, ...(progress.good > 0 ? [reject] : []), ...(isActive(order) ? [cancel] : [])],
+    next: offered(isReady && deliver(handsOver), isStalled && requeue),
+    usual: offered(canShip && ship, canReturn && !isActive(order) && takeBack, edit, canShip && slip),
+    rare: offered(
+      isReady && deliver(!handsOver),
+      canReturn && isActive(order) && takeBack,
+      isSold && refund,
+      progress.allocated > 0 && reject,
+      csv,
+      isActive(order) && cancel,
+    ),
   };
 }
 

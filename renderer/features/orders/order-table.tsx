@@ -16,7 +16,7 @@ import { formatContents } from './format-order.ts';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderThumbnail } from './order-thumbnail.tsx';
 import { OrderFinish } from './order-times.tsx';
-import { customerReferenceOf, type OrderColumn, progressIn, sortOrders } from './selectors.ts';
+import { customerReferenceOf, incomeOf, type OrderColumn, progressIn, sortOrders } from './selectors.ts';
 import { useCost, useCosts } from './use-costs.ts';
 
 const STACKED_GRID = `
@@ -60,7 +60,7 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
   const header = (id: OrderColumn) => ({ id, sortKey: id, label: t(`orderScreens.columns.${id}`) });
   return [
     { ...header('order'), width: '1fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
-    { ...header('state'), width: '6.5rem', cell: ({ state }) => <OrderBadge state={state} /> },
+    { ...header('state'), width: '6.5rem', cell: (order) => <OrderBadge order={order} /> },
     {
       ...header('parts'),
       width: '7rem',
@@ -99,9 +99,10 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
     },
     {
       ...header('price'),
+      label: t('orderScreens.columns.income'),
       width: '6.4rem',
       align: 'end',
-      cell: (order) => <Money amount={progress(order).price} currency={order.currency} />,
+      cell: (order) => <Money amount={incomeOf(order)} currency={order.currency} />,
     },
     {
       ...header('margin'),

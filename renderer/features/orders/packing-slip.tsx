@@ -1,6 +1,6 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
-import { rowsOf } from '#shared/domain/orders/pick-list.ts';
+import { rowsOf, rowsOfShipment } from '#shared/domain/orders/pick-list.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
@@ -11,20 +11,25 @@ import { sheetRowsOf } from '../packing/sheet-rows.ts';
 import { LineName } from './line-name.tsx';
 import { customerReferenceOf } from './selectors.ts';
 
-type OrderProps = Readonly<{ order: Order }>;
+type SlipProps = Readonly<{
+  order: Order;
+  /** The `number` of a parcel that has left. By default, the slip is for what is ready. */
+  shipment?: number | undefined;
+}>;
 
 /** Prints through the system's print dialog. While this is open, the print stylesheet shows only the slip. */
-export function PrintPackingSlip({ order }: OrderProps) {
+export function PrintPackingSlip(props: SlipProps) {
   const { t } = useTranslator();
+  const isInPart = props.order.state === 'open' && props.shipment === undefined;
   return (
     <Modal
       wide
       title={t('orderScreens.slip.title')}
-      description={order.state === 'open' ? t('orderScreens.slip.notReady') : undefined}
+      description={isInPart ? t('orderScreens.slip.notReady') : undefined}
       onClose={closeDialog}
     >
       <div className="slip-preview">
-        <PackingSlip order={order} />
+        <PackingSlip {...props} />
       </div>
       <footer className="modal-foot">
         <CloseButton />
@@ -36,7 +41,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
       {createPortal(
         <div className="print-pages">
           <style>{'@page { margin: 18mm }'}</style>
-          <PackingSlip order={order} />
+          <PackingSlip {...props} />
         </div>,
         document.body,
       )}
@@ -45,16 +50,18 @@ export function PrintPackingSlip({ order }: OrderProps) {
 }
 
 /** The slip itself. The customer reads it, so it shows neither money nor the order's note. */
-export function PackingSlip({ order }: OrderProps) {
+export function PackingSlip({ order, shipment }: SlipProps) {
   const { t, day, number } = useTranslator();
   const now = useNow();
   const shop = useShopName();
+  const sent = order.shipments.find((listed) => listed.number === shipment);
+  const rows = (sent ? rowsOfShipment(order, sent) : rowsOf(order)).flatMap(sheetRowsOf);
   const facts = [
     [t('forms.fields.customer'), order.customer],
     [t('orderScreens.columns.order'), order.id],
     [t('orderScreens.reference'), customerReferenceOf(order)],
     [t('orderScreens.ordered'), day(order.createdAt)],
-    [t('orderScreens.slip.packed'), day(order.state === 'delivered' ? (order.deliveredAt ?? now) : now)],
+    [t('orderScreens.slip.packed'), day(sent?.at ?? now)],
   ].filter(([, value]) => value !== null);
   return (
     <div className="slip">
@@ -79,19 +86,18 @@ export function PackingSlip({ order }: OrderProps) {
           </tr>
         </thead>
         <tbody>
-          {rowsOf(order)
-            .flatMap(sheetRowsOf)
-            .map(({ key, line, items }) => (
-              <tr key={key}>
-                <th scope="row">
-                  <LineName line={line} items={items} onSlip />
-                </th>
-                <td>{number(line.quantity)}</td>
-                <td>
-                  <span className="slip-box" />
-                </td>
-              </tr>
-            ))}
+          {rows.map(({ key, line, items, isReplacement }) => (
+            <tr key={key}>
+              <th scope="row">
+                <LineName line={line} items={items} onSlip />
+                {isReplacement && <p className="pick-for">{t('packing.replaced')}</p>}
+              </th>
+              <td>{number(line.quantity)}</td>
+              <td>
+                <span className="slip-box" />
+              </td>
+            </tr>
+          ))}
         </tbody>
       </table>
     </div>

@@ -5,7 +5,8 @@ import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
 import { orderMatches } from '#shared/domain/orders/search.ts';
-import { type OrderProgress, progressOf } from '#shared/domain/orders/progress.ts';
+import { priceOf } from '#shared/domain/orders/price.ts';
+import { type Amount, type OrderProgress, progressOf } from '#shared/domain/orders/progress.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
@@ -24,6 +25,10 @@ export const countOrders = (orders: Shop['orders'], state: OrderState) =>
 export const progressIn = weakMemo((jobs: Shop['jobs']) =>
   weakMemo((order: Order) => progressOf({ jobs }, order)),
 );
+
+/** An order that was cancelled before anything was shipped has brought in nothing, whatever its price. */
+export const incomeOf = (order: Order): Amount =>
+  order.state === 'cancelled' && order.shipments.length === 0 ? { cents: 0, complete: true } : priceOf(order);
 
 const RANKS: Readonly<Record<OrderState, number>> = {
   ready: 0,
@@ -74,7 +79,7 @@ export function sortOrders(
     due: ({ dueAt }) => dueAt,
     finish: (order) => orderOutlook(shop, order, forecast)?.finishAt ?? null,
     cost: ({ id }) => costs.get(id)?.expectedCost.cents ?? null,
-    price: (order) => progress(order).price.cents,
+    price: (order) => incomeOf(order).cents,
     margin: ({ id }) => costs.get(id)?.margin.cents ?? null,
   };
   return sortRows(orders, values[column], descending);

@@ -6,7 +6,7 @@ import { Allowed } from '../../components/allowed.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { SelectAll } from '../../components/table-controls.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
-import { EMPTY_SELECTION, type Selection, toggleRow, withAll } from '../../lib/selection.ts';
+import { type Selection, toggleRow } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
@@ -15,10 +15,8 @@ import { asOneCommand } from '../files/queue-plates.ts';
 import { formatContents } from '../orders/format-order.ts';
 import { PackingSlip } from '../orders/packing-slip.tsx';
 import { customerReferenceOf } from '../orders/selectors.ts';
+import { choose, chosenAmong, endPacking, markPrinted, usePacking } from './packing-store.ts';
 import { PickListSheet } from './pick-list-sheet.tsx';
-
-/** The orders whose slips were printed last. Others become ready during the packing, and must not be delivered with them. */
-let lastPrinted: ReadonlySet<string> = new Set();
 
 /** @param ids the orders that were ready when it opened */
 export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
@@ -29,16 +27,19 @@ export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
     () => ids.flatMap((id) => table.get(id) ?? []).filter(({ state }) => state === 'ready'),
     [ids, table],
   );
-  const [printed] = useState(() => ids.filter((id) => lastPrinted.has(id)));
-  const [selection, update] = useState(() => withAll(EMPTY_SELECTION, printed.length > 0 ? printed : ids));
+  const packing = usePacking();
+  const selection = useMemo(() => ({ ids: chosenAmong(packing, ids), anchor: null }), [packing, ids]);
+  const update = (change: (last: Selection) => Selection) => choose(ids, change(selection).ids);
+  const [printed] = useState(() => ids.filter((id) => packing.printed.includes(id)));
   const orders = useMemo(() => ready.filter(({ id }) => selection.ids.has(id)), [ready, selection]);
   const isEmpty = orders.length === 0;
   const print = () => {
-    lastPrinted = selection.ids;
+    markPrinted(orders.map(idOf));
     window.print();
   };
   const deliver = () => {
     runCommand(asOneCommand(orders.map(({ id }) => ({ type: 'order.deliver', id }))), 'page');
+    endPacking();
     closeDialog();
   };
   return (

@@ -7,6 +7,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { LineName } from '../orders/line-name.tsx';
 import { customerReferenceOf } from '../orders/selectors.ts';
+import { setPicked, usePacking } from './packing-store.ts';
 import { sheetRowsOf } from './sheet-rows.ts';
 
 /** The same on paper and on a phone, where its boxes can be ticked. */
@@ -32,14 +33,19 @@ export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>
         <tbody>
           {rows.flatMap(({ orders: own, ...row }) =>
             sheetRowsOf(row).map(({ key, line, items, isReplacement }) => (
-              <Row key={`${own[0]?.id}/${key}`} name={line.name} quantity={line.quantity}>
+              <Row
+                key={`${own[0]?.id}/${key}`}
+                id={`${own[0]?.id}/${key}`}
+                name={line.name}
+                quantity={line.quantity}
+              >
                 <LineName line={line} items={items} onSlip />
                 <ForOrders orders={own} isReplacement={isReplacement} />
               </Row>
             )),
           )}
           {boughtParts.map(({ part, name, quantity, short }) => (
-            <Row key={part} name={name} quantity={quantity}>
+            <Row key={part} id={`${orders[0]?.id}/${part}`} name={name} quantity={quantity}>
               <strong>{name}</strong>
               <p className="pick-for">
                 {joinFacts(t('packing.bought'), short > 0 && t('buying.short', { amount: number(short) }))}
@@ -52,19 +58,25 @@ export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>
   );
 }
 
-function Row({
-  name,
-  quantity,
-  children,
-}: Readonly<{ name: string; quantity: number; children: ReactNode }>) {
+type RowProps = Readonly<{ id: string; name: string; quantity: number; children: ReactNode }>;
+
+function Row({ id, name, quantity, children }: RowProps) {
   const { t, number } = useTranslator();
+  // Having fetched 4 says nothing once the row asks for 6.
+  const key = `${id}/${quantity}`;
+  const isPicked = usePacking(({ picked }) => picked.includes(key));
   return (
     <tr>
       <th scope="row">{children}</th>
       <td>{number(quantity)}</td>
       <td>
         <label className="select-box">
-          <input type="checkbox" aria-label={t('packing.pickedOne', { name })} />
+          <input
+            type="checkbox"
+            checked={isPicked}
+            onChange={({ target }) => setPicked(key, target.checked)}
+            aria-label={t('packing.pickedOne', { name })}
+          />
         </label>
       </td>
     </tr>

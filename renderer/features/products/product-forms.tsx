@@ -40,7 +40,9 @@ import { parseOptions, storedOptionValues } from './options/option-values.ts';
 function useProductSchema() {
   const { decimal } = useSchemas();
   const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, 'noParts', PartsPerProduct).transform(
-    ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, values: __, ...part }) => part) }),
+    ({ lines }) => ({
+      parts: lines.map(newLine).map(({ priceCents: _, values: __, discountCents: ___, ...part }) => part),
+    }),
   );
   const options = z.custom<Partial<Values>>().transform((values, context) => {
     const { options, issues } = parseOptions(values, decimal);

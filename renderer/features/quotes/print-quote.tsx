@@ -69,7 +69,7 @@ export function PrintQuote({ order }: Readonly<{ order: Order }>) {
           </p>
           {state && <Slicing quote={order} />}
           {estimate && <CostGaps open={estimate.summary.openJobs} />}
-          <MissingCharges order={order} />
+          <MissingCharges order={order} unpriced={estimate?.summary.unpriced ?? []} />
         </>
       )}
       {isWorking && <p className="hint">{t('estimate.working')}</p>}

@@ -18,7 +18,7 @@ export function QuoteOverview({ quote }: Readonly<{ quote: Order }>) {
     <section className="card job-overview" aria-label={t('orderScreens.columns.state')}>
       <div>
         <p className="job-progress">
-          <OrderBadge state="quote" />
+          <OrderBadge order={quote} />
           <QuoteValidity quote={quote} />
         </p>
         <dl className="job-figures">

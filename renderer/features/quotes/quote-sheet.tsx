@@ -1,6 +1,7 @@
 import { priceOf, taxOf } from '#shared/domain/orders/price.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName, useShopSetting } from '../../store/replica/replica-store.ts';
 import { contentsOf } from '../orders/colours.ts';
@@ -14,8 +15,9 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
   const shop = useShopName();
   const currency = useShopSetting('currency');
   const { money } = useReportFormats(quote.currency ?? currency);
-  const { id, customer, createdAt, expiresAt, dueAt, leadDays, setupCents, discountCents, taxPercent } =
+  const { id, customer, createdAt, expiresAt, dueAt, leadDays, setupCents, shippingCents, taxPercent } =
     quote;
+  const discountCents = quote.discountCents + sumBy(quote.lines, 'discountCents');
   const price = priceOf(quote);
   const items = Map.groupBy(quote.items, ({ line }) => line);
   const catalogue = useCatalogue();
@@ -38,6 +40,7 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
   ].filter(([, value]) => value);
   const sums = [
     [t('sales.fields.setupCents'), setupCents && money(setupCents)],
+    [t('sales.quote.shipping'), shippingCents && money(shippingCents)],
     [t('sales.fields.discountCents'), discountCents && money(-discountCents)],
     [t('sales.quote.subtotal'), taxPercent && ifPriced(price.cents ?? 0)],
     [t('sales.quote.tax', { percent: number(taxPercent ?? 0) }), taxPercent && ifPriced(taxOf(quote))],

@@ -4,6 +4,7 @@ import { DeadlineField, TextField } from '../../components/forms/fields.tsx';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
+import { useLineDiscounts } from '../orders/form/use-line-discounts.ts';
 
 const NAMES = [
   'setupCents',
@@ -15,16 +16,17 @@ const NAMES = [
   'feeCents',
 ] as const;
 
-/** The order form's amounts besides its lines: a quote's terms, or else what the store kept. */
+/** The order form's amounts besides its unit prices: fees and discounts, and a quote's terms, or else what the store kept. */
 export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
   const { t, number } = useTranslator();
   const taxPercent = useShopSetting('taxPercent');
+  const discounts = useLineDiscounts(order);
   const field = (name: (typeof NAMES)[number], placeholder = '') => (
     <TextField name={name} label={t(`sales.fields.${name}`)} placeholder={placeholder} width={3} numeric />
   );
   return (
     <Allowed needs="jobs.manage">
-      <MoreFields label={t('sales.fields.title')} names={NAMES}>
+      <MoreFields label={t('sales.fields.title')} names={[...NAMES, ...discounts.map(({ name }) => name)]}>
         {field('setupCents')}
         {field('shippingCents')}
         {field('discountCents')}
@@ -37,6 +39,9 @@ export function TermsFields({ order }: Readonly<{ order: Order | undefined }>) {
         ) : (
           field('feeCents', t('sales.fields.usualFees'))
         )}
+        {discounts.map((discount) => (
+          <TextField key={discount.name} {...discount} width={3} numeric />
+        ))}
       </MoreFields>
     </Allowed>
   );

@@ -169,7 +169,8 @@ const INPUTS: Fields = {
   taxPercent: '19',
   setupCents: '7',
   discountCents: '2',
-  refundedCents: '1',
+  shippingCents: '4',
+  refundCents: '3',
   feeCents: '0.4',
   shopifyPercent: '3',
   shopifyPerOrder: '0.3',
@@ -283,6 +284,8 @@ type FormsWithoutInput =
 type OnboardingForm = 'shop.enter';
 /** They contain a key, so they have no draft. */
 type ConnectionForm = 'printer.connect' | 'printer.plug';
+/** They need parts that are ready or shipped. The test of shipping restores one of them. */
+type ShippingForm = `order.${'ship' | 'postage' | 'return'}`;
 /** The test of imported orders restores it. */
 type AnswersForm = 'orders.answer';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
@@ -305,7 +308,7 @@ const FORMS: {
   [
     F in Exclude<
       OpenDialog['form'],
-      FormsWithoutInput | OnboardingForm | ConnectionForm | AnswersForm | TaskForm | BoughtForm
+      FormsWithoutInput | OnboardingForm | ConnectionForm | AnswersForm | ShippingForm | TaskForm | BoughtForm
     >
   ]: Form;
 } & Readonly<Record<string, Form>> = {
@@ -341,6 +344,7 @@ const FORMS: {
       'linen1-quantity': '7',
       'linen1-colour': 'Teal',
       'linen1-priceCents': '2.5',
+      'linen1-discountCents': '1',
       'linen1-material': 'PETG',
     },
     expectedError: /already in use/,
@@ -349,7 +353,12 @@ const FORMS: {
     title: 'Edit order O-1',
     open: async (page) =>
       openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
-    refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
+    refused: {
+      externalId: '#2',
+      'line1-quantity': '0',
+      'line1-priceCents': '2.5',
+      'line1-discountCents': '1',
+    },
     expectedError: /or more/,
   },
   'order.decline': {
@@ -364,7 +373,13 @@ const FORMS: {
     // Only an order with parts offers it.
     open: (page) => openAfterReload(page, 'order.reject', 'Reject parts for Grace'),
     refused: { badParts: '2' },
-    expectedError: /has only 0 of these parts/,
+    expectedError: /0 or less/,
+  },
+  'order.refund': {
+    title: 'Refund to Grace',
+    open: (page) => openAfterReload(page, 'order.refund', 'Refund to Grace'),
+    refused: { refundCents: '0' },
+    expectedError: /Enter an amount/,
   },
   'product.create': {
     title: 'New product',

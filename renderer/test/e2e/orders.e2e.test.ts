@@ -123,11 +123,12 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
 
   await keyboard.press('Shift+Tab');
   await keyboard.press('Shift+Tab');
-  await hasFocus(button(main, 'Mark as delivered'));
+  await keyboard.press('Shift+Tab');
+  await hasFocus(button(main, 'Mark as shipped'));
   await keyboard.press('Enter');
-  await expectText(main, 'Delivered');
+  await expectText(main, 'Shipped');
   await keyboard.type('go');
-  await expectText(page.getByRole('row', { name: 'Order O-0001 for Zed Ltd' }), 'Delivered', '3 of 3');
+  await expectText(page.getByRole('row', { name: 'Order O-0001 for Zed Ltd' }), 'Shipped', '3 of 3');
   await runFromPalette(page, 'o-0001', /^O-0001/);
   await page.getByRole('heading', { level: 1, name: 'Zed Ltd' }).waitFor();
 });

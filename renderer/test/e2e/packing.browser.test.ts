@@ -14,8 +14,6 @@ const fixture = setupE2e([
     name: 'Box',
     plates: [],
     stock: [{ material: 'PLA', colours: [], quantity: 99 }],
-    printed: 0,
-    printCost: { millicents: 0, gaps: 0 },
     createdAt: 0,
   },
   { type: 'part.create', id: 'carton', name: 'Carton', bought: { stock: 30 } },
@@ -35,7 +33,7 @@ const fixture = setupE2e([
   })),
 ]);
 
-it('picks, slips and delivers 25 orders in three clicks, and undoes that', async () => {
+it('picks, slips and ships 25 orders in three clicks, and undoes that', async () => {
   const page = await fixture().ui.open(1);
   await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));
   await goTo(page, 'Orders');
@@ -48,9 +46,28 @@ it('picks, slips and delivers 25 orders in three clicks, and undoes that', async
     expect((await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(
       1 + ORDERS,
     );
-  await button(dialog, 'Mark 25 as delivered').click();
+  await button(dialog, 'Mark 25 as shipped').click();
 
   await expectText(page.getByRole('main'), '0 open, 0 ready');
   await toastOf(page, '25 orders').getByRole('button', { name: /^Undo/ }).click();
   await expectText(page.getByRole('main'), '0 open, 25 ready');
+});
+
+it('keeps its ticks through a reload on a phone, and ships only the ticked orders', async () => {
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (window.print = () => undefined));
+  await goTo(page, 'Orders');
+  await page.setViewportSize({ width: 390, height: 844 });
+  const dialog = await openByButton(page, 'Pack 25 orders', 'Pack orders');
+  const left = dialog.getByRole('checkbox', { name: /^<b>7<\/b>/ });
+  const picked = dialog.getByRole('checkbox', { name: 'Picked Carton' });
+  await left.uncheck();
+  await picked.check();
+  await button(dialog, 'Print list and 24 slips').click();
+
+  await page.reload();
+  await expectText(dialog, '24 of 25 selected');
+  expect([await left.isChecked(), await picked.isChecked()]).toEqual([false, true]);
+  await button(dialog, 'Mark 24 as shipped').click();
+  await expectText(page.getByRole('main'), '0 open, 1 ready');
 });

@@ -105,7 +105,7 @@ export const activity: Translation<typeof english> = {
       approve: '{{things}} freigegeben',
       accept: '{{things}} angenommen',
       correct: '{{things}} korrigiert',
-      deliver: '{{things}} ausgeliefert',
+      deliver: '{{things}} versendet',
       answer: 'Fragen für {{things}} beantwortet',
       count: 'den Bestand für {{things}} gezählt',
       merge: 'die Dateien für {{things}} zusammengeführt',

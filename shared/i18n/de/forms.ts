@@ -52,6 +52,7 @@ export const forms: Translation<typeof english> = {
     invalid: 'Bitte diese Eingabe prüfen.',
     empty: 'Bitte ausfüllen.',
     unchosen: 'Bitte auswählen.',
+    noQuantity: 'Für mindestens eine Position eine Menge eingeben.',
     noItems: 'Eine Datei oder ein Produkt hinzufügen.',
     noParts: 'Eine Datei oder ein Teil hinzufügen.',
     mismatch: 'Noch einmal dasselbe eingeben.',

@@ -4,6 +4,7 @@ import type { orderActivity as english } from '../en/order-activity.ts';
 export const orderActivity: Translation<typeof english> = {
   line: '{{quantity}} × {{name}}',
   quoted: '„{{name}}“',
+  handedOver: 'Teile der Bestellung für {{name}} übergeben',
   parts: {
     replaced_one: 'eine Platte von {{names}} ersetzt',
     replaced_other: '{{count}} Platten von {{names}} ersetzt',
@@ -18,8 +19,8 @@ export const orderActivity: Translation<typeof english> = {
     'order.accept': 'das Angebot für {{name}} angenommen',
     'order.requeue': 'die fehlenden Teile der Bestellung für {{name}} eingereiht',
     'order.reject': 'Teile der Bestellung für {{name}} aussortiert',
-    'order.ship': 'eine Sendung der Bestellung für {{name}} versendet',
-    'order.deliver': 'die Bestellung für {{name}} ausgeliefert',
+    'order.ship': 'Teile der Bestellung für {{name}} versendet',
+    'order.deliver': 'die Bestellung für {{name}} versendet',
     'order.setPostage': 'Porto oder Sendungsnummer bei der Bestellung für {{name}} eingetragen',
     'order.return': 'Teile der Bestellung für {{name}} zurückgenommen',
     'order.refund': 'eine Erstattung bei der Bestellung für {{name}} erfasst',

@@ -15,9 +15,9 @@ export const orderScreens: Translation<typeof english> = {
   item: 'Position',
   quantity: 'Menge',
   goodParts: 'Gute Teile',
+  parts: 'Teile',
   unitPrice: 'Stückpreis',
   total: 'Summe',
-  deliver: 'Als geliefert markieren',
   requeue: 'Fehlende Teile einreihen',
   andMore_one: '{{name}} und 1 weitere',
   andMore_other: '{{name}} und {{count}} weitere',
@@ -39,7 +39,7 @@ export const orderScreens: Translation<typeof english> = {
     quote: 'Angebot',
     open: 'Offen',
     ready: 'Bereit',
-    delivered: 'Geliefert',
+    delivered: 'Versendet',
     cancelled: 'Storniert',
   },
   columns: {
@@ -50,6 +50,7 @@ export const orderScreens: Translation<typeof english> = {
     finish: 'Fertig',
     cost: 'Kosten',
     price: 'Preis',
+    income: 'Einnahmen',
     margin: 'Marge',
   },
   empty: {
@@ -75,6 +76,8 @@ export const orderScreens: Translation<typeof english> = {
     howMany: 'Wie viele ergibt eine Platte? Das steht nicht in der Datei.',
     notStated: 'Diese Angabe fehlt in der Datei.',
     startsAgain: 'Die bisherigen Teile zählen dann nicht mehr, und die ganze Menge wird neu gedruckt.',
+    shippedLine: 'Schon versendet, nur der Preis lässt sich ändern',
+    lineDiscount: 'Rabatt auf {{name}}',
     running_one: '1 Druck läuft und wird fertig gedruckt. Bei kleinerer Menge entfallen wartende Platten.',
     running_other:
       '{{count}} Drucke laufen und werden fertig gedruckt. Bei kleinerer Menge entfallen wartende Platten.',
@@ -82,8 +85,8 @@ export const orderScreens: Translation<typeof english> = {
   page: {
     back: 'Alle Bestellungen',
     missing: 'Diese Bestellung gibt es in der Werkstatt nicht.',
-    costSoFar: 'Bisherige Kosten',
-    expectedCost: 'Erwartete Kosten',
+    expectedCost: '{{amount}} erwartet',
+    lineDiscount: 'nach {{amount}} Rabatt',
     unqueuedCost: 'In den Kosten fehlen die Teile, die nicht eingereiht sind.',
     stockCost: 'Die Kosten einiger Teile aus dem Lager sind nicht bekannt.',
     notQueued: '{{number}} nicht eingereiht',
@@ -95,13 +98,15 @@ export const orderScreens: Translation<typeof english> = {
   },
   reject: {
     title: 'Teile für {{name}} aussortieren',
-    description:
-      'Sie werden abgeschrieben und aus dem Lager ersetzt oder neu gedruckt. Eine ausgelieferte Bestellung wird wieder geöffnet.',
+    description: 'Sie sind Ausschuss und werden aus dem Lager ersetzt oder neu gedruckt.',
   },
   cancel: {
     action: 'Bestellung stornieren …',
     title: 'Bestellung {{id}} für {{customer}} stornieren?',
-    description: 'Wartende Platten entfallen. Die guten Teile gehen ins Lager.',
+    description: 'Wartende Platten entfallen. Die zurückgelegten Teile gehen ins Lager.',
+    shipped: 'Was versendet ist, bleibt verkauft.',
+    shared: 'Die Platte auf {{printer}} läuft weiter, weil sie auch Teile für {{names}} druckt.',
+    forStock: 'das Lager',
     submit: 'Bestellung stornieren',
     running_one: '1 Druck läuft',
     running_other: '{{count}} Drucke laufen',
@@ -110,7 +115,7 @@ export const orderScreens: Translation<typeof english> = {
   },
   slip: {
     title: 'Lieferschein',
-    notReady: 'Einige Teile dieser Bestellung sind noch nicht fertig.',
+    notReady: 'Er nennt nur, was fertig ist. Der Rest bleibt ausstehend.',
     packed: 'Gepackt',
     print: 'Drucken',
   },

@@ -32,6 +32,7 @@ export const sales: Translation<typeof english> = {
     days_one: '1 Tag ab Bestellung',
     days_other: '{{count}} Tage ab Bestellung',
     readyBy: 'Fertig bis',
+    shipping: 'Versand',
     subtotal: 'Zwischensumme',
     tax: 'Steuer ({{percent}} %)',
     ifAccepted: 'Wenn es jetzt angenommen wird:',

@@ -108,7 +108,7 @@ export const activity = {
       approve: 'approved {{things}}',
       accept: 'accepted {{things}}',
       correct: 'corrected {{things}}',
-      deliver: 'delivered {{things}}',
+      deliver: 'shipped {{things}}',
       answer: 'answered questions about {{things}}',
       count: 'counted the stock of {{things}}',
       merge: 'merged the files of {{things}}',

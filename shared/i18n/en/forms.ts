@@ -53,6 +53,7 @@ export const forms = {
     invalid: 'Check what you entered here.',
     empty: 'Fill this in.',
     unchosen: 'Choose one.',
+    noQuantity: 'Enter how many, for at least one item.',
     noItems: 'Add a file or product.',
     noParts: 'Add a file or part.',
     mismatch: 'Type the same again.',

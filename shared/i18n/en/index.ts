@@ -53,6 +53,7 @@ import { sales } from './sales.ts';
 import { schedule } from './schedule.ts';
 import { settings } from './settings.ts';
 import { shell } from './shell.ts';
+import { shipping } from './shipping.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
 import { slicing } from './slicing.ts';
@@ -119,6 +120,7 @@ export const en = {
   schedule,
   settings,
   shell,
+  shipping,
   shop,
   errors,
   slicing,

@@ -2,6 +2,7 @@
 export const orderActivity = {
   line: '{{quantity}} × {{name}}',
   quoted: '“{{name}}”',
+  handedOver: 'handed over parts of the order for {{name}}',
   parts: {
     replaced_one: 'replaced a plate of {{names}}',
     replaced_other: 'replaced {{count}} plates of {{names}}',
@@ -16,8 +17,8 @@ export const orderActivity = {
     'order.accept': 'accepted the quote for {{name}}',
     'order.requeue': 'queued the missing parts of the order for {{name}}',
     'order.reject': 'rejected parts of the order for {{name}}',
-    'order.ship': 'sent a shipment of the order for {{name}}',
-    'order.deliver': 'delivered the order for {{name}}',
+    'order.ship': 'shipped parts of the order for {{name}}',
+    'order.deliver': 'shipped the order for {{name}}',
     'order.setPostage': 'entered postage or a tracking number on the order for {{name}}',
     'order.return': 'took back parts of the order for {{name}}',
     'order.refund': 'recorded a refund on the order for {{name}}',

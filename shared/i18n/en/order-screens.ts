@@ -13,9 +13,9 @@ export const orderScreens = {
   item: 'Item',
   quantity: 'Quantity',
   goodParts: 'Good parts',
+  parts: 'Parts',
   unitPrice: 'Unit price',
   total: 'Total',
-  deliver: 'Mark as delivered',
   requeue: 'Queue missing parts',
   andMore_one: '{{name}} and 1 more',
   andMore_other: '{{name}} and {{count}} more',
@@ -33,7 +33,7 @@ export const orderScreens = {
     filament: 'Short of filament',
     blocked: 'Cannot print',
   },
-  states: { quote: 'Quote', open: 'Open', ready: 'Ready', delivered: 'Delivered', cancelled: 'Cancelled' },
+  states: { quote: 'Quote', open: 'Open', ready: 'Ready', delivered: 'Shipped', cancelled: 'Cancelled' },
   columns: {
     order: 'Order',
     state: 'Status',
@@ -42,6 +42,7 @@ export const orderScreens = {
     finish: 'Finish',
     cost: 'Cost',
     price: 'Price',
+    income: 'Income',
     margin: 'Margin',
   },
   empty: {
@@ -67,6 +68,8 @@ export const orderScreens = {
     howMany: 'How many does a plate make? The file does not say.',
     notStated: 'The file does not state this.',
     startsAgain: 'The parts so far will no longer count, and the whole quantity will be printed again.',
+    shippedLine: 'Shipped, so only its price can change',
+    lineDiscount: 'Discount on {{name}}',
     running_one: '1 print is running and will finish. If you order less, waiting plates are dropped.',
     running_other:
       '{{count}} prints are running and will finish. If you order less, waiting plates are dropped.',
@@ -74,8 +77,8 @@ export const orderScreens = {
   page: {
     back: 'All orders',
     missing: 'This shop has no such order.',
-    costSoFar: 'Cost so far',
-    expectedCost: 'Expected cost',
+    expectedCost: '{{amount}} expected',
+    lineDiscount: 'after {{amount}} off',
     unqueuedCost: 'The cost leaves out the parts that are not queued.',
     stockCost: 'The cost of some parts from stock is not known.',
     notQueued: '{{number}} not queued',
@@ -87,13 +90,15 @@ export const orderScreens = {
   },
   reject: {
     title: 'Reject parts for {{name}}',
-    description:
-      'They are written off, and replaced from stock or printed again. A delivered order is reopened.',
+    description: 'They are scrapped, and replaced from stock or printed again.',
   },
   cancel: {
     action: 'Cancel order…',
     title: 'Cancel order {{id}} for {{customer}}?',
-    description: 'Waiting plates are dropped. The good parts go to stock.',
+    description: 'Waiting plates are dropped. The parts that are set aside go to stock.',
+    shipped: 'What has been shipped stays sold.',
+    shared: 'The plate on {{printer}} goes on, because it also makes parts for {{names}}.',
+    forStock: 'the stock',
     submit: 'Cancel order',
     running_one: '1 print is running',
     running_other: '{{count}} prints are running',
@@ -102,7 +107,7 @@ export const orderScreens = {
   },
   slip: {
     title: 'Packing slip',
-    notReady: 'Some parts of this order are not ready yet.',
+    notReady: 'It lists only what is ready. The rest stays due.',
     packed: 'Packed',
     print: 'Print',
   },

@@ -1,7 +1,7 @@
 /** Packing several orders, and where the parts of a plate go. */
 export const packing = {
   title: 'Pack orders',
-  text: 'Print the pick list and the slips, and mark the orders as delivered once they have left.',
+  text: 'Print the pick list and the slips, and mark the orders as shipped once they have left.',
   printedBefore: 'Only the orders whose slips you printed last are selected.',
   pack_one: 'Pack 1 order',
   pack_other: 'Pack {{count}} orders',
@@ -9,8 +9,8 @@ export const packing = {
   chosen: '{{chosen}} of {{ready}} selected',
   print_one: 'Print list and 1 slip',
   print_other: 'Print list and {{count}} slips',
-  deliver_one: 'Mark 1 as delivered',
-  deliver_other: 'Mark {{count}} as delivered',
+  deliver_one: 'Mark 1 as shipped',
+  deliver_other: 'Mark {{count}} as shipped',
   slips: 'Packing slips',
   pickList: 'Pick list',
   orders_one: '1 order',

@@ -30,6 +30,7 @@ export const sales = {
     days_one: '1 day from your order',
     days_other: '{{count}} days from your order',
     readyBy: 'Ready by',
+    shipping: 'Shipping',
     subtotal: 'Subtotal',
     tax: 'Tax ({{percent}} %)',
     ifAccepted: 'If it is accepted now:',

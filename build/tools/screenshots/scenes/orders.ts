@@ -31,7 +31,15 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
     },
     ...['PT-0007', 'PT-0008'].map((id): CommandInput => ({ type: 'part.count', id, stock: 5 })),
     kit('O-0001', 'City Museum'),
+    {
+      type: 'order.ship',
+      id: 'O-0001',
+      lines: [{ line: 1, units: 1 }],
+      postageCents: 495,
+      trackingNumber: '00340434161094015902',
+    },
     { type: 'order.deliver', id: 'O-0001' },
+    { type: 'order.return', id: 'O-0001', items: [{ item: 1, parts: 1 }], refundCents: 500 },
     kit('O-0002', 'Lindner Cycles'),
     {
       type,
@@ -85,6 +93,7 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
 }
 
 const onPage = { stage: 'orders', screen: 'orders/O-0003' } as const;
+const onShipped = { stage: 'orders', screen: 'orders/O-0001' } as const;
 
 export const ORDERS: readonly Scene[] = [
   {
@@ -94,6 +103,13 @@ export const ORDERS: readonly Scene[] = [
     act: ({ see }) => see('.orders .column-finish .job-tone'),
   },
   { name: 'orders-page', ...onPage, fullPage: true },
+  { name: 'orders-shipped', ...onShipped, fullPage: true },
+  {
+    name: 'orders-cancel-shared',
+    stage: 'orders',
+    screen: 'orders/O-0007',
+    act: ({ menu }) => menu('O-0007', 'Cancel order…'),
+  },
   { name: 'orders-shared', stage: 'orders', screen: 'orders/O-0008' },
   {
     name: 'orders-shared-job',
@@ -162,9 +178,21 @@ export const ORDER_FORMS = {
   'order.reject': {
     name: 'orders-reject',
     stage: 'orders',
-    screen: 'orders/O-0001',
-    act: ({ menu }) => menu('O-0001', 'Reject parts…'),
+    screen: 'orders/O-0002',
+    act: ({ menu }) => menu('O-0002', 'Reject parts…'),
   },
+  'order.ship': { name: 'orders-ship', ...onPage, act: press('Ship in part…') },
+  'order.postage': { name: 'orders-postage', ...onShipped, act: press('Edit postage…') },
+  'order.return': {
+    name: 'orders-return',
+    ...onShipped,
+    async act({ page, press }) {
+      await press('Record a return…');
+      await page.locator('[name=item0]').fill('1');
+      await page.locator('[value=refund]').check();
+    },
+  },
+  'order.refund': { name: 'orders-refund', ...onPage, act: ({ menu }) => menu('O-0003', 'Record a refund…') },
   'orders.pack': {
     name: 'orders-pack',
     stage: 'orders',

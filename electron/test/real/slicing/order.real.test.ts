@@ -1,4 +1,5 @@
 /** From a model to counted parts, with the real PrusaSlicer, Moonraker and Klipper, through three built workstations. */
+import { sumBy } from '#shared/lib/arrays.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -88,7 +89,10 @@ async function openFarm(options: ShopOptions = {}) {
     const plates = part?.plates.map((plate) => `${plate.slice?.profile}/${plate.quantity}`) ?? [];
     expect(new Set(plates).size).toBe(plates.length);
     const made = (await prints()).reduce((sum, { parts }) => sum + parts, 0);
-    expect([part?.printed, made - quantity]).toEqual([made, part?.stock[0]?.quantity ?? 0]);
+    expect([sumBy(part?.lots ?? [], 'quantity'), made - quantity]).toEqual([
+      made,
+      part?.stock[0]?.quantity ?? 0,
+    ]);
     expect(await list('/orders', RECORDS.orders)).toMatchObject([{ goodParts: quantity }]);
   }
   return { ...farm, fileId, slicingWorkstation, prints, expectReady };

@@ -75,7 +75,7 @@ const COMMON_REASONS = [
 ] as const;
 
 /** Why a print or a part went wrong. */
-function ReasonField() {
+export function ReasonField() {
   const { t } = useTranslator();
   return (
     <SuggestField

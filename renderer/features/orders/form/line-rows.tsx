@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useEffect, useEffectEvent } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { inColours } from '#shared/domain/catalogue/colours.ts';
-import type { Order } from '#shared/domain/orders/schema.ts';
+import { type Order, shippedUnits } from '#shared/domain/orders/schema.ts';
 import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
@@ -102,12 +102,14 @@ type LineProps = LineRowsProps &
     suggested: number | null;
   }>;
 
-function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLocked, inProduct }: LineProps) {
+function LineRow({ line, texts, openColour, hasNamesake, suggested, order, inProduct, ...props }: LineProps) {
   const { t, number, modelName } = useTranslator();
   const { setFocus } = useFormContext<Values>();
   const setValues = useSetValues();
   const shop = useCatalogue();
   const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
+  const isShipped = order !== undefined && stored !== undefined && shippedUnits(order, stored) > 0;
+  const isLocked = isShipped || props.isLocked;
   const context = useOptionContext();
   const product = shop.products.get(stored?.product) ?? productWith(shop.products, texts.sku);
   const hasColour = product === undefined || hasColourField(context, product, stored);
@@ -155,6 +157,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
               (product ? parts.length > 0 : stock > 0) &&
               `${sku || choice ? ' · ' : ''}${t('orderScreens.form.inStock', { number: number(stock) })}`}
           </p>
+          {isShipped && <p className="hint">{t('orderScreens.form.shippedLine')}</p>}
         </div>
       </div>
       {!isLocked && (

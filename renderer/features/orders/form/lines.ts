@@ -25,7 +25,15 @@ export type Library = Pick<Shop, 'parts' | 'files'>;
 export const ADD_FIELD = 'add';
 
 /** `weightMg` is for a plate that does not state it. */
-export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg', 'values'] as const;
+export const LINE_INPUTS = [
+  'quantity',
+  'priceCents',
+  'discountCents',
+  'colour',
+  'material',
+  'weightMg',
+  'values',
+] as const;
 /** A line has a `sku`, or else a `part`, a `plate` or both. */
 const LINE_FIELDS = [...LINE_INPUTS, 'sku', 'part', 'plate'] as const;
 type LineField = (typeof LINE_FIELDS)[number];
@@ -55,7 +63,8 @@ export const lineTexts = (values: Partial<Values>, key: string) =>
 const valuesOf = (key: string, texts: NewLine) =>
   LINE_FIELDS.map((field) => [lineField(key, field), texts[field] ?? ''] as const);
 
-type StoredLine = Omit<OrderLine, 'name' | 'product' | 'values'> & Partial<Pick<OrderLine, 'values'>>;
+type StoredLine = Omit<OrderLine, 'name' | 'product' | 'values' | 'discountCents' | 'cancelled'> &
+  Partial<Pick<OrderLine, 'values' | 'discountCents'>>;
 
 export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalSeparator): Values {
   const fields = lines.flatMap((line) =>
@@ -65,6 +74,7 @@ export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalS
       plate: line.fileId === null ? '' : formatPlateRef(line),
       quantity: String(line.quantity),
       priceCents: formatPriceInput(line.priceCents, decimal),
+      discountCents: formatPriceInput(line.discountCents || null, decimal),
       colour: colourText(line),
       material: line.material ?? '',
       values: formatValues(line.values),

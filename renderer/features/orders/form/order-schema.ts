@@ -5,7 +5,7 @@ import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { ValuesInput } from '#shared/domain/catalogue/option-schema.ts';
 import { Colour } from '#shared/domain/catalogue/schema.ts';
-import { MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
+import { Discount, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
 import {
@@ -38,6 +38,7 @@ function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: 
   return z.object({
     quantity: amount(quantity, WHOLE, decimal),
     priceCents: blankAsNull(amount(Price, MONEY, decimal)),
+    discountCents: blankAsNull(amount(Discount, MONEY, decimal)).transform((cents) => cents ?? 0),
     colour: blankAsNull(Colour),
     material: missing.includes('material') ? MaterialName : blankAsNull(MaterialName),
     weightMg: missing.includes('weightMg') ? weight : blankAsNull(weight),

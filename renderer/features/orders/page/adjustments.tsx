@@ -13,7 +13,7 @@ import { Money } from '../figures.tsx';
 export function Adjustments({ order }: Readonly<{ order: Order }>) {
   const { t } = useTranslator();
   const amounts = { ...order, refundedCents: refundedCentsOf(order) };
-  return (['setupCents', 'discountCents', 'refundedCents'] as const).map(
+  return (['setupCents', 'shippingCents', 'discountCents', 'refundedCents'] as const).map(
     (name) =>
       amounts[name] > 0 && (
         <Fact key={name} name={t(`sales.fields.${name}`)}>
@@ -27,12 +27,14 @@ export function MissingCharges({
   order,
   unpriced,
 }: Readonly<{ order: Order }> & Pick<OrderCost, 'unpriced'>) {
+  const { t } = useTranslator();
   const settings = useShopSettings();
   const lacksRate = unpriced.includes('labour');
   const lacksFees = unpriced.includes('fees') && priceOf(order).complete && !isForeign(settings, order);
   return (
     <>
       <UnpricedParts order={order} />
+      {unpriced.includes('postage') && <p className="hint">{t('shipping.postage.missing')}</p>}
       <MissingInputs
         missing={[
           ...(lacksRate ? (['labourRate'] as const) : []),

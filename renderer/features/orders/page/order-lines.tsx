@@ -6,8 +6,9 @@ import { partHref, useLibrary } from '../../files/parts.ts';
 import { AnswerButton } from '../answers/answer-button.tsx';
 import { LineFiles } from '../../personalised/fill-actions.tsx';
 import { takesFile, zoneOf } from '../../personalised/fill-target.ts';
-import { Money } from '../figures.tsx';
+import { Money, useMoney } from '../figures.tsx';
 import { ShortParts } from '../../buying/line-parts.tsx';
+import { formatWhereabouts } from '../../shipping/whereabouts.ts';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
@@ -18,7 +19,7 @@ export function OrderLines({ order, progress }: Readonly<{ order: Order; progres
       <table role="table" aria-label={t('orderScreens.form.lines')}>
         <thead role="rowgroup">
           <tr role="row">
-            {(['item', 'quantity', 'goodParts', 'unitPrice', 'total'] as const).map((column) => (
+            {(['item', 'quantity', 'parts', 'unitPrice', 'total'] as const).map((column) => (
               <th key={column} role="columnheader" scope="col">
                 {t(`orderScreens.${column}`)}
               </th>
@@ -41,6 +42,7 @@ type LineProps = LineProgress & Readonly<{ order: Order }>;
 function Line(progress: LineProps) {
   const { t, number } = useTranslator();
   const { order, line, items, totalCents } = progress;
+  const money = useMoney(order.currency);
   const zone = takesFile(useLibrary(), order, line) ? zoneOf({ order: order.id, line: line.id }) : undefined;
   return (
     <tr role="row" data-drop={zone}>
@@ -50,8 +52,11 @@ function Line(progress: LineProps) {
       </th>
       <td role="cell" data-label={t('orderScreens.quantity')}>
         {number(line.quantity)}
+        {line.cancelled > 0 && (
+          <p className="hint">{t('shipping.counts.cancelled', { number: number(line.cancelled) })}</p>
+        )}
       </td>
-      <td role="cell" data-label={t('orderScreens.goodParts')}>
+      <td role="cell" data-label={t('orderScreens.parts')}>
         {hasUnknownSku(line) ? (
           isActive(order) ? (
             <AnswerButton />
@@ -63,21 +68,27 @@ function Line(progress: LineProps) {
         )}
       </td>
       <td role="cell" data-label={t('orderScreens.unitPrice')}>
-        <Money amount={{ cents: line.priceCents, complete: true }} currency={progress.order.currency} />
+        <Money amount={{ cents: line.priceCents, complete: true }} currency={order.currency} />
       </td>
       <td role="cell" data-label={t('orderScreens.total')}>
-        <Money amount={{ cents: totalCents, complete: true }} currency={progress.order.currency} />
+        <Money amount={{ cents: totalCents, complete: true }} currency={order.currency} />
+        {line.discountCents > 0 && (
+          <p className="hint">{t('orderScreens.page.lineDiscount', { amount: money(line.discountCents) })}</p>
+        )}
       </td>
     </tr>
   );
 }
 
-function Parts({ good, wanted, missing, items, order }: LineProps) {
-  const { t, number } = useTranslator();
+function Parts({ missing, items, order }: LineProps) {
+  const translator = useTranslator();
+  const { t, number } = translator;
   const unsliced = slicingStep(useLibrary(), order, items);
   return (
     <>
-      <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
+      {formatWhereabouts(translator, order, items).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
       {unsliced?.code === 'toFill' && (
         <p className="job-tone" data-tone="task">
           {t('slicing.toFill')}

@@ -1,4 +1,5 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
+import type { OrderCost } from '#shared/contract/orders.ts';
 import { goodPartsOf, type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { OrderProgress } from '#shared/domain/orders/progress.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -14,10 +15,12 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
 import { QuoteOverview } from '../../quotes/quote-overview.tsx';
 import { CostGaps } from '../../reports/cost-gaps.tsx';
-import { Money, OrderBadge, PartsBar } from '../figures.tsx';
+import { OrderHistory } from '../../shipping/order-history.tsx';
+import { formatState, Money, OrderBadge, PartsBar, useMoney } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
 import { OrderAdvice } from '../plate-advice.tsx';
+import { incomeOf } from '../selectors.ts';
 import { useCost } from '../use-costs.ts';
 import { useProgress } from '../use-progress.ts';
 import { Adjustments, MissingCharges } from './adjustments.tsx';
@@ -83,15 +86,17 @@ function Contents({ order }: OrderProps) {
         <Substitutes key={position} order={order} item={item} />
       ))}
       <OrderLines order={order} progress={progress} />
+      <OrderHistory order={order} />
       <Jobs order={order} />
     </>
   );
 }
 
 function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderProgress }>) {
-  const { t, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, number } = translator;
   const { state, dueAt, deliveredAt, cancelledAt, note } = order;
-  const { good, wanted, price } = progress;
+  const { good, wanted } = progress;
   const costs = useCost(order.id);
   const isOpen = state === 'open';
   const endedAt = state === 'cancelled' ? cancelledAt : state === 'delivered' ? deliveredAt : null;
@@ -99,7 +104,7 @@ function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderPr
     <section className="card job-overview" aria-label={t('orderScreens.columns.state')}>
       <div>
         <p className="job-progress">
-          <OrderBadge state={state} />
+          <OrderBadge order={order} />
           {t('parts.progress', { good: number(good), wanted: number(wanted), count: wanted })}
         </p>
         <PartsBar good={good} wanted={wanted} />
@@ -109,15 +114,13 @@ function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderPr
               <OrderFinish order={order} />
             </Fact>
           )}
-          <Fact name={t(`orderScreens.states.${state}`)}>
+          <Fact name={formatState(translator, order)}>
             {endedAt === null ? null : <Timestamp at={endedAt} />}
           </Fact>
           <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
-          <Fact name={t('orderScreens.columns.cost')}>
-            {costs ? <Money amount={costs.expectedCost} /> : '…'}
-          </Fact>
-          <Fact name={t('orderScreens.columns.price')}>
-            <Money amount={price} currency={order.currency} />
+          <Fact name={t('orderScreens.columns.cost')}>{costs ? <Cost {...costs} /> : '…'}</Fact>
+          <Fact name={t('orderScreens.columns.income')}>
+            <Money amount={incomeOf(order)} currency={order.currency} />
           </Fact>
           <Adjustments order={order} />
           <Fact name={t('orderScreens.columns.margin')}>
@@ -130,6 +133,24 @@ function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderPr
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
     </section>
+  );
+}
+
+/** What it has cost so far and, while parts are still to be printed, what it will come to. */
+function Cost({ cost, expectedCost: { cents, complete } }: OrderCost) {
+  const { t } = useTranslator();
+  const money = useMoney();
+  return (
+    <>
+      <Money amount={cost} />
+      {cents !== null && cents !== cost.cents && (
+        <p className="hint">
+          {t('orderScreens.page.expectedCost', {
+            amount: complete ? money(cents) : `≥\u00a0${money(cents)}`,
+          })}
+        </p>
+      )}
+    </>
   );
 }
 
