@@ -2,6 +2,7 @@
  * Mutants of the Raft core and the code around it, each breaking one rule. The simulators must catch all of
  * them, which shows that they would catch a real bug of the same kind.
  */
+import { BUSINESS_MUTANTS } from './business-mutants.ts';
 import { PRINTER_MUTANTS } from './printer-mutants.ts';
 import { SHOP_MUTANTS } from './shop-mutants.ts';
 import type { Mutant } from './types.ts';
@@ -271,4 +272,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...SHOP_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'shop' })),
   ...UPDATE_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'update' })),
   ...PRINTER_MUTANTS.map((mutant): Mutant => ({ level: 'printers', ...mutant })),
+  ...BUSINESS_MUTANTS.map((mutant): Mutant => ({ ...mutant, level: 'business' })),
 ];

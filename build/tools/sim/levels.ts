@@ -1,14 +1,15 @@
 /**
  * What `npm run sim` simulates: the core alone, the whole shop, a shop that is being updated,
- * a shop with connected printers, or a printer left alone. Only mutants use `calm`, the printers without faults.
+ * a shop with connected printers, a printer left alone, or a shop's orders, parts and money. Only mutants use `calm`, the printers without faults.
  */
 import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
 import { runSeed } from '#electron/cluster/raft/testing/swarm.ts';
+import { BUSINESS_STEPS, runBusiness } from '#electron/test/simulation/business/run.ts';
 import { DEFAULT_STEPS, runNight, runPrinters } from '#electron/test/simulation/printers/run.ts';
 import { runShop, runUpdate, type ShopRunResult } from '#electron/test/simulation/run.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 
-export type LevelName = 'core' | 'shop' | 'update' | 'printers' | 'calm' | 'night';
+export type LevelName = 'core' | 'shop' | 'update' | 'printers' | 'calm' | 'night' | 'business';
 
 /** Event counts by kind. */
 export type RunStats = Readonly<Record<string, number>>;
@@ -39,6 +40,11 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
     run: (seed, options) => runPrinters(seed, { ...options, calm: true }),
   },
   night: { seeds: 6, steps: 1, run: runNight },
+  business: {
+    seeds: 50,
+    steps: BUSINESS_STEPS,
+    run: (seed, options) => Promise.try(runBusiness, seed, options),
+  },
 };
 
 function shopStats({

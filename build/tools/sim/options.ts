@@ -15,7 +15,7 @@ export type SimOptions = Readonly<{
   shrink: boolean;
 }>;
 
-const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop', 'update', 'printers', 'night'];
+const LEVEL_NAMES: readonly LevelName[] = ['core', 'shop', 'update', 'printers', 'night', 'business'];
 
 /** `--seed`. Without `--seeds`, it replays a single run. */
 export const seedOption = (): Option =>
@@ -34,12 +34,12 @@ export function parseSim(argv: readonly string[]): SimOptions {
     .addOption(seedOption())
     .option(
       '--seeds <n>',
-      'number of seeds (default: 1 with --seed, otherwise 1000 for core, 100 for shop and update, 10 for printers and 6 for night)',
+      'number of seeds (default: 1 with --seed, otherwise 1000 for core, 100 for shop and update, 10 for printers, 6 for night and 50 for business)',
       integerParser('--seeds', 1, 10 ** 9),
     )
     .option(
       '--steps <n>',
-      'steps before all faults are healed (default: 2000 for core, 200 for shop, 450 for printers)',
+      'steps before all faults are healed (default: 2000 for core, 200 for shop, 450 for printers, 400 for business)',
       integerParser('--steps', 1, 10 ** 6),
     )
     .option(

@@ -6,7 +6,7 @@ import { shrink } from './shrink.ts';
 describe('npm run sim', () => {
   it('defaults to the seed count of each level, or to one seed with --seed', () => {
     expect(parseSim([])).toEqual({
-      levels: ['core', 'shop', 'update', 'printers', 'night'],
+      levels: ['core', 'shop', 'update', 'printers', 'night', 'business'],
       seed: 1,
       shrink: false,
     });
@@ -19,7 +19,7 @@ describe('npm run sim', () => {
     ['--seed', 'x', '--seed must be a whole number from 0 to 2147483648, not "x".'],
     ['--steps', '-1', '--steps'],
     ['--nodes', '9', '--nodes must be a whole number from 3 to 7, not "9".'],
-    ['--level', 'x', 'Allowed choices are core, shop, update, printers, night.'],
+    ['--level', 'x', 'Allowed choices are core, shop, update, printers, night, business.'],
     ['--bogus', '1', '--bogus'],
   ])('rejects %s %s', (flag, value, message) => {
     expect(() => parseSim([`${flag}=${value}`])).toThrow(message);
