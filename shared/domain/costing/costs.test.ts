@@ -111,3 +111,10 @@ it('brings back the lot of the rejection that is undone, not that of an earlier 
   const reject: CommandInput = { type: 'order.reject', id: 'O', parts: 1, reason: 'Warped' };
   expect(centsByKind(shop.do(reject, reject).undo())).toEqual({ writeOffs: 200 });
 });
+
+it('counts a plate as in progress again when its clearing is undone, after a rejection and its undo', () => {
+  const shop = withSpares();
+  const cleared = shop.lastActivity();
+  shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Warped' }).undo().undo(cleared);
+  expect(centsByKind(shop)).toEqual({});
+});

@@ -111,8 +111,10 @@ function unreceive(
   if (own.length > 0) setLots(draft, part, joinLots(part.lots, negatedLots(own)));
   writeOff(draft, part.id, lost - countOfLots(own), reason);
   const quantity = output.received.quantity - countOfLots(own);
+  const adjusted = adjustedBy(draft, getPart(draft, part.id) ?? part, reason.cause);
+  // A rejection and its undo cancel each other out.
   const isUnused =
-    quantity === 0 && adjustedBy(draft, getPart(draft, part.id) ?? part, reason.cause).length === 0;
+    quantity === 0 && [adjusted, negatedLots(adjusted)].every((lots) => joinLots(lots).length === 0);
   return isUnused ? null : { ...output, received: { ...output.received, quantity } };
 }
 
