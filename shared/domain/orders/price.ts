@@ -95,8 +95,15 @@ export const taxOf = (order: Order): number =>
 export function withSamePayment(before: Order, after: Order): Order {
   const old = new Map(before.lines.map((line) => [line.id, line]));
   const kept = new Set(after.lines.map(({ id }) => id));
-  const removed = before.lines.filter(({ id }) => !kept.has(id));
+  const added = after.lines.filter(({ id }) => !old.has(id));
+  const gone = before.lines.filter(({ id }) => !kept.has(id));
+  // Three tags for 30.00 that get a line each still bring in 10.00 each.
+  const priceOfSku = (lines: readonly OrderLine[], sku: string | null) =>
+    sumBy(lines, (line) => (line.sku === sku ? linePriceOf(line) : 0));
+  const isSplit = ({ sku }: OrderLine) => sku !== null && priceOfSku(gone, sku) === priceOfSku(added, sku);
+  const removed = gone.filter((line) => !isSplit(line));
   const lines = after.lines.map((line) => {
+    if (!old.has(line.id) && isSplit(line) && line.priceCents !== null) return line;
     // A line in another colour is a new one, and takes over from the one that it replaces.
     const earlier = old.get(line.id) ?? removed.shift();
     const isTyped =
