@@ -82,10 +82,13 @@ export const clean = (text: string, max = MAX_TEXT): string =>
 
 export const toCents = (amount: number): number | null => (amount >= 0 ? Math.round(amount * 100) : null);
 
-/** Of either sign, since stores give refunds as negative amounts. Undefined if it is absent or unreadable. */
-export const Cents = z
+/** Undefined if it is absent or unreadable. */
+export const SignedCents = z
   .union([z.number(), z.string().min(1)])
-  .transform((amount) => Math.round(Math.abs(Number(amount)) * 100))
-  .pipe(Price)
+  .transform((amount) => Math.round(Number(amount) * 100))
+  .refine((cents) => Price.safeParse(Math.abs(cents)).success)
   .optional()
   .catch(undefined);
+
+/** Of either sign, since stores give refunds as negative amounts. */
+export const Cents = SignedCents.transform((cents) => cents && Math.abs(cents));

@@ -18,6 +18,8 @@ const item = (id: string, fields: object = {}) => ({
   ...fields,
 });
 
+const money = (amount: string) => ({ shopMoney: { amount } });
+
 /** Answers as Shopify's schema describes, with one order on each page and two lines on a listed order. */
 async function start() {
   const orders: Record<string, unknown>[] = [];
@@ -40,7 +42,7 @@ async function start() {
       return { data: { result: { userErrors: [] } } };
     }
     const one = orders.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
-    if (variables.id) return { data: { result: one ? present(one, 100, Number(variables.after)) : null } };
+    if (variables.id) return { data: { result: one ? present(one, 80, Number(variables.after)) : null } };
     const position = Number(variables.after);
     const pageInfo = { hasNextPage: position + 1 < orders.length, endCursor: String(position + 1) };
     return {
@@ -182,14 +184,12 @@ it('takes over a pending order only if it is paid on delivery', async () => {
 
 it("makes an order's price what was paid, also after it has been delivered", async () => {
   const { connect, connection, place, poll, shop } = await start();
-  const money = (amount: string) => ({ shopMoney: { amount } });
   const lids = item('a', { quantity: 4, discountAllocations: [{ allocatedAmountSet: money('2.0') }] });
-  const totals = { totalPriceSet: money('21.0'), currentTotalPriceSet: money('21.0') };
-  const order = place([lids], { currencyCode: 'EUR', ...totals, totalRefundedSet: money('0.0') });
+  const order = place([lids], { currencyCode: 'EUR', totalRefundedSet: money('0.0') });
   await connect(connection);
   expect(shop.order('O-0001')).toMatchObject({
     currency: 'EUR',
-    discountCents: 200,
+    lines: [{ line: { discountCents: 200 } }],
     price: { cents: 1_600 },
   });
   shop.printPlates('J-0001').do({ type: 'order.deliver', id: 'O-0001' });
@@ -197,10 +197,47 @@ it("makes an order's price what was paid, also after it has been delivered", asy
   Object.assign(order, {
     displayFinancialStatus: 'PARTIALLY_REFUNDED',
     displayFulfillmentStatus: 'FULFILLED',
-    currentTotalPriceSet: money('17.0'),
     totalRefundedSet: money('5.0'),
     items: [{ ...lids, currentQuantity: 3, unfulfilledQuantity: 0 }],
   });
   await poll();
   expect(shop.order('O-0001').price.cents).toBe(1_100);
+});
+
+it.each([
+  ['in its prices', true, '23.8', '5.95'],
+  ['on top', false, '20.0', '5.0'],
+])('leaves out tax that is %s, also from shipping and refunds', async (_, taxesIncluded, price, charged) => {
+  const { connect, connection, place, poll, shop } = await start();
+  const tax = (amount: string) => ({ taxLines: [{ priceSet: money(amount) }] });
+  const lids = item('a', { quantity: 4, originalUnitPriceSet: money(price), ...tax('15.2') });
+  const shipping = {
+    discountedPriceSet: money(charged),
+    currentDiscountedPriceSet: money(charged),
+    ...tax('0.95'),
+  };
+  const order = place([lids], { taxesIncluded, shippingLine: shipping });
+  await connect(connection);
+  expect(shop.order('O-0001')).toMatchObject({
+    shippingCents: 500,
+    lines: [{ line: { priceCents: 2_000, discountCents: 0 } }],
+    price: { cents: 8_500 },
+  });
+  shop.printPlates('J-0001').do({ type: 'order.deliver', id: 'O-0001' });
+  // A lid for 23.80, the shipping of 5.95 and another 1.19 are paid back.
+  Object.assign(order, {
+    displayFinancialStatus: 'PARTIALLY_REFUNDED',
+    displayFulfillmentStatus: 'FULFILLED',
+    totalRefundedSet: money('30.94'),
+    shippingLine: { ...shipping, currentDiscountedPriceSet: money('0.0') },
+    items: [{ ...lids, currentQuantity: 3, unfulfilledQuantity: 0 }],
+  });
+  await poll();
+  expect(shop.order('O-0001')).toMatchObject({
+    shippingCents: 500,
+    refunds: [
+      { line: 1, cents: 2_000 },
+      { line: null, cents: 600 },
+    ],
+  });
 });

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName } from '#shared/domain/stores/customer.ts';
 import { keptValues, parseValues, withoutPrices } from '#shared/domain/stores/values.ts';
-import { isCashOnDelivery } from '#shared/domain/stores/payment.ts';
+import { isCashOnDelivery, NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
 import type { Payment, StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
@@ -16,35 +16,37 @@ import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 const API_PATH = '/admin/api/2026-10/graphql.json';
 const THROTTLE_MS = 5 * SECOND_MS;
 
-const LINES_PER_PAGE = 100;
+const LINES_PER_PAGE = 80;
 
 const MONEY = '{ shopMoney { amount } }';
 
+const TAX = `taxLines { priceSet ${MONEY} }`;
+
 const orderFields = (lines: string) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
-  paymentGatewayNames currencyCode
-  totalPriceSet ${MONEY} currentTotalPriceSet ${MONEY} totalRefundedSet ${MONEY}
+  paymentGatewayNames currencyCode taxesIncluded totalRefundedSet ${MONEY}
+  shippingLine { discountedPriceSet ${MONEY} currentDiscountedPriceSet ${MONEY} ${TAX} }
   billingAddress { name }
   lineItems(${lines}) {
     pageInfo { hasNextPage endCursor }
     nodes {
       id sku title variantTitle currentQuantity unfulfilledQuantity requiresShipping
       customAttributes { key value }
-      quantity originalUnitPriceSet ${MONEY} discountAllocations { allocatedAmountSet ${MONEY} }
+      quantity originalUnitPriceSet ${MONEY} discountAllocations { allocatedAmountSet ${MONEY} } ${TAX}
     }
   }`;
 
 /**
- * A query may cost 1,000 points, and a line costs seven. A longer order is therefore read on its own.
+ * A query may cost 1,000 points, and a line costs ten. A longer order is therefore read on its own.
  *
  * After a change, check the operations with `validate` from `graphql`, against `dist/data/admin_2026-10.json.gz` in
  * Shopify's `@shopify/dev-mcp`.
  */
 const OPERATIONS = {
   list: `query ($query: String!, $after: String) {
-    result: orders(first: 10, after: $after, query: $query, sortKey: UPDATED_AT) {
+    result: orders(first: 8, after: $after, query: $query, sortKey: UPDATED_AT) {
       pageInfo { hasNextPage endCursor }
-      nodes { ${orderFields('first: 10')} }
+      nodes { ${orderFields('first: 8')} }
     }
   }`,
   find: `query ($id: ID!, $after: String) { result: order(id: $id) { ${orderFields(`first: ${LINES_PER_PAGE}, after: $after`)} } }`,
@@ -59,6 +61,12 @@ const Money = z
   .optional()
   .transform((set) => set?.shopMoney.amount ?? 0);
 
+/** After discounts, and before refunds. */
+const Tax = z
+  .array(z.object({ priceSet: Money }))
+  .catch([])
+  .transform((taxes) => sumBy(taxes, 'priceSet'));
+
 const Item = z.object({
   id: z.string(),
   sku: Text.nullable(),
@@ -66,6 +74,7 @@ const Item = z.object({
   variantTitle: Text.nullable(),
   quantity: z.int().optional(),
   discountAllocations: z.array(z.object({ allocatedAmountSet: Money })).catch([]),
+  taxLines: Tax,
   currentQuantity: z.int(),
   unfulfilledQuantity: z.int(),
   requiresShipping: z.boolean(),
@@ -86,9 +95,13 @@ const Order = z.object({
   displayFulfillmentStatus: z.string(),
   paymentGatewayNames: z.array(z.string()).catch([]),
   currencyCode: Currency.nullable().catch(null),
-  totalPriceSet: Money,
-  currentTotalPriceSet: Money,
+  /** Whether the prices of lines and of shipping include their `taxLines`. */
+  taxesIncluded: z.boolean().catch(false),
   totalRefundedSet: Money,
+  /** All shipping together, before and after refunds. */
+  shippingLine: z
+    .object({ discountedPriceSet: Money, currentDiscountedPriceSet: Money, taxLines: Tax })
+    .catch({ discountedPriceSet: 0, currentDiscountedPriceSet: 0, taxLines: 0 }),
   // Shopify withholds names from some apps.
   billingAddress: z.object({ name: Text }).nullable().catch(null),
   lineItems: z
@@ -124,7 +137,22 @@ function statusOf(order: Order): StoreOrder['status'] {
   return order.lineItems === null || order.lineItems.pageInfo.hasNextPage ? 'unreadable' : 'paid';
 }
 
-function toLine(item: z.output<typeof Item>): StoreLine {
+/** An amount that Shopify states, without its tax and with it. */
+const netAndGross = ({ taxesIncluded }: Order, cents: number, tax: number) =>
+  taxesIncluded ? { net: Math.max(0, cents - tax), gross: cents } : { net: cents, gross: cents + tax };
+
+/** What was paid for all units of a line, including the refunded ones. */
+function paidFor(order: Order, item: z.output<typeof Item>) {
+  const quantity = item.quantity ?? item.currentQuantity;
+  const price = quantity * (toCents(item.originalUnitPriceSet.shopMoney.amount) ?? 0);
+  const cents = Math.max(0, price - sumBy(item.discountAllocations, 'allocatedAmountSet'));
+  const refundedUnits = Math.max(0, quantity - item.currentQuantity);
+  return { key: item.id, quantity, refundedUnits, ...netAndGross(order, cents, item.taxLines) };
+}
+
+function toLine(order: Order, item: z.output<typeof Item>): StoreLine {
+  const price = toCents(item.originalUnitPriceSet.shopMoney.amount);
+  const { net, gross } = paidFor(order, item);
   // Apps keep their own records under keys that start with `_`.
   const extras = item.customAttributes.filter(({ key }) => !key.startsWith('_'));
   const variant = parseValues(item.variantTitle?.replace(/^Default Title$/, '') ?? '');
@@ -137,24 +165,37 @@ function toLine(item: z.output<typeof Item>): StoreLine {
     values: keptValues([...variant, ...typed]),
     quantity: item.currentQuantity,
     shipped: Math.max(0, item.currentQuantity - item.unfulfilledQuantity),
-    priceCents: toCents(item.originalUnitPriceSet.shopMoney.amount),
+    priceCents: price && order.taxesIncluded ? scaled(price, net, gross) : price,
   };
 }
 
-/** The current total lacks what was returned, so whatever else was refunded is a plain amount. */
+/** Whatever was refunded beyond the price of units and of shipping is for nothing in particular. */
 function paymentOf(order: Order): Payment | undefined {
   if (order.lineItems === null || order.lineItems.pageInfo.hasNextPage) return undefined;
-  const { currencyCode: currency, totalPriceSet, currentTotalPriceSet, totalRefundedSet } = order;
-  if (order.displayFinancialStatus === 'REFUNDED') return { currency, lines: [], refundedCents: 0 };
-  const lines = order.lineItems.nodes.map((item) => {
-    const ordered = item.quantity ?? item.currentQuantity;
-    const price = ordered * (toCents(item.originalUnitPriceSet.shopMoney.amount) ?? 0);
-    const paid = Math.max(0, price - sumBy(item.discountAllocations, 'allocatedAmountSet'));
-    const quantity = item.currentQuantity;
-    return { key: item.id, quantity, cents: Math.round((paid * quantity) / Math.max(1, ordered)) };
-  });
-  const returned = Math.max(0, totalPriceSet - currentTotalPriceSet);
-  return { currency, lines, refundedCents: Math.max(0, totalRefundedSet - returned) };
+  if (order.displayFinancialStatus === 'REFUNDED') return NOTHING_PAID;
+  const { discountedPriceSet: charged, currentDiscountedPriceSet: kept, taxLines } = order.shippingLine;
+  const shipping = netAndGross(order, charged, taxLines);
+  const items = order.lineItems.nodes.map((item) => paidFor(order, item));
+  const refundedShipping = (cents: number) => scaled(cents, Math.max(0, charged - kept), charged);
+  const itemised =
+    sumBy(items, ({ gross, refundedUnits, quantity }) => scaled(gross, refundedUnits, quantity)) +
+    refundedShipping(shipping.gross);
+  const total = sumBy([...items, shipping], 'gross');
+  const tax = total - sumBy([...items, shipping], 'net');
+  return {
+    ...NOTHING_PAID,
+    currency: order.currencyCode,
+    lines: items.map(({ key, quantity, refundedUnits, net }) => ({
+      key,
+      quantity,
+      refundedUnits,
+      cents: net,
+      refundedCents: scaled(net, refundedUnits, quantity),
+    })),
+    shippingCents: shipping.net,
+    refundedChargesCents: refundedShipping(shipping.net),
+    refundedCents: withoutTax(Math.max(0, order.totalRefundedSet - itemised), total, tax),
+  };
 }
 
 function toOrder(order: Order): StoreOrder {
@@ -168,7 +209,7 @@ function toOrder(order: Order): StoreOrder {
     paidAt: order.processedAt,
     placedAt: order.processedAt,
     customer: clean(customerName(order.billingAddress?.name), 80),
-    lines: items.filter(({ requiresShipping }) => requiresShipping).map(toLine),
+    lines: items.filter(({ requiresShipping }) => requiresShipping).map((item) => toLine(order, item)),
     payment: paymentOf(order),
   };
 }

@@ -321,6 +321,8 @@ describe('changes', () => {
     await poll();
     expect(orders()).toEqual(['woocommerce:101, delivered, 4 LID', 'woocommerce:102, open, 1 LID']);
     expect(today()).toEqual([expect.stringContaining('parts are missing 102')]);
+    shop.printPlates('J-0002');
+    expect([orders()[1], today()]).toEqual(['woocommerce:102, delivered, 1 LID', []]);
   });
 
   it('cancel an order that was deleted for good, within an hour', async () => {
@@ -491,4 +493,42 @@ it("makes an order's price what was paid, also after it has been delivered", asy
   ).toBe(517);
   expect(await priceAfter((one) => (one.status = 'refunded'))).toBe(0);
   expect(shop.order('O-0001').state).toBe('delivered');
+});
+
+it.each([
+  ['a negative fee as a discount', { fees: [-5] }, { discountCents: 500, price: { cents: 1_500 } }],
+  ['a positive fee as income', { fees: [3], taxRate: 0.19 }, { setupCents: 300, price: { cents: 2_300 } }],
+  [
+    'shipping without its tax',
+    { shipping: 5, taxRate: 0.19 },
+    { shippingCents: 500, price: { cents: 2_500 } },
+  ],
+])('takes %s', async (_, fields, amounts) => {
+  const { shop, store, connect, poll } = await start();
+  await connect(store.connection);
+  store.place([lid(2, { price: 10 })], fields);
+  await poll();
+  expect(shop.order('O-0001')).toMatchObject(amounts);
+});
+
+it('keeps a coupon and a refund on their line, and takes the tax out of every refund', async () => {
+  const { shop, store, connect, poll } = await start();
+  await connect(store.connection);
+  const id = store.place([lid(1, { price: 10, discount: 5 }), lid(2, { price: 20 })], {
+    shipping: 5,
+    taxRate: 0.1,
+  });
+  await poll();
+  shop.printPlates('J-0001').do({ type: 'order.deliver', id: 'O-0001' });
+  store.refund(id, 1, 1);
+  store.edit(id, ({ refunds }) => refunds.push({ quantity: 0, shipping: 5 }, { quantity: 0, amount: 2.2 }));
+  await poll();
+  expect(shop.order('O-0001')).toMatchObject({
+    lines: [{ line: { priceCents: 1_000, discountCents: 500 } }, { line: { discountCents: 0 } }],
+    refunds: [
+      { line: 2, cents: 2_000 },
+      { line: null, cents: 700 },
+    ],
+    price: { cents: 2_300 },
+  });
 });

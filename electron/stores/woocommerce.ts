@@ -12,6 +12,7 @@
  */
 import { z } from 'zod';
 import { customerName } from '#shared/domain/stores/customer.ts';
+import { feesAs, NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
 import { hostOf, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
 import { decodeEntities, keptValues, parseValues, splitName } from '#shared/domain/stores/values.ts';
 import { Currency } from '#shared/domain/quantities.ts';
@@ -19,7 +20,7 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import type { HttpResponse } from '../printers/drivers/http.ts';
-import { Cents, clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
+import { Cents, clean, type Connect, jsonOf, orderFault, parse, SignedCents, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 import { Meta, valuesIn } from './woocommerce-meta.ts';
 
@@ -27,8 +28,10 @@ const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses, the buyer's note and a payment link. */
 const HEADER_FIELDS =
   'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,currency,refunds,' +
+  'total,total_tax,shipping_total,' +
   'billing.first_name,billing.last_name,billing.company';
-const FIELDS = `${HEADER_FIELDS},line_items`;
+const LINE_FIELDS = 'line_items,fee_lines';
+const FIELDS = `${HEADER_FIELDS},${LINE_FIELDS}`;
 
 const STATUSES = new Map<string, StoreOrder['status']>([
   ['processing', 'paid'],
@@ -48,6 +51,9 @@ const Time = z
   .nullable()
   .catch(null);
 
+/** A line, shipping or a fee. Its `total` is after coupons, and without its tax. */
+const Charge = z.object({ total: SignedCents, total_tax: SignedCents });
+
 /** What an order needs in order to be told apart. The rest may be unreadable. */
 const Header = z.object({
   id: z.int(),
@@ -59,7 +65,12 @@ const Header = z.object({
   billing: z.record(z.string(), Text.catch('')).catch({}),
   currency: Currency.nullable().catch(null),
   refunds: z.array(z.unknown()).catch([]),
+  /** With tax, and before refunds. */
+  total: Cents,
+  total_tax: Cents,
+  shipping_total: Cents,
   line_items: z.unknown().optional(),
+  fee_lines: z.array(Charge).catch([]),
 });
 const Page = z.array(Header.nullable().catch(null));
 
@@ -70,18 +81,20 @@ const Item = z.object({
   quantity: z.int().nonnegative(),
   sku: Text.nullish(),
   price: z.coerce.number().catch(-1),
+  /** Before coupons. */
+  subtotal: Cents,
   total: Cents,
   meta_data: z.array(Meta).default([]),
   // From the plugins Product Bundles and Composite Products.
   bundled_by: z.coerce.string().nullish(),
   composite_parent: z.coerce.string().nullish(),
 });
-const Charge = z.object({ total: Cents, total_tax: Cents });
 const Refunds = z.array(
   z.object({
     amount: Cents,
     line_items: z.array(Charge.extend({ quantity: z.number(), meta_data: z.array(Meta) })),
     shipping_lines: z.array(Charge).catch([]),
+    fee_lines: z.array(Charge).catch([]),
   }),
 );
 
@@ -95,28 +108,42 @@ const refundsOf = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds
 const keptUnits = (item: z.output<typeof Item>, refunds: z.output<typeof Refunds>) =>
   Math.max(0, item.quantity - sumBy(refundsOf(item, refunds), ({ quantity }) => Math.abs(quantity)));
 
-/** A line's `total` is after discounts. A refund can have units, an amount for a line, or just an amount. */
+/** A refund's lines are negative, apart from one that takes back a negative fee. */
+const paidBack = (charges: readonly z.output<typeof Charge>[], field: 'total' | 'total_tax' = 'total') =>
+  -sumBy(charges, (charge) => charge[field] ?? 0);
+
+/** A refund's `amount` includes tax. It can be for units, a line, shipping or a fee, or for nothing in particular. */
 function paymentOf(
-  { currency, status }: z.output<typeof Header>,
+  header: z.output<typeof Header>,
   items: readonly z.output<typeof Item>[],
   refunds: z.output<typeof Refunds>,
 ): Payment {
-  if (status === 'refunded') return { currency, lines: [], refundedCents: 0 };
-  let refundedCents = sumBy(refunds, ({ amount = 0, line_items, shipping_lines }) => {
-    const itemised = sumBy(
-      [...line_items, ...shipping_lines],
-      (one) => (one.total ?? 0) + (one.total_tax ?? 0),
-    );
-    return Math.max(0, amount - itemised);
-  });
+  const { currency, total = 0, total_tax: tax = 0, shipping_total: shippingCents = 0 } = header;
   const lines = items.map((item) => {
-    const total = item.total ?? toCents(item.price * item.quantity) ?? 0;
-    const quantity = keptUnits(item, refunds);
-    const cents = Math.round((total * quantity) / Math.max(1, item.quantity));
-    refundedCents += Math.max(0, sumBy(refundsOf(item, refunds), (one) => one.total ?? 0) - (total - cents));
-    return { key: String(item.id), quantity, cents };
+    const { quantity } = item;
+    const cents = item.total ?? toCents(item.price * quantity) ?? 0;
+    const refunded = sumBy(refundsOf(item, refunds), (refund) =>
+      Math.abs(refund.total ?? scaled(cents, refund.quantity, quantity)),
+    );
+    const refundedUnits = quantity - keptUnits(item, refunds);
+    return { key: String(item.id), quantity, refundedUnits, cents, refundedCents: refunded };
   });
-  return { currency, lines, refundedCents };
+  const unspecified = sumBy(refunds, ({ amount = 0, line_items, shipping_lines, fee_lines }) => {
+    const itemised = [...line_items, ...shipping_lines, ...fee_lines];
+    return Math.max(0, amount - paidBack(itemised) - paidBack(itemised, 'total_tax'));
+  });
+  const charges = refunds.flatMap(({ shipping_lines, fee_lines }) => [...shipping_lines, ...fee_lines]);
+  const refundedCharges = feesAs(charges.map((charge) => paidBack([charge])));
+  const { setupCents, discountCents } = feesAs(header.fee_lines.map((fee) => fee.total ?? 0));
+  return {
+    currency,
+    lines,
+    discountCents: discountCents - refundedCharges.discountCents,
+    shippingCents,
+    setupCents,
+    refundedChargesCents: refundedCharges.setupCents,
+    refundedCents: withoutTax(unspecified, total, tax),
+  };
 }
 
 function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typeof Refunds>): StoreLine {
@@ -133,7 +160,7 @@ function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typ
     ...(bundle && { bundle }),
     quantity: keptUnits(item, refunds),
     shipped: 0,
-    priceCents: toCents(item.price),
+    priceCents: item.subtotal === undefined ? toCents(item.price) : scaled(item.subtotal, 1, item.quantity),
   };
 }
 
@@ -160,7 +187,7 @@ export const connect: Connect = (sendRequest, connection) => {
     parse(await request(path, query), schema);
 
   /** Reads the lines of an order or of its refunds. Null if that fails although the store still works. */
-  const readLines = <T>(path: string, schema: z.ZodType<T>, _fields = 'line_items') =>
+  const readLines = <T>(path: string, schema: z.ZodType<T>, _fields = LINE_FIELDS) =>
     read(path, { per_page: String(PAGE_SIZE), _fields }, schema).catch(async (cause: unknown) => {
       orderFault(cause);
       await read('', { per_page: '1', _fields: 'id' }, Page);
@@ -180,22 +207,21 @@ export const connect: Connect = (sendRequest, connection) => {
       customer: clean(customerName([billing.first_name, billing.last_name].join(' '), billing.company), 80),
       lines: [],
     };
-    if (header.status === 'refunded') return { ...order, payment: paymentOf(header, [], []) };
+    if (header.status === 'refunded') return { ...order, payment: NOTHING_PAID };
     const isPaid = order.status === 'paid';
     if (!isPaid && (order.status !== 'shipped' || !(header.line_items || header.refunds.length > 0)))
       return order;
-    const { line_items } = header.line_items
-      ? header
-      : ((await readLines(`/${id}`, Header.pick({ line_items: true }))) ?? {});
-    const items = z.array(Item).safeParse(line_items).data;
+    const lineFields = Header.pick({ line_items: true, fee_lines: true });
+    const whole = header.line_items ? header : { ...header, ...(await readLines(`/${id}`, lineFields)) };
+    const items = z.array(Item).safeParse(whole.line_items).data;
     // A line's quantity includes refunded units, which only the refunds list.
     const refunds =
       header.refunds.length > 0
-        ? await readLines(`/${id}/refunds`, Refunds, 'line_items,shipping_lines,amount')
+        ? await readLines(`/${id}/refunds`, Refunds, `${LINE_FIELDS},shipping_lines,amount`)
         : [];
     if (items === undefined || refunds === null) return isPaid ? { ...order, status: 'unreadable' } : order;
     const lines = isPaid ? items.map((item) => toLine(hostOf(connection), item, refunds)) : [];
-    return { ...order, lines, payment: paymentOf(header, items, refunds) };
+    return { ...order, lines, payment: paymentOf(whole, items, refunds) };
   }
 
   /**

@@ -248,6 +248,15 @@ export const ITEM_SCHEMAS = [
       description: "`name` is the store's number. `id` is null if PrintRaft does not have the order.",
     }),
   }),
+  item(
+    'whichRefunded',
+    ['cancelUnit'],
+    'A store has refunded some units of a line with a text for each. `order.refund` with `units` cancels the one that goes.',
+    {
+      count: z.int().meta({ description: 'How many have to go.' }),
+      lines: z.array(z.object({ id: z.int(), text: z.string() })),
+    },
+  ),
   item('earlierOrders', ['chooseOrders'], 'Orders were paid before their store was connected.', {
     count: z.int(),
   }),

@@ -38,6 +38,7 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   earlierOrders: 'settings.manage',
   staffedHours: 'settings.manage',
   approval: 'jobs.approve',
+  whichRefunded: 'jobs.manage',
   samePart: 'jobs.manage',
   quantity: 'jobs.manage',
   usage: 'prints.control',

@@ -265,6 +265,11 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
         t(`stores.attention.details.${item.reason}`, { orders }),
       ];
     }
+    case 'whichRefunded':
+      return [
+        t('stores.attention.whichRefunded'),
+        t('stores.attention.refundedUnits', { count: item.count }),
+      ];
     case 'earlierOrders':
       return [t('stores.attention.earlier'), t('stores.attention.earlierOrders', { count: item.count })];
     case 'unanswered':

@@ -3,6 +3,8 @@ import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
+import { undecidedOf } from '../domain/orders/undecided.ts';
+import { buyersTexts } from '../domain/catalogue/option-schema.ts';
 import { byId } from '../domain/text.ts';
 import { distinctBy, sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
@@ -18,6 +20,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const ready = active.filter(({ state }) => state === 'ready').map(named);
   return [
     ...unansweredItems(active),
+    ...active.flatMap(undecidedItems),
     ...active.flatMap((order) => missingItems(shop, order)),
     ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
@@ -35,6 +38,24 @@ function unansweredItems(active: readonly Order[]): AttentionItem[] {
     ? []
     : [{ ...about('unanswered', 'task', SHOP), action: 'answer', names, orders: orders.map(named) }];
 }
+
+/** A line that has yet to be split into its texts is asked about first, with the other answers. */
+const undecidedItems = (order: Order): AttentionItem[] =>
+  undecidedOf(order)
+    .filter(({ lines }) => lines.length > 1 || !lines.some(hasUnknownSku))
+    .map(({ key, units, lines }) => {
+      const texts = lines.map((line) => {
+        const typed = buyersTexts(line).map(({ value }) => value);
+        return { id: line.id, text: typed.join(', ') || line.name };
+      });
+      return {
+        ...about('whichRefunded', 'task', subjectOf(order)),
+        id: `whichRefunded/${order.id}/${key}`,
+        action: 'cancelUnit',
+        count: units,
+        lines: distinctBy(texts, ({ text }) => text),
+      };
+    });
 
 function missingItems(shop: Shop, order: Order): AttentionItem[] {
   const count = sumBy(order.items, (item) => missingParts(shop, order, item));

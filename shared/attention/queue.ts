@@ -7,6 +7,7 @@ import type { Shop } from '../domain/model.ts';
 import { failureHold } from '../domain/preflight/automatic.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
+import { undecidedOf } from '../domain/orders/undecided.ts';
 import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printers.ts';
@@ -64,6 +65,9 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   const printer = shop.printers.get(printerId);
   const job = shop.jobs.get(jobId);
   if (!printer || !job || !isOnHold(job)) return [];
+  // The question about a refund stands for the jobs that wait for its answer.
+  const order = shop.orders.get(job.order ?? '');
+  if (order && undecidedOf(order).length > 0) return [];
   const cause = failureHold(job, settingsOf(shop)) ?? { code: job.heldBy === null ? 'held' : 'stopped' };
   return {
     ...about('held', 'task', subjectOf(printer)),

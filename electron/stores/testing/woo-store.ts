@@ -1,6 +1,6 @@
 /**
  * A stand-in for WooCommerce. It was compared with the real 10.9.1, with both kinds of order storage and New York time.
- * Repeat that when you change either it or the connector.
+ * Repeat that when you change either it or the connector. Its tax, shipping and fees have not been compared yet.
  */
 import { KeyObject } from 'node:crypto';
 import { once } from 'node:events';
@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { loadX509 } from '../../platform/x509.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -60,7 +61,10 @@ export type WooLine = {
   name: string;
   sku: string | null;
   quantity: number;
+  /** For one unit, before coupons and without tax. */
   price?: number;
+  /** What coupons take off the whole line. */
+  discount?: number;
   product_id?: number;
   /** A variation's, such as `{ Colour: 'Red' }`. */
   attributes?: Record<string, string>;
@@ -77,8 +81,13 @@ type WooOrder = {
   /** Reading its lines or its notes ends in a PHP error. */
   isBroken?: boolean;
   lines: (WooLine & { id: number })[];
-  /** Without a line, it is just an amount. */
-  refunds: { line?: number; quantity: number; amount?: number }[];
+  /** Without tax, like `fees`. A negative fee is a discount. */
+  shipping?: number;
+  fees?: number[];
+  /** Added to everything, such as 0.19. */
+  taxRate?: number;
+  /** With a line or `shipping`, tax is added to `amount`, which is by default the price of the units. Otherwise it is all that is paid back. */
+  refunds: { line?: number; quantity: number; amount?: number; shipping?: number }[];
   notes: string[];
 };
 
@@ -101,10 +110,35 @@ const meta = (key: string, value: string, label = key) => ({
   display_value: value,
 });
 
-function lineJson({ attributes = {}, texts = {}, name, ...line }: WooLine) {
+const PRICE = 4.5;
+const totalOf = ({ price = PRICE, quantity, discount = 0 }: WooLine) => price * quantity - discount;
+const chargeJson = ({ taxRate = 0 }: WooOrder, total: number) => ({
+  total: total.toFixed(2),
+  total_tax: (total * taxRate).toFixed(2),
+});
+const sumOf = (charges: readonly ReturnType<typeof chargeJson>[], ...fields: ('total' | 'total_tax')[]) =>
+  sumBy(charges, (charge) => sumBy(fields, (field) => Number(charge[field])));
+
+function refundJson(order: WooOrder, { line: id, quantity, amount, shipping }: WooOrder['refunds'][number]) {
+  const line_items = order.lines
+    .filter((line) => line.id === id)
+    .map((line) => ({
+      quantity: -quantity,
+      ...chargeJson(order, -(amount ?? (totalOf(line) * quantity) / line.quantity)),
+      meta_data: [meta('_refunded_item_id', String(id))],
+    }));
+  const shipping_lines = shipping === undefined ? [] : [chargeJson(order, -shipping)];
+  const itemised = -sumOf([...line_items, ...shipping_lines], 'total', 'total_tax');
+  return { amount: (itemised || (amount ?? 0)).toFixed(2), line_items, shipping_lines, fee_lines: [] };
+}
+
+function lineJson(order: WooOrder, given: WooLine) {
+  const { attributes = {}, texts = {}, name, price = PRICE, discount = 0, ...line } = given;
   const values = Object.values(attributes);
   return {
-    price: 4.5,
+    price: price - discount / line.quantity,
+    subtotal: (price * line.quantity).toFixed(2),
+    ...chargeJson(order, totalOf(given)),
     product_id: 10,
     ...line,
     name: (values.length > 0 ? `${name} - ${values.join(', ')}` : name).replaceAll('&', '&amp;'),
@@ -119,12 +153,23 @@ function lineJson({ attributes = {}, texts = {}, name, ...line }: WooLine) {
 function orderJson(order: WooOrder, fields: string | null) {
   const name = { first_name: 'Ada', last_name: 'Lovelace', company: '' };
   const contact = { address_1: '1 Secret Lane', email: 'buyer@example.com', phone: '555-0142' };
+  const { shipping = 0, fees = [] } = order;
+  const charges = [...order.lines.map(totalOf), shipping, ...fees].map((total) => chargeJson(order, total));
+  const asked = {
+    total: sumOf(charges, 'total', 'total_tax').toFixed(2),
+    total_tax: sumOf(charges, 'total_tax').toFixed(2),
+    shipping_total: shipping.toFixed(2),
+    line_items: order.lines.map((line) => lineJson(order, line)),
+    fee_lines: fees.map((fee) => chargeJson(order, fee)),
+  };
   return {
     id: order.id,
     number: String(order.id),
     status: order.status,
     billing: fields === null || fields.split(',').includes('billing') ? { ...name, ...contact } : name,
-    ...(fields?.includes('line_items') !== false && { line_items: order.lines.map(lineJson) }),
+    ...Object.fromEntries(
+      Object.entries(asked).filter(([field]) => fields?.split(',').includes(field) ?? true),
+    ),
     refunds: order.refunds.map((_, id) => ({ id, reason: 'Call 555-0142' })),
     date_created_gmt: gmt(order.createdAt),
     date_modified_gmt: gmt(order.modifiedAt),
@@ -224,20 +269,7 @@ export class WooStore {
     if (method !== 'GET') return [405, { code: 'not_in_the_stand_in' }];
     if (part === 'notes') return [200, order.notes.map((note) => ({ note }))];
     if (part === undefined) return [200, orderJson(order, query.get('_fields'))];
-    const refunds = order.refunds.map(({ line, quantity, amount }) => ({
-      amount: amount?.toFixed(2),
-      line_items:
-        line === undefined
-          ? []
-          : [
-              {
-                quantity: -quantity,
-                total: amount && (-amount).toFixed(2),
-                meta_data: [meta('_refunded_item_id', String(line))],
-              },
-            ],
-    }));
-    return [200, refunds];
+    return [200, order.refunds.map((refund) => refundJson(order, refund))];
   }
 
   #list(query: URLSearchParams): Answer {

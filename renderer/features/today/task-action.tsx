@@ -204,6 +204,16 @@ function Action({ item, roomy = false }: Props): ReactNode {
           {t('components.dismiss')}
         </Runs>
       );
+    case 'whichRefunded':
+      return (
+        <div className="task-choices">
+          {item.lines.map(({ id: line, text }) => (
+            <Runs key={line} needs="order.refund" command={{ type: 'order.refund', id, line, units: 1 }}>
+              {t('stores.attention.cancelUnit', { text })}
+            </Runs>
+          ))}
+        </div>
+      );
     case 'earlierOrders':
       return <ChooseEarlierOrders store={id} />;
     case 'unanswered':

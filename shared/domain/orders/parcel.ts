@@ -12,6 +12,7 @@ import {
   shippedUnits,
 } from './schema.ts';
 import type { Shipment } from './shipment-schema.ts';
+import { isUndecided } from './undecided.ts';
 
 /** Whole units by line id, and single parts that replace returned ones by position in the order's items. */
 export type Parcel = Readonly<{
@@ -39,8 +40,9 @@ const readyReplacements = (order: Order, item: OrderItem) =>
 
 /** How many of a line's units have all their parts. With 5 shades and 3 feet set aside, that is 3 lamps. */
 export function readyUnits(order: Order, line: OrderLine): number {
+  if (hasUnknownSku(line) || isUndecided(order, line)) return 0;
   // The parts of a bundle are on other lines.
-  if (hasUnknownSku(line) || (line.contains && order.state !== 'ready')) return 0;
+  if (line.contains && order.state !== 'ready') return 0;
   const unitsOf = (item: OrderItem) =>
     Math.floor((countOf(item.allocated) - readyReplacements(order, item)) / item.perUnit);
   return Math.min(dueUnits(order, line), ...itemsOf(order, line).map(unitsOf));

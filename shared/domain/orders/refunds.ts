@@ -9,7 +9,7 @@ import { isPriced, paidOf } from './price.ts';
 import { dueUnits, hasNothingLeft, type Order, refundedCentsOf } from './schema.ts';
 import type { Refund } from './shipment-schema.ts';
 
-type NewRefund = Omit<Refund, 'at'>;
+export type NewRefund = Omit<Refund, 'at'>;
 
 function checkUnits(order: Order, { line: id, units }: NewRefund): Refusal | null {
   const line = order.lines.find((listed) => listed.id === id);
@@ -18,27 +18,34 @@ function checkUnits(order: Order, { line: id, units }: NewRefund): Refusal | nul
   return units > most ? { code: 'tooManyToCancel', params: { name: line.name, asked: units, most } } : null;
 }
 
-/** Stores refunds, at most one for each line, unless that would pay back more than was paid. */
-export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund[]): CommandResult {
-  const refunds = given.filter(({ units, cents }) => units > 0 || cents !== 0);
-  const refusal = refunds.map((refund) => checkUnits(order, refund)).find(Boolean);
-  if (refusal) return refuse(refusal);
+/** The order with further refunds, at most one for each line. The units that they name are cancelled. */
+export function withRefunds(order: Order, refunds: readonly NewRefund[], at: number): Order {
   const cancelled = new Map(refunds.map(({ line, units }) => [line, units]));
   const lines = order.lines.map((line) => ({
     ...line,
     cancelled: line.cancelled + (cancelled.get(line.id) ?? 0),
   }));
-  const asked = sumBy(refunds, 'cents');
-  const most = paidOf({ ...order, lines }) - refundedCentsOf(order);
-  const isLess = asked > 0 || refunds.some(({ units }) => units > 0);
-  const isWithdrawn = hasNothingLeft({ ...order, lines });
-  if (isLess && asked > most && isPriced(order) && !isWithdrawn)
-    return refuse({ code: 'refundTooHigh', params: { askedCents: asked, mostCents: most } });
-  return edit(draft, 'orders', order.id, {
+  const isWithdrawn = refunds.some(({ units }) => units > 0) && hasNothingLeft({ ...order, lines });
+  return {
+    ...order,
+    ...(isWithdrawn && { state: 'cancelled', cancelledAt: at }),
     ...withLines(order.items, lines),
-    refunds: [...order.refunds, ...refunds.map((refund) => ({ at: draft.at, ...refund }))],
-    ...(isWithdrawn && { state: 'cancelled', cancelledAt: draft.at }),
-  });
+    refunds: [...order.refunds, ...refunds.map((refund) => ({ at, ...refund }))],
+  };
+}
+
+/** Stores refunds, at most one for each line, unless that would pay back more than was paid. */
+export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund[]): CommandResult {
+  const refunds = given.filter(({ units, cents }) => units > 0 || cents !== 0);
+  const refusal = refunds.map((refund) => checkUnits(order, refund)).find(Boolean);
+  if (refusal) return refuse(refusal);
+  const refunded = withRefunds(order, refunds, draft.at);
+  const asked = sumBy(refunds, 'cents');
+  const most = paidOf(refunded) - refundedCentsOf(order);
+  const isLess = asked > 0 || refunds.some(({ units }) => units > 0);
+  if (isLess && asked > most && isPriced(order) && !hasNothingLeft(refunded))
+    return refuse({ code: 'refundTooHigh', params: { askedCents: asked, mostCents: most } });
+  return edit(draft, 'orders', order.id, refunded);
 }
 
 /** Makes an order's refunds add up to a total, by adding the difference today. */

@@ -94,10 +94,14 @@ export const OrderItem = PartChoice.extend({
 });
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
-/** A line as its store last had it. `item` is a checksum of what was ordered, and `shipped` is left out of `quantity`. */
+/**
+ * A line as its store last had it. `item` is a checksum of what was ordered, and `spelling` one of its values with their
+ * capitals. `shipped` is left out of `quantity`.
+ */
 const SeenLine = z.object({
   key: z.string(),
   item: z.string().nullable(),
+  spelling: z.string().optional(),
   quantity: Count,
   shipped: Count,
   priceCents: Count.nullable(),
@@ -114,6 +118,16 @@ const OrderSource = z.object({
   customer: z.string(),
   lines: z.array(SeenLine),
   paymentChecksum: z.string().optional(),
+  hasStorePrices: z.boolean().optional().meta({
+    description: "Whether the order's prices were taken from the store, with shipping and without tax.",
+  }),
+  undecided: z
+    .array(z.object({ key: z.string(), keptUnits: Count }))
+    .optional()
+    .meta({
+      description:
+        'Lines with a text for each unit, of which the store has refunded some. They wait until only `keptUnits` are not cancelled.',
+    }),
   readyWrittenBack: z
     .boolean()
     .meta({ description: 'Whether the store has been told that the parts are ready.' }),
@@ -263,9 +277,12 @@ const unitsByLine = weakMemo((shipments: Order['shipments']) =>
 export const shippedUnits = ({ shipments }: Pick<Order, 'shipments'>, { id }: Pick<OrderLine, 'id'>) =>
   shipments.length === 0 ? 0 : sumBy(unitsByLine(shipments).get(id) ?? [], 'units');
 
+/** A line's units that are not cancelled. */
+export const soldUnits = ({ quantity, cancelled }: OrderLine) => quantity - cancelled;
+
 /** A line's units that are neither shipped nor cancelled. */
 export const dueUnits = (order: Order, line: OrderLine) =>
-  isOrdered(order) ? line.quantity - line.cancelled - shippedUnits(order, line) : 0;
+  isOrdered(order) ? soldUnits(line) - shippedUnits(order, line) : 0;
 
 /** Whether the customer is still owed anything. */
 export const isOwed = (order: Order) =>

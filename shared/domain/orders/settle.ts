@@ -36,6 +36,7 @@ import { matchLots } from '../inventory/adjustments.ts';
 import { reviveScrapped, scrapUnusable } from '../inventory/scrap.ts';
 import { readyParcel } from './parcel.ts';
 import { ship } from './shipping.ts';
+import { holdUndecided, undecidedOf } from './undecided.ts';
 import { withLatestVersions } from './versions.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
@@ -72,9 +73,13 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
     getOrAdd(orders, id, () => order);
     draft.put('orders', { ...order, items: order.items.map((item) => edited.get(item) ?? item) });
   }
-  for (const [id, before] of orders) updateState(draft, id, before);
+  for (const [id, before] of orders) {
+    holdUndecided(draft, draft.get('orders', id) as Order, before);
+    updateState(draft, id, before);
+  }
   matchLots(draft);
   for (const [id, before] of isUndo ? [] : orders) followStore(draft, id, before);
+  for (const id of orders.keys()) endShippedNotice(draft, draft.get('orders', id) as Order);
 }
 
 /** The orders that the command has changed, each as it was before. */
@@ -174,6 +179,7 @@ const hasFallen = (before: Part | undefined, part: Part | undefined) =>
   before?.stock.some((entry) => countOf(part?.stock ?? [], sameAs(entry)) < entry.quantity) === true;
 
 const lacksParts = (order: Order) =>
+  undecidedOf(order).length > 0 ||
   order.lines.some((line) => hasUnknownSku(line) && dueUnits(order, line) > 0) ||
   order.items.some((item) => neededParts(order, item) > 0);
 
@@ -205,4 +211,12 @@ function followStore(draft: Draft, id: Id, before: Order | undefined): void {
   const order = draft.get('orders', id) as Order;
   if (order.source?.status !== 'shipped' || order.state !== 'ready' || before?.state !== 'open') return;
   if (ship(draft, order, { ...readyParcel(order), replacements: [] }).ok) updateState(draft, id, order);
+}
+
+/** Once no unit is due, none is missing from what the store has shipped. */
+function endShippedNotice(draft: Draft, order: Order): void {
+  const store = draft.get('stores', order.source?.store);
+  if (store === undefined || order.lines.some((line) => dueUnits(order, line) > 0)) return;
+  const notices = store.notices.filter((notice) => notice.order !== order.id || notice.reason !== 'shipped');
+  edit(draft, 'stores', store.id, { notices });
 }

@@ -2,10 +2,10 @@
  * Carries a store's changes over to the lines of an order. Only what the store has changed since it was last read is
  * touched, so a person's own edits and answers stay.
  */
-import { isSameValue } from '../canonical.ts';
+import { sumBy } from '../../lib/arrays.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { LineInput } from '../orders/lines.ts';
-import { hasUnknownSku, type Order, type OrderLine, type SeenLine } from '../orders/schema.ts';
+import { hasUnknownSku, type Order, type OrderLine, type SeenLine, soldUnits } from '../orders/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import { sameText } from '../text.ts';
@@ -15,7 +15,10 @@ import { buyersTexts, type OrderedValue } from '../catalogue/option-schema.ts';
 import { fnv1a } from '../state/fnv.ts';
 import { isIgnored } from '../orders/lookup.ts';
 import { toOrderLine } from './lines.ts';
+import { listsTexts, type QuantityChange } from './refunded-units.ts';
 import type { StoreLine } from './schema.ts';
+
+const checksumOf = (texts: readonly (string | null)[]) => (fnv1a(texts.join('\n')) >>> 0).toString(36);
 
 /**
  * A store shows today's SKU and title in old orders too, so they do not say whether a line has changed. Null if the
@@ -23,11 +26,18 @@ import type { StoreLine } from './schema.ts';
  */
 function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
   if (sku === null && listing === null) return null;
-  return (fnv1a([listing, ...values.map(comparable)].join('\n')) >>> 0).toString(36);
+  return checksumOf([listing, ...values.map(comparable)]);
 }
 
 /** A store may show a choice by its name or by its slug. */
 const comparable = ({ option, value }: OrderedValue) => (mayBeText(option) ? value : lowerCase(value));
+
+/** Only the product knows that an option such as "Dog" is a text, in which `REX` is not `rex`. */
+const isRespelt = (line: OrderLine, { values }: StoreLine) =>
+  line.values.some(
+    ({ value, isText }) =>
+      (isText ?? hasUnknownSku(line)) && !values.some((given) => given.value.includes(value)),
+  );
 
 function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
   const own = [...line.values.map(({ value }) => value), colourText(line)];
@@ -47,7 +57,8 @@ function see(line: StoreLine, before?: SeenLine): SeenLine {
   const { key, quantity, priceCents } = line;
   const shipped = before?.shipped ?? line.shipped;
   const item = fingerprintOf(line) ?? before?.item ?? null;
-  return { key, item, quantity: Math.max(0, quantity - shipped), shipped, priceCents };
+  const spelling = checksumOf(line.values.map(({ value }) => value));
+  return { key, item, spelling, quantity: Math.max(0, quantity - shipped), shipped, priceCents };
 }
 
 /**
@@ -88,46 +99,66 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
   return { lines, seen, hasOthers: pairs.size < lines.length };
 }
 
+/** Whether the store now asks for something else. Without a fingerprint, only a line that still waits is taken to have changed. */
+function isOtherItem(own: readonly OrderLine[], last: SeenLine, now: SeenLine, line: StoreLine): boolean {
+  if (last.item !== now.item) return last.item !== null || own.some(hasUnknownSku);
+  return (last.spelling ?? now.spelling) !== now.spelling && own.some((unit) => isRespelt(unit, line));
+}
+
 /**
  * @param before the store's lines when they were last read
- * @returns the lines for `resolveLines`, what to remember as `before`, and whether the store has changed a line that a
- * person had removed
+ * @returns the lines for `resolveLines`, the changes for `cancelRefundedUnits`, what to remember as `before`, and whether
+ * the store has made a change that the order cannot follow
  */
 export function followLines(
   draft: Draft,
-  ours: readonly OrderLine[],
+  order: Pick<Order, 'lines' | 'shipments'>,
   before: readonly SeenLine[],
   given: readonly StoreLine[],
 ) {
-  const lines = new Map<number | string, LineInput>(ours.map(({ id, quantity }) => [id, { id, quantity }]));
+  const lines = new Map<number | string, LineInput>(
+    order.lines.map(({ id, quantity }) => [id, { id, quantity }]),
+  );
+  const hasShipped = order.shipments.length > 0;
   const seen: SeenLine[] = [];
+  const quantityChanges: QuantityChange[] = [];
   let isChanged = false;
   let hasConflict = false;
-  for (const key of new Set([...before, ...given].map((one) => one.key))) {
-    const last = before.find((one) => one.key === key);
-    const line = given.find((one) => one.key === key);
-    const now = line && see(line, last);
+  for (const key of new Set([...before, ...given].map((line) => line.key))) {
+    const last = before.find((listed) => listed.key === key);
+    const line = given.find((listed) => listed.key === key);
     // There are several if a person has given each unit its own text.
-    const units = ours.filter(({ storeKey }) => storeKey === key);
-    const [own] = units;
+    const own = order.lines.filter(({ storeKey }) => storeKey === key);
+    const [first] = own;
     const wanted = line && toOrderLine(draft, line, given);
-    // A line without a fingerprint is taken to be unchanged, unless it still waits and so has nothing to lose.
-    const isWaiting = own !== undefined && hasUnknownSku(own);
-    const old = last?.item === null && now && !isWaiting ? { ...last, item: now.item } : last;
+    if (first === undefined && wanted && isIgnored(draft, wanted.sku)) continue;
+    const now = line && see(line, last);
     if (now) seen.push(now);
-    if (own === undefined && wanted && isIgnored(draft, wanted.sku)) continue;
-    if (isSameValue(old, now)) continue;
+    const from = last?.quantity ?? 0;
+    const to = now?.quantity ?? 0;
+    const isReplaced = last && now && line ? to > 0 && isOtherItem(own, last, now, line) : false;
+    if (now && now.priceCents !== last?.priceCents && !hasShipped)
+      for (const { id, quantity } of own) lines.set(id, { id, quantity, priceCents: now.priceCents });
+    if (from === to && !isReplaced) continue;
     isChanged = true;
-    const { quantity = 0, priceCents = null } = now ?? {};
-    if (own === undefined && old?.quantity) hasConflict = true;
-    else if (own !== undefined && units.length === 1 && quantity > 0 && old?.item === now?.item)
-      lines.set(own.id, { id: own.id, quantity, priceCents });
-    else if (units.length > 1 && old?.quantity === quantity && old.item === now?.item)
-      for (const unit of units) lines.set(unit.id, { id: unit.id, quantity: unit.quantity, priceCents });
+    const hasOwnTexts = own.length > 1 || (to < from && own.some(listsTexts));
+    if (hasShipped || (hasOwnTexts && to > 0 && !isReplaced)) {
+      const isPartlyShipped = line !== undefined && line.shipped > (now?.shipped ?? 0);
+      quantityChanges.push({
+        key,
+        from,
+        to,
+        ...(isPartlyShipped && { unshipped: line.quantity - line.shipped }),
+      });
+      hasConflict ||= isReplaced || to > Math.max(from, sumBy(own, soldUnits));
+    } else if (first === undefined && from > 0) hasConflict = true;
+    else if (first !== undefined && to > 0 && !isReplaced)
+      lines.set(first.id, { ...lines.get(first.id), quantity: to + first.cancelled });
     else {
-      for (const { id } of units) lines.delete(id);
-      if (wanted && quantity > 0) lines.set(key, { ...wanted, quantity, storeKey: key });
+      for (const { id } of own) lines.delete(id);
+      if (wanted && to > 0) lines.set(key, { ...wanted, quantity: to, storeKey: key });
     }
   }
-  return { lines: [...lines.values()], seen, isChanged, hasConflict };
+  const isEmpty = hasShipped ? seen.every(({ quantity }) => quantity === 0) : lines.size === 0;
+  return { lines: isEmpty ? [] : [...lines.values()], quantityChanges, seen, isChanged, hasConflict };
 }

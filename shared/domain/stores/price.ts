@@ -1,36 +1,136 @@
-/** Makes an order's price what the buyer has paid in its store, even after delivery, when its lines no longer change. */
+/**
+ * Makes an order earn what its buyer has paid. Until its first shipment, its prices follow the store's. From then on they
+ * stay, and any difference is a refund on the day that it becomes known, so that no earlier day changes.
+ */
+import { sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
-import { setRefunded } from '../orders/refunds.ts';
-import type { Order } from '../orders/schema.ts';
+import { linePriceOf, paidFor, paidOf, split } from '../orders/price.ts';
+import { type NewRefund, withRefunds } from '../orders/refunds.ts';
+import { type Order, type OrderLine, refundedCentsOf, soldUnits } from '../orders/schema.ts';
+import { undecidedOf } from '../orders/undecided.ts';
 import type { Draft } from '../state/draft.ts';
 import { fnv1a } from '../state/fnv.ts';
-import type { Payment } from './schema.ts';
+import { chargesEarned, earnedOf, goodsEarned, refundsIn, withOnly } from './payment.ts';
+import type { PaidLine, Payment } from './schema.ts';
 
-/** A person's own amounts stay until the store's change. Lines that are not on the order do not count. */
-export function followPayment(
-  draft: Draft,
-  { id, state, source, lines }: Order,
-  payment: Payment,
-  modifiedAt: number,
-): void {
-  const paymentChecksum = fnv1a(JSON.stringify(payment)).toString(36);
-  if (source === null || state === 'cancelled' || source.paymentChecksum === paymentChecksum) return;
-  const paidByKey = new Map(payment.lines.map((line) => [line.key, line]));
-  let discountCents = 0;
-  let { refundedCents } = payment;
-  for (const { storeKey, priceCents, quantity } of lines) {
-    if (storeKey === undefined || priceCents === null) continue;
-    const paid = paidByKey.get(storeKey);
-    const kept = Math.min(quantity, paid?.quantity ?? 0);
-    if (paid && kept > 0)
-      discountCents += kept * priceCents - Math.round((paid.cents * kept) / paid.quantity);
-    refundedCents += (quantity - kept) * priceCents;
+const linesByKey = ({ lines }: Order) => Map.groupBy(lines, ({ storeKey }) => storeKey);
+
+/** What a line was sold for. If 1 of 3 at 10.00 is refunded and has left the order, that is 20.00, and no refund is left. */
+function saleOf(
+  { quantity, refundedUnits, cents, refundedCents }: PaidLine,
+  own: readonly OrderLine[],
+): number {
+  const gone = clamp(quantity - sumBy(own, soldUnits), 0, refundedUnits);
+  return cents - Math.min(refundedCents, Math.round((cents * gone) / Math.max(1, quantity)));
+}
+
+/** Gives a line the discount at which the units that are not cancelled bring in `cents`. */
+function withSale(line: OrderLine, cents: number): OrderLine {
+  if (soldUnits(line) === 0) return line;
+  const whole = Math.round((cents * line.quantity) / soldUnits(line));
+  const priceCents = line.priceCents ?? Math.round(whole / line.quantity);
+  return { ...line, priceCents, discountCents: priceCents * line.quantity - whole };
+}
+
+/** The order's own discount makes up for the lines that a person has added or removed. */
+function withPrices(order: Order, payment: Payment): Order {
+  const byKey = linesByKey(order);
+  const priced = new Map<OrderLine, OrderLine>();
+  let salesCents = 0;
+  for (const paid of payment.lines) {
+    const own = byKey.get(paid.key) ?? [];
+    const sale = saleOf(paid, own);
+    const shares = split(sale, own.map(soldUnits));
+    for (const [position, line] of own.entries()) priced.set(line, withSale(line, shares[position] ?? 0));
+    salesCents += sale;
   }
-  const { currency } = payment;
-  edit(draft, 'orders', id, {
-    currency,
-    discountCents,
-    source: { ...source, paymentChecksum, modifiedAt: Math.min(modifiedAt, draft.at) },
+  const { currency, shippingCents, setupCents } = payment;
+  const lines = order.lines.map((line) => priced.get(line) ?? line);
+  const undiscounted = { ...order, lines, currency, shippingCents, setupCents, discountCents: 0 };
+  const surplus = sumBy(lines, (line) => paidFor(undiscounted, line)) - salesCents;
+  return { ...undiscounted, discountCents: payment.discountCents + surplus };
+}
+
+/** The price of the units that a person has yet to cancel. It will leave the order with them. */
+const undecidedCents = (order: Order, key?: string) =>
+  sumBy(undecidedOf(order), ({ key: own, units, lines }) =>
+    (key ?? own) === own ? Math.round((units * sumBy(lines, linePriceOf)) / sumBy(lines, 'quantity')) : 0,
+  );
+
+/** Puts a refund on the lines that earn more here than in the store. The rest is for the whole order. */
+function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[] {
+  const undiscounted = { ...order, discountCents: 0 };
+  const earned = new Map(payment.lines.map((paid) => [paid.key, paid.cents - paid.refundedCents]));
+  const refunds = Map.groupBy(order.refunds, ({ line }) => line);
+  const leftOf = (line: OrderLine) =>
+    paidFor(undiscounted, line) - sumBy(refunds.get(line.id) ?? [], 'cents');
+  const gaps = [...linesByKey(order)].flatMap(([key, own]) => {
+    if (key === undefined) return [];
+    const gap = sumBy(own, leftOf) - undecidedCents(order, key) - (earned.get(key) ?? 0);
+    const shares = split(gap, own.map(soldUnits));
+    return own.map(({ id }, position) => ({ line: id, gap: shares[position] ?? 0 }));
   });
-  setRefunded(draft, draft.get('orders', id) as Order, refundedCents);
+  const places = [...gaps, { line: null, gap: cents - sumBy(gaps, 'gap') }].filter(
+    ({ gap }) => gap * cents > 0,
+  );
+  const weights = places.map(({ gap }) => Math.abs(gap));
+  const shares = split(cents, weights);
+  return places
+    .map(({ line }, position) => ({ line, units: 0, cents: shares[position] ?? 0 }))
+    .filter((refund) => refund.cents !== 0);
+}
+
+/**
+ * The refunds that an order lacks, if its prices may differ from the store's. They never exceed what the store has paid
+ * back, so tax in an old price is not taken for a refund, and they never take an earlier refund back.
+ */
+export function missingRefunds(order: Order, payment: Payment): NewRefund[] {
+  const paid = paidOf(order) - undecidedCents(order);
+  const charges = order.shippingCents + order.setupCents;
+  const excess =
+    Math.max(0, paid - charges - goodsEarned(payment)) + Math.max(0, charges - chargesEarned(payment));
+  const isWhole = earnedOf(payment) === 0 && (payment.lines.length === 0 || refundsIn(payment) > 0);
+  const refunded = isWhole ? paid : Math.min(paid, excess, refundsIn(payment));
+  return placeRefund(order, payment, Math.max(0, refunded - refundedCentsOf(order)));
+}
+
+/** The refunds that bring an order to exactly what the store has kept. They are negative if that has risen. */
+function balancingRefunds(order: Order, payment: Payment): NewRefund[] {
+  const kept = paidOf(order) - undecidedCents(order) - refundedCentsOf(order);
+  return placeRefund(order, payment, kept - Math.max(0, earnedOf(payment)));
+}
+
+/** Leaves out the items that are not printed, and the units that were shipped before PrintRaft heard of them. */
+function ownShare({ source }: Order, payment: Payment): Payment {
+  if (!source?.lines.length) return payment;
+  const seen = new Map(source.lines.map(({ key, shipped }) => [key, shipped]));
+  return withOnly(payment, ({ key, quantity }) => quantity - (seen.get(key) ?? quantity));
+}
+
+/** A person's own amounts stay until the store's change. */
+export function followPayment(draft: Draft, order: Order, given: Payment, modifiedAt: number): void {
+  const { id, source, shipments, state } = order;
+  if (state === 'cancelled' && shipments.length === 0) return;
+  const payment = ownShare(order, given);
+  const undecidedUnits = sumBy(undecidedOf(order), 'units');
+  const paymentChecksum = fnv1a(JSON.stringify([payment, undecidedUnits])).toString(36);
+  if (source?.paymentChecksum === paymentChecksum) return;
+  const isRepriced = shipments.length === 0 && Boolean(source?.lines.length);
+  const priced = isRepriced ? withPrices(order, payment) : order;
+  const hasStorePrices = isRepriced || source?.hasStorePrices === true;
+  // The units that a cancelled order will not ship are no sale, even if the store has yet to refund them.
+  const refunds = (hasStorePrices && state !== 'cancelled' ? balancingRefunds : missingRefunds)(
+    priced,
+    payment,
+  );
+  edit(draft, 'orders', id, {
+    ...withRefunds(priced, refunds, draft.at),
+    source: source && {
+      ...source,
+      paymentChecksum,
+      hasStorePrices,
+      modifiedAt: Math.min(modifiedAt, draft.at),
+    },
+  });
 }

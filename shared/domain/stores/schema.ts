@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
 import { Count, Currency, Price, Timestamp } from '../quantities.ts';
-import { MAX_ORDER_LINES } from '../orders/schema.ts';
+import { Discount, MAX_ORDER_LINES } from '../orders/schema.ts';
 import { ValuesInput } from '../catalogue/option-schema.ts';
 import { LeadDays } from '../settings/schema.ts';
 import { Id, line } from '../text.ts';
@@ -27,16 +27,35 @@ export const StoreLine = z.object({
   quantity: Count.max(1_000_000),
   /** How many of `quantity` have been shipped. */
   shipped: Count,
+  /** For one unit, without tax. */
   priceCents: Price.nullable(),
 });
 export type StoreLine = z.output<typeof StoreLine>;
 
-/** What the buyer has paid for the items, without shipping and added tax. */
+const PaidLine = z.object({
+  key: Text,
+  /** With the refunded units. */
+  quantity: Count,
+  refundedUnits: Count,
+  /** For all of `quantity`, after the line's discounts. */
+  cents: Price,
+  /** Paid back on this line, with the price of `refundedUnits`. */
+  refundedCents: Price,
+});
+export type PaidLine = z.output<typeof PaidLine>;
+
+/** What the buyer has paid and got back, as a store or a file states it. No amount includes tax. */
 const Payment = z.object({
   currency: Currency.nullable(),
-  /** For each line, the units that have not been refunded, and their price after discounts. */
-  lines: z.array(z.object({ key: Text, quantity: Count, cents: Price })).max(MAX_ORDER_LINES),
-  /** Paid back beyond the price of the refunded units. */
+  lines: z.array(PaidLine).max(MAX_ORDER_LINES),
+  /** Off the whole order, such as a negative fee. */
+  discountCents: Discount,
+  shippingCents: Price,
+  /** What else the buyer was charged, such as a fee for gift wrapping. */
+  setupCents: Price,
+  /** Paid back of `shippingCents` and `setupCents`. */
+  refundedChargesCents: Price,
+  /** Paid back without saying for what. */
   refundedCents: Price,
 });
 export type Payment = z.output<typeof Payment>;

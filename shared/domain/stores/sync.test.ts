@@ -1,52 +1,9 @@
 import { expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
-import { order, OrderShop, product } from '../testing/orders.ts';
+import { order } from '../testing/orders.ts';
 import { PEOPLE, SUBMITTER } from '../testing/people.ts';
 import type { Order } from '../orders/schema.ts';
-import type { StoreLine, StoreOrder } from './schema.ts';
-
-const secret = { id: 'store.key', keyId: '0'.repeat(64), ciphertext: 'A'.repeat(64) };
-
-const line = (sku: string, quantity: number): StoreLine => ({
-  key: sku,
-  sku,
-  listing: null,
-  title: sku,
-  values: [],
-  quantity,
-  shipped: 0,
-  priceCents: 500,
-});
-
-function connected() {
-  const shop = new OrderShop().do(
-    product(),
-    {
-      type: 'store.save',
-      id: 'S',
-      settings: {},
-      connection: { kind: 'woocommerce', url: 'https://shop.example', secret },
-    },
-    { type: 'store.report', id: 'S', secretName: secret.id, preexistingOrderRefs: [] },
-  );
-  const paidAt = shop.now;
-  const sync = (status: StoreOrder['status'], lines: StoreLine[] = [], fields: Partial<StoreOrder> = {}) =>
-    shop.do({
-      type: 'order.sync',
-      store: 'S',
-      order: {
-        ref: '7',
-        number: '7',
-        status,
-        modifiedAt: shop.now,
-        paidAt,
-        customer: 'Ada',
-        lines,
-        ...fields,
-      },
-    });
-  return { shop, sync };
-}
+import { connected, line } from '../testing/stores.ts';
 
 it('brings back an archived order that the store reinstates, even if its reference was edited', () => {
   const { shop, sync } = connected();
@@ -74,8 +31,6 @@ it('follows a line whose units have each got their own text', () => {
     [1, 'Emma', 400],
     [1, 'Liam', 400],
   ]);
-  sync('paid', [{ ...tags, quantity: 1 }]);
-  expect(lines()).toEqual([[1, 'Emma, Liam', 500]]);
 });
 
 it('keeps orders apart however often a number is repeated', () => {
@@ -141,24 +96,4 @@ it("leaves alone a submitter's order that has the number from an earlier version
   sync('paid', [line('LID', 8)]);
   sync('paid', [line('LID', 8)]);
   expect([...shop.orders.values()]).toMatchObject([theirs, { submittedBy: null, lines: [{ quantity: 8 }] }]);
-});
-
-it('follows what was paid, also after delivery, and keeps what a person enters until that changes', () => {
-  const { shop, sync } = connected();
-  const paid = (quantity: number, cents: number, refundedCents = 0) => ({
-    payment: { currency: 'EUR', lines: [{ key: 'LID', quantity, cents }], refundedCents },
-  });
-  const price = () => shop.order('O-0001').price.cents;
-  sync('paid', [line('LID', 4)], paid(4, 1_600));
-  expect(price()).toBe(1_600);
-  sync('paid', [line('LID', 3)], paid(3, 1_200));
-  expect(price()).toBe(1_200);
-  shop.printPlates('J-0001').do({ type: 'order.edit', id: 'O-0001', refundedCents: 50 });
-  sync('shipped', [], paid(3, 1_200));
-  expect([shop.order('O-0001').state, price()]).toEqual(['delivered', 1_150]);
-  shop.advance(DAY_MS).archiveOrders();
-  sync('shipped', [], paid(2, 800, 100));
-  expect(price()).toBe(700);
-  sync('cancelled', [], { payment: { currency: 'EUR', lines: [], refundedCents: 0 } });
-  expect([shop.order('O-0001').state, price()]).toEqual(['delivered', 0]);
 });

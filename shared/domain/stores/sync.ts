@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { DAY_MS } from '../../lib/time.ts';
 import { isSameValue } from '../canonical.ts';
 import { newRecord } from '../fields.ts';
@@ -30,6 +31,7 @@ import { Id } from '../text.ts';
 import { adoptLines, followLines } from './changes.ts';
 import { noSuchStore } from './handlers.ts';
 import { followPayment } from './price.ts';
+import { cancelRefundedUnits } from './refunded-units.ts';
 import { isLasting, type NoticeReason, type Store, StoreOrder } from './schema.ts';
 
 /** What a person should know about the order, if anything, or why the store's version cannot be applied. */
@@ -85,6 +87,26 @@ function followShipped(draft: Draft, id: Id): NoticeReason | null {
   return isWhole ? null : 'shipped';
 }
 
+/** A shipped order comes without its lines, so only its payment shows units that were refunded before they were made. */
+function followRefundedUnits(draft: Draft, { id, source }: Order, { payment }: StoreOrder): void {
+  if (source === null || payment === undefined) return;
+  const kept = new Map(
+    payment.lines.map(({ key, quantity, refundedUnits }) => [key, quantity - refundedUnits]),
+  );
+  const changes = source.lines.map(({ key, quantity, shipped }) => ({
+    key,
+    from: quantity,
+    to: clamp((kept.get(key) ?? 0) - shipped, 0, quantity),
+  }));
+  const lines = source.lines.map((line, position) => ({ ...line, quantity: changes[position]?.to ?? 0 }));
+  edit(draft, 'orders', id, { source: { ...source, lines } });
+  cancelRefundedUnits(
+    draft,
+    id,
+    changes.filter(({ from, to }) => to < from),
+  );
+}
+
 /** Stores what the store has said. A later time alone is not worth a write, and one in the future would hide later changes. */
 function remember(
   draft: Draft,
@@ -101,7 +123,7 @@ function remember(
 }
 
 function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
-  if (followLines(draft, [], [], given.lines).lines.length === 0) return null;
+  if (followLines(draft, { lines: [], shipments: [] }, [], given.lines).lines.length === 0) return null;
   const order = newRecord(orderFields, {
     id: draft.newId('orders'),
     customer: given.customer || given.number,
@@ -119,7 +141,12 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   const adopted = source?.lines.length ? undefined : adoptLines(draft, stored, given.lines);
   const order = { ...stored, lines: adopted?.lines ?? stored.lines };
   const before = adopted?.seen ?? source?.lines ?? [];
-  const { lines, seen, isChanged, hasConflict } = followLines(draft, order.lines, before, given.lines);
+  const { lines, quantityChanges, seen, isChanged, hasConflict } = followLines(
+    draft,
+    order,
+    before,
+    given.lines,
+  );
   const wasWithdrawn = isWithdrawn(stored);
   const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
   const facts = { customer: given.customer, lines: seen };
@@ -131,7 +158,8 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   if (!isActive(order) && !isReinstated) {
     edit(draft, 'orders', order.id, { lines: order.lines });
     remember(draft, store, order, given, facts);
-    return isChanged || source === null ? 'conflict' : null;
+    const differs = order.shipments.length > 0 ? hasConflict : isChanged;
+    return differs || source === null ? 'conflict' : null;
   }
   const contents = drain(resolveLines(draft, lines, order));
   if ('code' in contents) return contents;
@@ -155,9 +183,13 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
     // A product may have been added while it was cancelled.
     if (isReinstated) resolveSkusOf(draft, draft.get('orders', order.id) ?? edited, meta);
   }
-  remember(draft, store, stored, given, facts);
+  // A line that has changed needs its discount again, even if the payment is the same.
+  const isEdited = !isSameValue(edited.lines, stored.lines);
+  remember(draft, store, stored, given, { ...facts, ...(isEdited && { paymentChecksum: '' }) });
+  cancelRefundedUnits(draft, order.id, quantityChanges);
   if (hasConflict || adopted?.hasOthers) return 'conflict';
-  return isChanged && hasSurplus(draft, edited) && hasLess(order, edited) ? 'printed' : null;
+  const after = draft.get('orders', order.id) ?? edited;
+  return isChanged && hasSurplus(draft, after) && hasLess(order, after) ? 'printed' : null;
 }
 
 const hasLess = (before: Order, after: Order) =>
@@ -178,9 +210,12 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
   if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
   if (state === 'delivered' && (source === null || status === 'shipped')) return null;
   if (status === 'paid') return followPaid(draft, store, order, given, meta);
-  if (status === source?.status) return null;
+  if (status === source?.status && status !== 'shipped') return null;
   remember(draft, store, order, given, {});
-  if (status === 'shipped') return followShipped(draft, order.id);
+  if (status === 'shipped') {
+    if (isActive(order)) followRefundedUnits(draft, draft.get('orders', order.id) ?? order, given);
+    return status === source?.status ? null : 'shipped';
+  }
   // A person may import an unpaid order on purpose.
   return source === null && status === 'unpaid' ? null : cancel(draft, order, meta.at);
 }
@@ -205,10 +240,11 @@ export const syncOrder = command(
     if (store === undefined) return noSuchStore(id);
     const outcome = follow(draft, store, order, meta);
     if (outcome !== null && typeof outcome === 'object') return refuse(outcome);
-    notify(draft, store, order, outcome);
     const own = findOrder(draft, store, order).order;
     if (own && order.payment && order.modifiedAt >= (own.source?.modifiedAt ?? 0))
       followPayment(draft, own, order.payment, order.modifiedAt);
+    // A shipment fixes the prices, so it comes after the payment.
+    notify(draft, store, order, own && outcome === 'shipped' ? followShipped(draft, own.id) : outcome);
     return accept(id);
   },
 );

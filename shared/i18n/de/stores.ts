@@ -67,6 +67,12 @@ export const stores: Translation<typeof english> = {
     earlier: 'Frühere Bestellungen',
     earlierOrders_one: '1 Bestellung wurde vor dem Verbinden bezahlt.',
     earlierOrders_other: '{{count}} Bestellungen wurden vor dem Verbinden bezahlt.',
+    whichRefunded: 'Welches wurde erstattet?',
+    refundedUnits_one:
+      'Der Onlineshop hat 1 davon erstattet. Bis es storniert ist, wird keines gestartet oder versendet.',
+    refundedUnits_other:
+      'Der Onlineshop hat {{count}} davon erstattet. Bis sie storniert sind, wird keines gestartet oder versendet.',
+    cancelUnit: '„{{text}}“ stornieren',
     titles: {
       unreadable: 'Bestellung nicht lesbar',
       otherStatus: 'Bestellung mit unbekanntem Status',
@@ -83,7 +89,8 @@ export const stores: Translation<typeof english> = {
         '{{orders}}: im Onlineshop storniert, erstattet oder verringert. Nicht gelieferte Teile gehen ins Lager.',
       shipped:
         '{{orders}}: im Onlineshop abgeschlossen. Hier stornieren, wenn nichts mehr gedruckt werden soll.',
-      conflict: '{{orders}}: hier geschlossen oder bearbeitet und daher nicht angepasst. Beide vergleichen.',
+      conflict:
+        '{{orders}}: hier versendet, geschlossen oder bearbeitet und daher nicht angepasst. Beide vergleichen.',
     },
   },
 };

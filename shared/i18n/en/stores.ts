@@ -58,6 +58,11 @@ export const stores = {
     earlier: 'Earlier orders',
     earlierOrders_one: '1 order was paid before you connected.',
     earlierOrders_other: '{{count}} orders were paid before you connected.',
+    whichRefunded: 'Which one was refunded?',
+    refundedUnits_one: 'The store has refunded 1 of these. None is started or shipped until you cancel it.',
+    refundedUnits_other:
+      'The store has refunded {{count}} of these. None is started or shipped until you cancel them.',
+    cancelUnit: 'Cancel “{{text}}”',
     titles: {
       unreadable: 'Order cannot be read',
       otherStatus: 'Order has an unknown status',
@@ -72,7 +77,8 @@ export const stores = {
       printed:
         '{{orders}}: cancelled, refunded or reduced in the store. Parts not yet delivered go to stock.',
       shipped: '{{orders}}: completed in the store. Cancel it here if nothing more should be printed.',
-      conflict: '{{orders}}: closed or edited here, so it could not follow the store. Compare the two.',
+      conflict:
+        '{{orders}}: shipped, closed or edited here, so it could not follow the store. Compare the two.',
     },
   },
 } as const;

@@ -26,12 +26,13 @@ const WITHOUT_OWN_COLUMN = [
   'lines',
   'items',
   'rejects',
-  'deliveredParts',
+  'shipments',
+  'returns',
+  'refunds',
   'source',
   'submittedBy',
   'needsApproval',
   'readyAt',
-  'fixedCharges',
   'cancelledAt',
   'declineReason',
 ];
@@ -52,7 +53,7 @@ it('keeps the order of the columns, and adds new fields at the end', () => {
   );
   const [header, row] = exportOf(shop);
   expect(header).toMatch(
-    /^Order,Order ID,Customer,Status,Created \(UTC\),Due \(UTC\),Delivered \(UTC\),SKU,.*,Incomplete,Note,.*Carrier$/,
+    /^Order,Order ID,Customer,Status,Created \(UTC\),Due \(UTC\),Delivered \(UTC\),SKU,.*,Incomplete,Note,Set-up fee,Discount,Refunded,Store fees,Line discount,Shipping charged,Carrier$/,
   );
   expect(row).toMatch(/^A,A,Ada,open,\d{4}-[^,]+,2031-03-18[^,]*,,NEW,.*,Gift,/);
 });

@@ -3,11 +3,15 @@ import { colourText } from '../../domain/parts/schema.ts';
 import type { Order, State } from '../../domain/model.ts';
 import type { Amount } from '../../domain/orders/progress.ts';
 import { type LineSummary, summariseOrder } from '../../domain/costing/summary.ts';
+import { isPriced, linePriceOf, listPriceOf, paidOf, shareOf } from '../../domain/orders/price.ts';
+import { refundedCentsOf, soldUnits } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { byId, type Id } from '../../domain/text.ts';
 import { archivedRecords } from '../../domain/state/archived-records.ts';
+import { sumBy } from '../../lib/arrays.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
+import { amount } from '../sheets/codecs.ts';
 import type { Column } from '../sheets/sheet.ts';
 import { FIELD_COLUMNS } from './layouts.ts';
 import { writeVariations } from './variations.ts';
@@ -20,8 +24,8 @@ const TOTALS = { price: 'price', cost: 'cost', 'expected cost': 'expectedCost', 
 
 type Cells = Record<string, (row: Row) => string | number | null | undefined>;
 
-/** The fields that come before the line's columns, in this order. All others come last. */
-const LEADING_FIELDS = ['id', 'customer', 'state', 'createdAt', 'dueAt', 'deliveredAt'];
+const columnsNamed = (fields: readonly string[]) =>
+  fields.flatMap((name) => FIELD_COLUMNS.filter(({ field }) => field === name));
 
 const cellsOf = (columns: readonly Column[]): Cells =>
   Object.fromEntries(columns.map(({ header, write }) => [header, ({ order }: Row) => write(order)]));
@@ -29,13 +33,13 @@ const cellsOf = (columns: readonly Column[]): Cells =>
 function columnsOf(currency: string): Cells {
   return {
     Order: ({ order }) => order.externalId ?? order.id,
-    ...cellsOf(LEADING_FIELDS.flatMap((name) => FIELD_COLUMNS.filter(({ field }) => field === name))),
+    ...cellsOf(columnsNamed(['id', 'customer', 'state', 'createdAt', 'dueAt', 'deliveredAt'])),
     SKU: ({ part }) => part.line.sku,
     Item: ({ part }) => part.line.name,
     Colour: ({ part }) => colourText(part.line),
     Quantity: ({ part }) => part.line.quantity,
     'Unit price': ({ part }) => money(part.line.priceCents),
-    'Line price': ({ part }) => money(part.totalCents),
+    'Line price': ({ part }) => money(part.totalCents && linePriceOf(part.line)),
     Currency: ({ order }) => order.currency ?? currency,
     Variations: ({ part }) => writeVariations(part.line.values),
     // The number of parts is unknown while the SKU is.
@@ -51,11 +55,32 @@ function columnsOf(currency: string): Cells {
       Object.entries(TOTALS)
         .flatMap(([name, key]) => (isIncomplete(totals?.[key]) ? [name] : []))
         .join('; '),
-    ...cellsOf(FIELD_COLUMNS.filter(({ field }) => !LEADING_FIELDS.includes(field))),
+    ...cellsOf(columnsNamed(['note', 'setupCents', 'discountCents'])),
+    Refunded: ({ order }) => amount('cents').write(Math.max(0, refundedCentsOf(order))),
+    ...cellsOf(columnsNamed(['feeCents'])),
+    'Line discount': ({ part }) => amount('cents').write(part.line.discountCents),
+    // The columns above keep their place.
+    ...cellsOf(FIELD_COLUMNS),
   };
 }
 
 const isIncomplete = (amount: Amount | undefined) => amount?.complete === false;
+
+/**
+ * The order without its cancelled units, which were never sold. Its discount makes up the difference, so that the file
+ * reads back at the same price.
+ */
+function asSold(order: Order): Order {
+  if (order.lines.every((line) => soldUnits(line) === 0)) return order;
+  const lines = order.lines.map((line) => {
+    const sold = { ...line, quantity: soldUnits(line), cancelled: 0 };
+    const discountCents = listPriceOf(sold) - shareOf(linePriceOf(line), 0, sold.quantity, line.quantity);
+    return line.cancelled === 0 ? line : { ...sold, discountCents };
+  });
+  const charged = sumBy(lines, linePriceOf) + order.setupCents + order.shippingCents;
+  const paid = paidOf({ ...order, state: 'open' }) - Math.min(0, refundedCentsOf(order));
+  return { ...order, lines, discountCents: isPriced(order) ? charged - paid : order.discountCents };
+}
 
 function* allOrders({ orders, archive }: State): Generator<Order> {
   for (const order of archivedRecords(archive.orders)) if (!orders.has(order.id)) yield order;
@@ -74,7 +99,11 @@ export function* writeOrders(shop: State, only?: Id): Generator<string, undefine
   const orders = only === undefined ? allOrders(shop) : [liveOrArchived(shop, 'orders', only) ?? []].flat();
   for (const order of orders) {
     const summary = summariseOrder(shop, order);
-    const rows = summary.lines.map((part, n): Row => ({ order, part, totals: n === 0 ? summary : null }));
+    const sold = asSold(order);
+    const rows = summary.lines
+      .map((part, position) => ({ ...part, line: sold.lines[position] ?? part.line }))
+      .filter(({ line }) => line.quantity > 0)
+      .map((part, n): Row => ({ order: sold, part, totals: n === 0 ? summary : null }));
     yield* writeCsv(rows.map((row) => cells.map((cell) => String(cell(row) ?? ''))));
   }
 }

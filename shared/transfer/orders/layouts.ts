@@ -69,7 +69,12 @@ export type OrderRow = Readonly<
     lineDiscount: Reduction;
     discountCents: Reduction;
     refundedCents: Reduction;
+    shippingCents: number;
+    shippingDiscount: number;
+    setupCents: number;
     subtotal: number;
+    tax: number;
+    total: number;
     currency: string;
     status: Status;
     payment: Status;
@@ -148,6 +153,15 @@ const reduction: Reader = {
   },
 };
 
+/** A column called Shipping may name the carrier instead, or say yes or no. */
+const shipping: Reader = {
+  quantity: 'cents',
+  read(cell, format) {
+    const result = number('cents').read(cell, format);
+    return result.ok || !/^\D*$|^\p{L}{3} ?\p{L}/u.test(cell) ? result : ok(undefined);
+  },
+};
+
 /** The plain format's headers. Other names for them are in `sheets/headers.ts`. */
 const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]>> = {
   order: ['Order', nonEmptyText],
@@ -170,7 +184,12 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   lineDiscount: ['Line discount', reduction],
   discountCents: ['Discount', reduction],
   refundedCents: ['Refunded', reduction],
+  shippingCents: ['Shipping charged', shipping],
+  shippingDiscount: ['Shipping discount', number('cents')],
+  setupCents: ['Set-up fee', number('cents')],
   subtotal: ['Store subtotal', number('cents')],
+  tax: ['Order tax', number('cents')],
+  total: ['Order total', number('cents')],
   currency: ['Currency', nonEmptyText],
   status: ['Status', status],
   payment: ['Payment status', status],
@@ -228,6 +247,9 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     quantity: 'Lineitem quantity',
     priceCents: 'Lineitem price',
     subtotal: 'Subtotal',
+    shippingCents: 'Shipping',
+    tax: 'Taxes',
+    total: 'Total',
     status: 'Fulfillment Status',
     payment: 'Financial Status',
     lineStatus: 'Lineitem fulfillment status',
@@ -243,6 +265,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     item: 'Item Name',
     priceCents: 'Price',
     lineDiscount: 'InPerson Discount',
+    shippingCents: 'Order Shipping',
     paid: 'Date Paid',
     shipped: 'Date Shipped',
   }),
@@ -257,6 +280,9 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
       quantity: 'Quantity (- Refund)',
       priceCents: 'Item Cost',
       subtotal: 'Order Subtotal Amount',
+      shippingCents: 'Order Shipping Amount',
+      tax: 'Order Total Tax Amount',
+      total: 'Order Total Amount',
       discountCents: 'Cart Discount Amount',
       refundedCents: 'Order Refund Amount',
       status: 'Order Status',
@@ -281,6 +307,10 @@ export function detectPreset(header: readonly string[]): OrderPreset | 'etsySumm
   if (has('item name')) return 'etsy';
   return has('number of items', 'buyer user id') ? 'etsySummary' : undefined;
 }
+
+/** Whether it is the header of PrintRaft's own export. */
+export const isOwnExport = (header: readonly string[]): boolean =>
+  ['order id', 'good parts', 'order price'].every((name) => header.map(headerKey).includes(name));
 
 const isKnownHeader = headerRecogniser(ORDER_LAYOUTS);
 

@@ -141,7 +141,7 @@ describe('importing again', () => {
     const shop = newShop();
     run(shop, shopifyCsv({}));
     expect(run(shop, shopifyCsv({ 'Financial Status': 'refunded' }))).toMatchObject({
-      commands: [{ type: 'order.edit', id: 'O-0001', refundedCents: 450 }],
+      commands: [{ type: 'order.refund', id: 'O-0001', line: 1, cents: 450 }],
       warnings: ['2: #1001 is refunded, but O-0001 is still open here'],
     });
   });

@@ -7,14 +7,15 @@ import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/impo
 import type { Order, State } from '../../domain/model.ts';
 import { findByExternalId, isIgnored, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
-import { hasUnknownSku, isActive, isOrdered, refundedCentsOf } from '../../domain/orders/schema.ts';
+import { hasUnknownSku, isActive, isOrdered, soldUnits } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { customerName } from '../../domain/stores/customer.ts';
+import { missingRefunds } from '../../domain/stores/price.ts';
 import { configure, optionContext } from '../../domain/catalogue/configure.ts';
 import { bySku } from '../../domain/state/keys.ts';
 import { dueAfter, orderLineOf } from './lines.ts';
-import { sameText } from '../../domain/text.ts';
+import { type Id, sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
@@ -29,8 +30,15 @@ import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
 import type { Fields, TableLayout } from '../sheets/sheet.ts';
 import { type FileContent, headerOf } from '../table.ts';
-import { detectPreset, presetLayout, withOptionColumns, type OrderRow, OTHER_INPUTS } from './layouts.ts';
-import { laterRefund, priceInputs } from './price.ts';
+import {
+  detectPreset,
+  isOwnExport,
+  presetLayout,
+  withOptionColumns,
+  type OrderRow,
+  OTHER_INPUTS,
+} from './layouts.ts';
+import { type Origin, paymentIn, priceInputs } from './price.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
 
@@ -54,7 +62,8 @@ export function* orderSteps(
     maxRows: limits.rows,
   });
   if (read === null) return overflowPlan(limits.rows);
-  const planner = new OrderPlanner(layout, preset, new DryRun(shop));
+  const origin = preset ?? (isOwnExport(headerOf(content)) ? 'own' : undefined);
+  const planner = new OrderPlanner(layout, origin, new DryRun(shop));
   let planned = 0;
   // An order with a bad row is incomplete, so anything said about it would mislead.
   for (const order of read.errors.length > 0 ? [] : preset ? oldestFirst(read.orders) : read.orders) {
@@ -87,6 +96,7 @@ function otherInputsOf(rows: readonly Fields[]): Fields {
 
 class OrderPlanner {
   readonly #layout: TableLayout;
+  readonly #origin: Origin;
   readonly #preset: OrderPreset | undefined;
   readonly #dryRun: DryRun;
   readonly #creates: CreatedRow[] = [];
@@ -99,9 +109,10 @@ class OrderPlanner {
   /** Warnings that are given once for the whole file. */
   readonly #said = new Set<string>();
 
-  constructor(layout: TableLayout, preset: OrderPreset | undefined, dryRun: DryRun) {
+  constructor(layout: TableLayout, origin: Origin, dryRun: DryRun) {
     this.#layout = layout;
-    this.#preset = preset;
+    this.#origin = origin;
+    this.#preset = origin === 'own' ? undefined : origin;
     this.#dryRun = dryRun;
   }
 
@@ -134,17 +145,31 @@ class OrderPlanner {
     }
   }
 
-  /** A connected store is more up to date than a file. */
+  /** A connected store is more up to date than a file. An older file never takes a refund back. */
   #followRefund({ rows }: FileOrder, existing: Order): void {
-    const { id, source, state } = existing;
-    const refundedCents = laterRefund(
-      rows.map(({ given }) => given),
-      existing,
-      this.#preset,
+    const { id, source, shipments } = existing;
+    const isFollowed = source === null && (isOrdered(existing) || shipments.length > 0);
+    const refunds = isFollowed ? this.#laterRefunds(rows, existing) : [];
+    const results = refunds.map(({ line, cents }) =>
+      this.#dryRun.try({ type: 'order.refund', id, line: line ?? undefined, cents }),
     );
-    const isNew = source === null && isOrdered({ state }) && refundedCents !== refundedCentsOf(existing);
-    const isChanged = isNew && this.#dryRun.try({ type: 'order.edit', id, refundedCents }).ok;
-    (isChanged ? this.#changes : this.#same).push({ line: rows[0].line, id });
+    (results.some(({ ok }) => ok) ? this.#changes : this.#same).push({ line: rows[0].line, id });
+  }
+
+  /** Each row stands for the next line with its SKU, and without a price of its own it has that line's. */
+  #laterRefunds(rows: readonly OrderFileRow[], order: Order) {
+    const draft = new Draft(this.#dryRun.shop);
+    const unpaired = Map.groupBy(order.lines, ({ sku, name }) => bySku(sku ?? name));
+    const lines = rows.map(({ given }) =>
+      unpaired.get(bySku(orderLineOf(draft, given, this.#preset).sku))?.shift(),
+    );
+    const keys = new Map(lines.map((line, position) => [line, String(position)]));
+    const priced = rows.map(({ given }, position) => ({
+      ...given,
+      priceCents: given.priceCents ?? lines[position]?.priceCents ?? undefined,
+    }));
+    const keyed = order.lines.map((line) => ({ ...line, storeKey: keys.get(line) }));
+    return missingRefunds({ ...order, lines: keyed }, paymentIn(priced, this.#origin));
   }
 
   /** A plain file shares its numbers with the REST API and with our own export. */
@@ -180,7 +205,8 @@ class OrderPlanner {
     const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
       sameText(existing.customer, this.#customerOf(order)) &&
-      (!isActive(existing) || sumBy(existing.lines, 'quantity') === quantity);
+      (!isActive(existing) ||
+        [sumBy(existing.lines, 'quantity'), sumBy(existing.lines, soldUnits)].includes(quantity));
     const params = { number: order.number, id: existing.id };
     if (!isSame) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
     else if (existing.state === 'cancelled')
@@ -197,21 +223,29 @@ class OrderPlanner {
     const { shop } = this.#dryRun;
     const values = order.rows.map(({ given }) => given);
     const externalId = this.#externalId(order);
+    const draft = new Draft(shop);
+    const ordered = values.map((row) => orderLineOf(draft, row, this.#preset));
+    // A percentage needs the price that the line is going to get.
+    const priced = values.map((row, position) => {
+      const [product] = draft.find('products', bySku(ordered[position]?.sku ?? ''));
+      return { ...row, priceCents: row.priceCents ?? product?.priceCents ?? undefined };
+    });
+    const isWanted = new Set(wanted);
+    const positions = order.rows.flatMap((row, position) => (isWanted.has(row) ? position : []));
+    const prices = priceInputs(priced, new Set(positions), this.#origin);
     const result = this.#dryRun.try({
       ...otherInputsOf(values),
-      ...priceInputs(
-        values,
-        wanted.map(({ given }) => given),
-        this.#preset,
-      ),
+      ...prices.order,
       type: 'order.create',
       externalId,
       customer: this.#customerOf(order),
       dueAt:
         firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(firstOf(values, 'placedAt'), settingsOf(shop))),
       note: firstOf(values, 'note'),
-      lines: wanted.map(({ given }) => ({
-        ...orderLineOf(new Draft(shop), given, this.#preset),
+      lines: wanted.map(({ given }, n) => ({
+        ...ordered[positions[n] ?? 0],
+        ...(given.priceCents !== undefined && { priceCents: prices.lines[n]?.priceCents }),
+        discountCents: prices.lines[n]?.discountCents,
         ...(given.lineColour !== undefined && { colour: given.lineColour }),
       })),
     });
@@ -220,6 +254,7 @@ class OrderPlanner {
       return;
     }
     this.#creates.push({ line: order.rows[0].line, id: result.id, generated: true });
+    this.#refundNew(order, wanted, result.id, prices);
     this.#warnOfOrder(order, values);
     for (const [n, line] of shop.orders.get(result.id)?.lines.entries() ?? []) {
       const row = wanted[n];
@@ -228,6 +263,24 @@ class OrderPlanner {
       if (product === undefined) this.#warnOnce(row, null, fileMessage('unknownSku', { sku: line.sku }));
       else if (configure(optionContext(shop), product, line).unknown.length > 0)
         this.#warnOnce(row, null, fileMessage('unknownValue', { name: product.name }));
+    }
+  }
+
+  #refundNew(
+    order: FileOrder,
+    wanted: readonly OrderFileRow[],
+    id: Id,
+    prices: ReturnType<typeof priceInputs>,
+  ): void {
+    const lines = this.#dryRun.shop.orders.get(id)?.lines ?? [];
+    const refunds = [
+      ...lines.map((line, n) => ({ line: line.id, cents: prices.lines[n]?.refundedCents ?? 0 })),
+      { cents: prices.refundedCents },
+    ];
+    for (const refund of refunds.filter(({ cents }) => cents > 0)) {
+      const result = this.#dryRun.try({ type: 'order.refund', id, ...refund });
+      for (const { issue } of result.ok ? [] : result.errors)
+        this.#report(order, wanted, { path: ['refundedCents'], issue });
     }
   }
 

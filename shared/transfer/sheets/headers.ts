@@ -63,6 +63,9 @@ const SYNONYMS: Readonly<Record<string, string>> = {
     'discount amount, order discount, total discount, discount total, discounts, coupon amount, rabatt',
   refundedCents:
     'refunded amount, refund amount, amount refunded, total refunded, refund, erstattung, erstattet',
+  shippingCents:
+    'shipping amount, shipping total, shipping price, shipping fee, order shipping, delivery charge, shipping, versandkosten',
+  shippingDiscount: 'delivery discount, versandrabatt',
   feeCents: 'fees, fee, gebühren',
   lineMaterial: 'item material, filament type, filament, werkstoff',
   size: 'item size, größe, groesse',
