@@ -65,7 +65,7 @@ const Figures = Outcomes.extend({
 });
 export type Figures = z.output<typeof Figures>;
 
-/** The id of the row, in a report by customer, for what was printed beyond or short of what the orders cost. */
+/** The id of the row, in a report by customer, for what was printed for orders and stock, less what customers were charged. */
 export const STOCK_ROW = 'stock';
 
 const ReportRow = Figures.extend({

@@ -30,15 +30,15 @@ const pricedShop = () =>
   new OrderShop().do({ type: 'settings.edit', hourlyRateCents: 100, powerWatts: 0 }, product());
 
 /**
- * Lids: a plate fails and two make 8, so one costs 9.00 / 8 = 1.125, and takes 3 / 8 h. Two are spare.
+ * Lids: a plate of Ada's fails, which is 3.00 and 1 h. Two more make 8, at 0.75 and 1 / 4 h each. One stays in stock.
  * Boxes: one costs 3.00 and takes 1 h, with 4 magnets at 0.05, and 10 minutes at 18.00 an hour: 6.20.
  *
  * | Order | Paid | Cost | Hours |
  * |---|---|---|---|
- * | Ada, Shopify | 5 lids at 4.00 and a box at 20.00, less 4.00 and later 6.00: 30.00 | 5.625 + 6.20 + 3% of 36.00 + 0.30 = 13.205 | 2.875 |
- * | Grace, Etsy | a lid at 4.50, less 0.50: 4.00 | 1.125 + 10% of 4.00 + 0.20 = 1.725 | 0.375 |
+ * | Ada, Shopify | 5 lids at 4.00 and a box at 20.00, less 4.00 and later 6.00: 30.00 | 3.00 + 3.75 + 6.20 + 3% of 36.00 + 0.30 = 14.33 | 3.25 |
+ * | Grace, Etsy | a lid at 4.50, less 0.50: 4.00 | 0.75 + 10% of 4.00 + 0.20 = 1.35 | 0.25 |
  * | Ada, a quote, in February | a box at 25.00, and 5.00 to set up: 30.00 | 6.20 | 1 |
- * | Charles, in USD | left out | | |
+ * | Charles, in USD | left out | 0.75 | |
  */
 function tradingShop() {
   const shop = pricedShop().do(
@@ -103,19 +103,19 @@ describe('two months of trade', () => {
 
   it('are reported by month and by customer', () => {
     expect(table(shop, 'month')).toEqual([
-      ['1970-01', 3_400, 1_494, 1_906, 586],
+      ['1970-01', 3_400, 1_568, 1_832, 523],
       ['1970-02', 3_000, 620, 2_380, 2_380],
     ]);
     expect(table(shop, 'customer')).toEqual([
-      ['Ada Lovelace', 6_000, 1_941, 4_059, 1_047],
-      ['Grace Hopper', 400, 173, 227, 605],
+      ['Ada Lovelace', 6_000, 2_053, 3_947, 929],
+      ['Grace Hopper', 400, 135, 265, 1_060],
     ]);
   });
 
   it("share an order's discount, refund and fees among its products by their price", () => {
     expect(table(shop, 'product')).toEqual([
       ['=Box', 4_500, 1_309, 3_191, 1_596],
-      ['Lid', 1_900, 805, 1_095, 487],
+      ['Lid', 1_900, 879, 1_021, 408],
     ]);
   });
 
@@ -126,28 +126,29 @@ describe('two months of trade', () => {
         total: {
           orders: 3,
           income: { cents: 6_400, complete: true },
-          cost: { cents: 2_114, complete: true },
-          profit: { cents: 4_286, complete: true },
-          printSeconds: 4.25 * 3_600,
-          profitPerHour: { cents: 1_008, complete: true },
+          cost: { cents: 2_188, complete: true },
+          profit: { cents: 4_212, complete: true },
+          printSeconds: 4.5 * 3_600,
+          profitPerHour: { cents: 936, complete: true },
         },
         missing: [],
-        otherCurrencies: [{ currency: 'USD', orders: 1, income: { cents: 500 } }],
+        otherCurrencies: [{ currency: 'USD', orders: 1, income: { cents: 500 }, cost: { cents: 75 } }],
+        stock: { cents: 75, complete: true },
       });
     },
   );
 
   it("agree with the orders' pages, their export and the cost of the prints", () => {
-    expect(['O-0001', 'O-0002', 'Q'].map((id) => shop.order(id).margin.cents)).toEqual([1_679, 227, 2_380]);
-    expect([...writeOrders(shop, 'O-0001')].join('')).toContain(',30.00,13.21,13.21,16.79,');
+    expect(['O-0001', 'O-0002', 'Q'].map((id) => shop.order(id).margin.cents)).toEqual([1_567, 265, 2_380]);
+    expect([...writeOrders(shop, 'O-0001')].join('')).toContain(',30.00,14.33,14.33,15.67,');
     expect(drain(aggregate(shop, { ...DAYS, by: 'printer' }, shop.now)).total.totalCost.cents).toBe(1_500);
   });
 
   it('are exported with names as text', () => {
     expect([...profitCsv(report(shop, 'product'))].slice(2)).toEqual([
-      "'=Box,2,2,45.00,13.09,31.91,15.96,2.00,\r\n",
-      'Lid,2,6,19.00,8.05,10.95,4.87,2.25,\r\n',
-      'Left out: in USD,1,,,,,,,\r\n',
+      "'=Box,2,2,45.00,13.09,31.91,15.96,2.00,,4.00,2.00,0.00,6.00,0.40,0.00,0.00,0.69,0.00,\r\n",
+      'Lid,2,6,19.00,8.79,10.21,4.08,2.50,,3.00,1.50,0.00,0.00,0.00,0.00,0.00,1.29,3.00,\r\n',
+      'Left out: in USD,1,,,,,,,,,,,,,,,,,0.75\r\n',
     ]);
   });
 
@@ -169,6 +170,19 @@ describe('what is missing', () => {
       { type: 'order.edit', id: 'O-0001', feeCents: 40 },
     );
     expect(report(shop, 'product').total.cost).toEqual({ cents: 215, complete: true });
+  });
+
+  it('is postage only if the buyer has paid for shipping', () => {
+    const lid = [{ sku: 'LID', quantity: 1 }];
+    const shop = pricedShop().do(order('Free', lid), order('Paid', lid, { shippingCents: 495 }));
+    expect(report(shop.printPlates('J-0001').do(deliver('Free')), 'product').missing).toEqual([]);
+    expect(report(shop.do(deliver('Paid')), 'product')).toMatchObject({
+      total: { income: { cents: 1_495 }, costs: { postage: { cents: null } } },
+      missing: ['postage'],
+      missingIn: { postage: 'Paid' },
+    });
+    shop.do({ type: 'order.setPostage', id: 'Paid', postageCents: 420 });
+    expect(report(shop, 'product').total.cost).toEqual({ cents: 570, complete: true });
   });
 
   it('is never zero', () => {

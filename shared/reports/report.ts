@@ -3,6 +3,7 @@
  * not change until they return. docs/guide/reports.md defines the figures.
  */
 import {
+  type Figures,
   type Report,
   type ReportQuery,
   type ReportRow,
@@ -10,6 +11,10 @@ import {
   STOCK_ROW,
 } from '../contract/reports.ts';
 import { senderName } from '../domain/access/names.ts';
+import { addCost, NO_COST } from '../domain/costing/costs.ts';
+import { isOwned } from '../domain/jobs/schema.ts';
+import type { PrintCost } from '../domain/parts/lot-schema.ts';
+import { MILLICENTS_PER_CENT } from '../domain/prints/prices.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
@@ -19,9 +24,10 @@ import { viewJob } from '../domain/jobs/figures.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
 import { allPrints } from './history.ts';
+import { PeriodLedger } from './ledger.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
-import { Tally } from './tally.ts';
+import { type PrintingCosts, Tally } from './tally.ts';
 
 const MAX_REASONS = 10;
 
@@ -43,7 +49,7 @@ class Groups<T> extends Map<string, Label & T> {
 const named = (name: string): Label => ({ id: null, name });
 const customerNamed = (name: string): Label => ({ ...named(name), key: customerKey(name) });
 /** No customer has its key. */
-const STOCK: Label = { id: STOCK_ROW, name: 'Stock', key: '\n' };
+const STOCK = { id: STOCK_ROW, name: 'Stock', key: '\n' } as const satisfies Label;
 const newTally = () => ({ tally: new Tally() });
 const newSum = () => ({ sum: 0 });
 const largestFirst = (groups: Groups<{ sum: number }>) =>
@@ -87,6 +93,38 @@ function utilisationOf(printers: readonly (Span & { busyMs: number })[], period:
   return availableMs === 0 ? null : Math.min(1, sumBy(printers, 'busyMs') / availableMs);
 }
 
+/**
+ * Converts printing from the ledger, which knows only that something is missing. That is taken to be what the period's
+ * prints lack, or any kind if they lack nothing.
+ */
+function printingCosts({ filament, machine, energy, isComplete }: PrintCost, total: Figures): PrintingCosts {
+  const amount = (millicents: number, { complete }: Figures['totalCost']) => ({
+    cents: millicents / MILLICENTS_PER_CENT,
+    complete: isComplete || (complete && !total.totalCost.complete),
+  });
+  return {
+    materials: [amount(filament, total.materialCost)],
+    machine: amount(machine, total.machineCost),
+    energy: amount(energy, total.energyCost),
+  };
+}
+
+/** Moves the printing of what each customer was sent, and of their failures, from the stock to them. */
+function* chargeCustomers(ledger: PeriodLedger, groups: Groups<{ tally: Tally }>, total: Figures) {
+  const stock = groups.of(STOCK, newTally).tally;
+  for (const { order, entries } of ledger.charges()) {
+    yield;
+    const printed = entries.flatMap(({ printing }) => printing ?? []);
+    if (order === undefined || printed.length === 0) continue;
+    const cost = printed.reduce((sum, printing) => addCost(sum, printing), NO_COST);
+    groups.of(customerNamed(order.customer), newTally).tally.charge(printingCosts(cost, total));
+    stock.charge(printingCosts({ ...addCost(NO_COST, cost, -1), isComplete: true }, total));
+  }
+  const { prints, materialCost, machineCost, energyCost } = stock.figures();
+  if (prints === 0 && [materialCost, machineCost, energyCost].every(({ cents }) => !cents))
+    groups.delete(STOCK.key);
+}
+
 /** @param now epoch milliseconds */
 export function* aggregate(shop: State, scope: ReportScope, now: number): Generator<undefined, FullReport> {
   const { by } = scope;
@@ -98,18 +136,23 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   const groups = new Groups<{ tally: Tally }>();
   const materials = new Groups<{ sum: number }>();
   const reasons = new Groups<{ sum: number }>();
+  const ledger = by === 'customer' && scope.job === undefined ? new PeriodLedger(shop, period) : undefined;
 
   const count = (print: Print, job: Job | undefined, span: Span, endedAt: number) => {
     const measured = measure(shop, print, span);
     total.add(measured);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
-    groups.of(labelOf(shop, by, print, job), newTally).tally.add(measured);
+    const { tally } = groups.of(labelOf(shop, by, print, job), newTally);
+    const isStocked = ledger !== undefined && job !== undefined && isOwned(job);
+    tally.count(measured);
+    (isStocked ? groups.of(STOCK, newTally).tally : tally).charge(measured);
     for (const { material, usedMg } of print.usage) materials.of(named(material), newSum).sum += usedMg;
     for (const reason of reasonsOf(print)) reasons.of(named(reason), newSum).sum += 1;
   };
 
   for (const print of allPrints(shop)) {
     yield;
+    ledger?.addPrint(print);
     const printer = printers.get(print.printer);
     if (printer === undefined || isUndoneStart(print) || print.job !== (scope.job ?? print.job)) continue;
     const endedAt = print.endedAt ?? now;
@@ -124,6 +167,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     printer.busyMs += overlapMs(span, period);
     if (isCounted) count(print, job, span, countsAt);
   }
+  if (ledger) yield* chargeCustomers(ledger, groups, total.figures());
 
   const inService = [...printers.values()].filter((printer) => overlapMs(printer, period) > 0);
   // Idle printers get a row too.

@@ -4,16 +4,22 @@ import type { measure } from '../domain/prints/cost.ts';
 import { worstSource } from '../domain/prints/usage.ts';
 import { sumBy } from '../lib/arrays.ts';
 
-const toCost = (cents: number, complete: boolean): Cost => ({
-  cents: complete || cents !== 0 ? cents : null,
+/** A sum that lacks something, and of which nothing is known, is not 0. */
+export const toCost = (cents: number, complete: boolean): Cost => ({
+  // Rounding gives -0 for a small negative amount.
+  cents: complete || cents !== 0 ? cents || 0 : null,
   complete,
 });
+
+type Measured = ReturnType<typeof measure>;
+/** In fractional cents. */
+export type PrintingCosts = Pick<Measured, 'materials' | 'machine' | 'energy'>;
 
 class CostSum {
   #cents = 0;
   #complete = true;
 
-  add({ cents, complete }: ReturnType<typeof measure>['machine']): void {
+  add({ cents, complete }: Measured['machine']): void {
     this.#cents += cents;
     this.#complete &&= complete;
   }
@@ -34,8 +40,13 @@ export class Tally {
   #estimatedMg = 0;
   #unknownAmounts = 0;
 
-  /** @param payer takes the print's cost */
-  add({ print, ms, materials, machine, energy }: ReturnType<typeof measure>, payer: Tally = this): void {
+  add(measured: Measured): void {
+    this.count(measured);
+    this.charge(measured);
+  }
+
+  /** Adds a print without its cost. */
+  count({ print, ms }: Measured): void {
     const isSpoilt = print.outcome === 'failed' || print.outcome === 'cancelled';
     const wasted = isSpoilt ? 1 : sumBy(print.rejects, 'parts') / Math.max(1, print.parts);
     this.#outcomes[print.outcome] += 1;
@@ -45,29 +56,12 @@ export class Tally {
     for (const { source, usedMg } of print.usage)
       if (source === 'estimated' || source === 'unknown') this.#estimatedMg += usedMg;
     if (worstSource(print.usage) === 'unknown') this.#unknownAmounts += 1;
-    for (const cost of materials) payer.#material.add(cost);
-    payer.#machine.add(machine);
-    payer.#energy.add(energy);
   }
 
-  /**
-   * Takes over an amount from another tally. Nobody keeps what an order's cost consists of, so it is split as the costs of
-   * `like` are.
-   */
-  takeCost(from: Tally, { cents, complete }: Cost, like: Figures): void {
-    const share = (cost: Cost) =>
-      Math.floor(((cents ?? 0) * (cost.cents ?? 0)) / (like.totalCost.cents || 1));
-    const machine = share(like.machineCost);
-    const energy = share(like.energyCost);
-    const moves = [
-      [this.#material, from.#material, (cents ?? 0) - machine - energy, like.materialCost],
-      [this.#machine, from.#machine, machine, like.machineCost],
-      [this.#energy, from.#energy, energy, like.energyCost],
-    ] as const;
-    for (const [to, source, moved, kind] of moves) {
-      to.add({ cents: moved, complete: complete || (kind.complete && !like.totalCost.complete) });
-      source.add({ cents: -moved, complete: true });
-    }
+  charge({ materials, machine, energy }: PrintingCosts): void {
+    for (const cost of materials) this.#material.add(cost);
+    this.#machine.add(machine);
+    this.#energy.add(energy);
   }
 
   figures(utilisation: number | null = null): Figures {

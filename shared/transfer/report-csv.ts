@@ -1,5 +1,6 @@
 import { PROFIT_FIGURES, type ProfitReport } from '../contract/profit.ts';
 import type { Cost, Figures, ReportRow } from '../contract/reports.ts';
+import { COST_KINDS, type CostKind } from '../domain/costing/entries.ts';
 import type { FullReport } from '../reports/report.ts';
 import { BYTE_ORDER_MARK, writeCsv } from './csv.ts';
 
@@ -48,8 +49,22 @@ export function* reportCsv({ by, currency, rows }: FullReport): Generator<string
 
 const PROFIT_HEADERS = { product: 'Product', customer: 'Customer', month: 'Month' };
 const FIGURE_NAMES = { income: 'Income', cost: 'Cost', profit: 'Profit', profitPerHour: 'Hourly profit' };
+const KIND_NAMES: Readonly<Record<CostKind, string>> = {
+  filament: 'Filament',
+  machine: 'Machine',
+  energy: 'Energy',
+  labour: 'Labour',
+  boughtParts: 'Bought parts',
+  packaging: 'Packaging',
+  postage: 'Postage',
+  fees: 'Fees',
+  writeOffs: 'Failures & scrap',
+};
 
-/** Unknown values are empty. Another currency gets a row with only its number of orders, so that columns can be added up. */
+/**
+ * Unknown values are empty. Another currency gets a row with only its number of orders, and their cost in the last column,
+ * so that the other columns add up to the report's total.
+ */
 export function* profitCsv({
   by,
   currency,
@@ -57,7 +72,16 @@ export function* profitCsv({
   otherCurrencies,
 }: ProfitReport): Generator<string, undefined> {
   const figures = PROFIT_FIGURES.map((name) => `${FIGURE_NAMES[name]} (${currency})`);
-  const header = [PROFIT_HEADERS[by], 'Orders', 'Units', ...figures, 'Print time (h)', 'Incomplete'];
+  const header = [
+    PROFIT_HEADERS[by],
+    'Orders',
+    'Units',
+    ...figures,
+    'Print time (h)',
+    'Incomplete',
+    ...COST_KINDS.map((kind) => `${KIND_NAMES[kind]} (${currency})`),
+    `Left-out cost (${currency})`,
+  ];
   yield BYTE_ORDER_MARK;
   yield* writeCsv([header]);
   for (const row of rows) {
@@ -66,15 +90,17 @@ export function* profitCsv({
       row.orders,
       row.units,
       ...PROFIT_FIGURES.map((name) => money(row[name])),
-      row.printSeconds === null ? null : (row.printSeconds / 3_600).toFixed(2),
+      (row.printSeconds / 3_600).toFixed(2),
       PROFIT_FIGURES.flatMap((name) => (row[name].complete ? [] : FIGURE_NAMES[name].toLowerCase())).join(
         '; ',
       ),
+      ...COST_KINDS.map((kind) => money(row.costs[kind])),
+      null,
     ];
     yield* writeCsv([cells.map((cell) => String(cell ?? ''))]);
   }
   for (const other of otherCurrencies) {
     const cells = [`Left out: in ${other.currency}`, String(other.orders)];
-    yield* writeCsv([header.map((_, n) => cells[n] ?? '')]);
+    yield* writeCsv([header.map((_, n) => cells[n] ?? '').with(-1, money(other.cost) ?? '')]);
   }
 }

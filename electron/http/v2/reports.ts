@@ -57,7 +57,8 @@ export function registerReports(app: ZodApp): void {
   });
   app.get('/api/v2/reports/profit', {
     schema: {
-      summary: 'Report the income, cost and profit of the orders that were delivered in a period.',
+      summary:
+        'Report the income, cost and profit of what was shipped, refunded and written off in a period.',
       querystring: ProfitQuery.safeExtend(ReadQuery.shape),
       response: { 200: ProfitReport, ...problems() },
     },
