@@ -307,3 +307,14 @@ it('keeps a scale waiting for its corrected model, with the hold of its job', ()
   expect([item?.place?.held, into.parts.get(item?.part)?.model?.withdrawn]).toEqual([true, true]);
   expect(liveParts(into)).toHaveLength(liveParts(shop).length);
 });
+
+it('restores the usual packaging, after the parts that it names', () => {
+  const packaging = [{ part: 'Mailer', quantity: 1 }];
+  const shop = new ShopFixture().do(
+    { type: 'part.create', id: 'Mailer', name: 'Mailer', bought: {} },
+    { type: 'settings.edit', postageCents: 490, packaging },
+  );
+  const restored = laterShop();
+  restore(exported(shop), restored);
+  expect(restored.settings.get('shop')).toMatchObject({ postageCents: 490, packaging });
+});

@@ -54,6 +54,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
     planner.restoreOrderRecord(record);
     yield;
   }
+  planner.restorePackaging(file);
   for (const sheet of Object.values<Sheet>(SHEETS).filter(isRestoredByRows))
     for (const row of restoreOrder(sheet, file)) {
       planner.restore(sheet, row);
@@ -90,21 +91,33 @@ class RestorePlanner {
     this.#builder = new JsonPlanBuilder(new DryRun(shop));
   }
 
+  get #isNew(): boolean {
+    return Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
+  }
+
   /** A shop that is already in use keeps its own settings. A file can restrict access, but never widen it. */
   restoreSettings(file: State): void {
-    const isNew = Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
     const current = settingsOf(this.#shop);
     const exported = settingsOf(file);
     const settings = {
       ...exported,
+      packaging: current.packaging,
       approvalRequired: exported.approvalRequired || current.approvalRequired,
       approvalWaived: current.approvalWaived,
       dispatchPaused: current.dispatchPaused,
       printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,
     };
-    if (isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))
+    if (this.#isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))
       this.#builder.tryAll('settings', [{ ...settings, type: 'settings.edit' }]);
+  }
+
+  /** Call it after the parts, which it names. */
+  restorePackaging(file: State): void {
+    const { parts } = this.#builder.dryRun.shop;
+    const packaging = settingsOf(file).packaging.filter(({ part }) => parts.get(part)?.bought);
+    if (this.#isNew && packaging.length > 0)
+      this.#builder.tryAll('settings', [{ type: 'settings.edit', packaging }]);
   }
 
   restore(sheet: RestoredSheet, row: Fields): void {

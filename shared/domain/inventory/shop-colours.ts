@@ -1,5 +1,6 @@
 /** Adds to `settings.edit` what its `anyColour` means for the queue. Orders keep the colours that they have fixed. */
-import { edit } from '../handler.ts';
+import { resolveBoughtParts } from '../catalogue/bought-parts.ts';
+import { edit, refuse } from '../handler.ts';
 import { followShop } from '../jobs/colours.ts';
 import { editSettings } from '../settings/handlers.ts';
 import { inIdOrder } from '../text.ts';
@@ -11,7 +12,9 @@ export const editShopSettings: typeof editSettings = {
   handle(draft, fields, meta) {
     const { anyColour = draft.settings.anyColour } = fields;
     const jobs = anyColour === draft.settings.anyColour ? [] : [...draft.openJobs()].sort(inIdOrder);
-    const result = editSettings.handle(draft, fields, meta);
+    const packaging = fields.packaging && resolveBoughtParts(draft, fields.packaging);
+    if (packaging && 'code' in packaging) return refuse(packaging);
+    const result = editSettings.handle(draft, { ...fields, packaging }, meta);
     for (const job of jobs) {
       const next = followShop(draft, job);
       if (next !== job) draft.shift(next);
