@@ -105,6 +105,7 @@ import {
 import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
+import { correctPrice } from './costing/correct-price.ts';
 import { refundOrder } from './orders/refunds.ts';
 import { rejectOrderParts } from './orders/rejects.ts';
 import { returnOrderParts } from './orders/returns.ts';
@@ -207,6 +208,7 @@ export const COMMANDS = {
   'store.ignore': ignoreInOrders,
   'activity.undo': undoActivity,
   'settings.edit': editShopSettings,
+  'settings.correctPrice': correctPrice,
 } as const;
 
 export type CommandType = keyof typeof COMMANDS;

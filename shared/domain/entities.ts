@@ -13,7 +13,7 @@ import { orderFields } from './orders/schema.ts';
 import { productFields } from './catalogue/schema.ts';
 import { partFields } from './parts/schema.ts';
 import { printerFields } from './printers/schema.ts';
-import { firstPriceFields, printFields } from './prints/schema.ts';
+import { firstPriceFields, priceCorrectionFields, printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
 import { taskFields } from './maintenance/schema.ts';
 import { rendererFields, slicerFields, slicingFields } from './slicing/schema.ts';
@@ -66,6 +66,7 @@ const ALL_TABLES = {
   settings: { fields: settingsFields },
   counters: { fields: counterFields },
   firstPrices: { fields: firstPriceFields },
+  priceCorrections: { fields: priceCorrectionFields },
   vendors: { fields: vendorFields },
   extraFields: { fields: extraFieldFields },
   spoolmanSettings: { fields: spoolmanSettingFields },

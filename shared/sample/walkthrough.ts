@@ -217,6 +217,11 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     type: 'store.ignore',
     body: { sku: 'GIFT-CARD' },
   },
+  {
+    summary: 'Correct a postage that was mistyped as 49.00, in the parcels that were charged it.',
+    type: 'settings.correctPrice',
+    body: { price: 'postageCents', wrong: 4_900, right: 490 },
+  },
   { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),

@@ -144,6 +144,7 @@ const CASES: Cases = {
   'spoolman.deleteField': ['operator', { entity: 'spool', key: id }],
   'activity.undo': ['operator', { id }],
   'settings.edit': ['admin', {}],
+  'settings.correctPrice': ['admin', { price: 'filament', of: id, wrong: 2, right: 1 }],
   'user.create': ['admin', user('Eve', 'admin')],
   'user.edit': ['admin', { id }],
   'user.setCredentials': ['admin', { id }],

@@ -19,9 +19,9 @@ export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly 
   const needed = open
     .flatMap(({ materials }) => materials)
     .filter((entry) => meanCentsPerKg(shop, entry) === null);
-  const used = ended
-    .flatMap(({ usage }) => usage)
-    .filter((one) => one.usedMg > 0 && centsPerKgFor(shop, one) === null);
+  const used = ended.flatMap((print) =>
+    print.usage.filter((figure) => figure.usedMg > 0 && centsPerKgFor(shop, print, figure) === null),
+  );
   const spools = [
     ...needed.flatMap((entry) => spoolsFor(shop, entry).slice(0, 1)),
     ...used.flatMap(({ spool }) => shop.spools.get(spool) ?? []),

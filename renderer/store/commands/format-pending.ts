@@ -45,6 +45,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'folder.stop':
     case 'folder.include':
     case 'settings.edit':
+    case 'settings.correctPrice':
       return t('shell.pending.subject.settings');
     case 'part.create':
     case 'part.setPlate':

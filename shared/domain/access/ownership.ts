@@ -103,6 +103,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   prints: SHOP_ONLY,
   counters: SHOP_ONLY,
   firstPrices: SHOP_ONLY,
+  priceCorrections: SHOP_ONLY,
   vendors: SHOP_ONLY,
   extraFields: SHOP_ONLY,
   spoolmanSettings: SHOP_ONLY,

@@ -1,38 +1,92 @@
-/** What a shipment was charged besides its printed parts. An amount that it lacked takes the first price that is set afterwards. */
+/**
+ * What a shipment was charged besides its printed parts. An amount that it lacked takes the first price that is set
+ * afterwards, and a mistyped one its correction.
+ */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Order, Shop } from '../model.ts';
-import { isForeign, labourCentsOf, storeOf, usualFeeOf } from '../orders/charges.ts';
-import { unitMillicentsOf } from '../prints/prices.ts';
+import { feeCentsOf, isForeign, labourCentsOf, storeOf, usualFeeOf } from '../orders/charges.ts';
+import { isPriced, priceOfUnits } from '../orders/price.ts';
 import type { Shipment, ShippedLine, UsedBoughtPart } from '../orders/shipment-schema.ts';
+import { amountOfCharge } from '../prints/corrected-prices.ts';
 import { boughtKey, feeKey, settingKey } from '../prints/first-prices.ts';
+import { unitMillicentsOf } from '../prints/prices.ts';
 import { settingsOf } from '../settings/schema.ts';
 
-type Prices = Pick<Shop, 'firstPrices' | 'settings' | 'parts'>;
+type Prices = Pick<Shop, 'firstPrices' | 'priceCorrections' | 'settings' | 'parts'>;
 
 const firstSetting = (shop: Prices, name: 'labourRateCents' | 'postageCents') =>
   shop.firstPrices.get(settingKey(name))?.value ?? settingsOf(shop)[name];
 
 /** For one piece, in millicents. Null if the part has never had a price. */
-export const boughtPriceOf = (shop: Prices, { part, unitMillicents }: UsedBoughtPart): number | null =>
-  unitMillicents ?? shop.firstPrices.get(boughtKey(part))?.value ?? unitMillicentsOf(shop.parts.get(part));
+export const boughtPriceOf = (shop: Prices, at: number, { part, unitMillicents }: UsedBoughtPart) =>
+  amountOfCharge(shop, {
+    key: boughtKey(part),
+    at,
+    stored: unitMillicents,
+    first: () => shop.firstPrices.get(boughtKey(part))?.value ?? unitMillicentsOf(shop.parts.get(part)),
+  });
 
 /** In cents. Null if labour has never had a rate. */
-export const labourOf = (shop: Prices, { labourCents, labourMinutes }: ShippedLine): number | null =>
-  labourCents ?? labourCentsOf(labourMinutes, firstSetting(shop, 'labourRateCents'));
+export const labourOf = (shop: Prices, at: number, { labourCents, labourMinutes }: ShippedLine) =>
+  amountOfCharge(shop, {
+    key: settingKey('labourRateCents'),
+    at,
+    stored: labourCents,
+    first: () => labourCentsOf(labourMinutes, firstSetting(shop, 'labourRateCents')),
+    amountAt: (rateCents) => labourCentsOf(labourMinutes, rateCents),
+  });
 
 /** In cents. A parcel without any known postage is taken to have had none, unless its buyer has paid for shipping. */
-export const postageOf = (shop: Prices, order: Order, { postageCents }: Shipment): number | null =>
-  postageCents ?? firstSetting(shop, 'postageCents') ?? (order.shippingCents > 0 ? null : 0);
+export function postageOf(shop: Prices, order: Order, shipment: Shipment): number | null {
+  const { at, postageCents: stored, handedOver } = shipment;
+  // Correcting a usual postage of 0 must not charge a parcel that was never posted.
+  if (handedOver && stored !== null) return stored;
+  const first = () => firstSetting(shop, 'postageCents');
+  const cents = amountOfCharge(shop, { key: settingKey('postageCents'), at, stored, first });
+  return cents ?? (order.shippingCents > 0 ? null : 0);
+}
+
+/** What had been paid when an order first shipped. A store keeps its fees for units that are cancelled afterwards. */
+function paidAtShipping(order: Order, { at }: Shipment): number {
+  const later = order.refunds.filter((refund) => refund.at > at);
+  const lines = sumBy(order.lines, (line) => {
+    const cancelledLater = sumBy(later, (refund) => (refund.line === line.id ? refund.units : 0));
+    return priceOfUnits(order, line, 0, line.quantity - line.cancelled + cancelledLater);
+  });
+  return lines + order.setupCents + order.shippingCents;
+}
+
+function firstFeeOf(shop: Prices, store: string) {
+  const percent = shop.firstPrices.get(feeKey(store, 'percent'))?.value;
+  const perOrderCents = shop.firstPrices.get(feeKey(store, 'perOrderCents'))?.value ?? 0;
+  return percent === undefined
+    ? settingsOf(shop).storeFees.find((fee) => fee.store === store)
+    : { percent, perOrderCents };
+}
 
 /** What the order's store keeps, in cents, or null if that is not known. */
 export function feeOf(shop: Prices, order: Order): number | null {
   const settings = settingsOf(shop);
   if (order.feeCents !== null)
     return isForeign(settings, order) && order.feeCents > 0 ? null : order.feeCents;
-  const [first] = order.shipments;
+  const [shipment] = order.shipments;
   const store = storeOf(order);
-  if (first === undefined || store === undefined) return usualFeeOf(settings, order);
-  const percent = shop.firstPrices.get(feeKey(store, 'percent'))?.value;
-  const perOrderCents = shop.firstPrices.get(feeKey(store, 'perOrderCents'))?.value ?? 0;
-  const storeFees = percent === undefined ? settings.storeFees : [{ store, percent, perOrderCents }];
-  return first.feeCents ?? usualFeeOf({ ...settings, storeFees }, order);
+  if (shipment === undefined || store === undefined) return usualFeeOf(settings, order);
+  return amountOfCharge(shop, {
+    key: feeKey(store),
+    at: shipment.at,
+    stored: shipment.feeCents,
+    first() {
+      const fee = firstFeeOf(shop, store);
+      const isKnown = fee !== undefined && !isForeign(settings, order) && isPriced(order);
+      return isKnown ? feeCentsOf(fee, paidAtShipping(order, shipment)) : null;
+    },
+    amountAt: (term, { fee }) =>
+      feeCentsOf(
+        fee?.name === 'percent'
+          ? { percent: term, perOrderCents: fee.otherTerm }
+          : { percent: fee?.otherTerm ?? 0, perOrderCents: term },
+        paidAtShipping(order, shipment),
+      ),
+  });
 }

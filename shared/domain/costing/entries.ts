@@ -104,7 +104,7 @@ function spread({ id, lines }: Order, entry: Entry): Entry[] {
 }
 
 function boughtEntry(costs: Costs, at: number, kind: CostKind, chargedTo: ChargedTo, used: UsedBoughtPart) {
-  const unit = boughtPriceOf(costs.shop, used);
+  const unit = boughtPriceOf(costs.shop, at, used);
   return entryOf(at, kind, chargedTo, unit === null ? null : unit * used.quantity);
 }
 
@@ -132,7 +132,7 @@ function* lineEntries(costs: Costs, order: Order, { at, lines }: Shipment, sold:
     );
     yield { ...sales, units, isComplete: line.priceCents !== null };
     if (shipped.labourMinutes > 0 || shipped.labourCents !== 0)
-      yield entryOf(at, 'labour', chargedTo, inMillicents(labourOf(costs.shop, shipped)));
+      yield entryOf(at, 'labour', chargedTo, inMillicents(labourOf(costs.shop, at, shipped)));
     for (const used of shipped.boughtParts) yield boughtEntry(costs, at, 'boughtParts', chargedTo, used);
   }
 }

@@ -16,11 +16,15 @@ export function labourCentsOf(minutes: number, rateCents: number | null): number
 export const storeOf = ({ externalId }: Pick<Order, 'externalId'>) =>
   FEE_STORES.find((store) => externalId?.startsWith(`${store}:`));
 
+/** 3% and 0.30 of 40.00 is 1.50. */
+export const feeCentsOf = (fee: Readonly<{ percent: number; perOrderCents: number }>, paidCents: number) =>
+  Math.round((paidCents * fee.percent) / 100) + fee.perOrderCents;
+
 /** What the order's store usually keeps, in cents, or null if that is not known. A store keeps its fees after a refund. */
 export function usualFeeOf(settings: Settings, order: Order): number | null {
   const store = storeOf(order);
   if (store === undefined) return 0;
   const fee = settings.storeFees.find((listed) => listed.store === store);
   if (fee === undefined || isForeign(settings, order) || !isPriced(order)) return null;
-  return Math.round((paidOf(order) * fee.percent) / 100) + fee.perOrderCents;
+  return feeCentsOf(fee, paidOf(order));
 }

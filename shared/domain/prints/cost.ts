@@ -34,7 +34,7 @@ export function measure(shop: Prices, print: Print, { start, end }: Span) {
   const energyRate =
     watts === null || centsPerMwh === null ? null : (watts * centsPerMwh) / WATTS_PER_MEGAWATT;
   const materials = print.usage.map((figure) =>
-    costOf(figure.usedMg / MG_PER_KG, figure.source === 'unknown', centsPerKgFor(shop, figure)),
+    costOf(figure.usedMg / MG_PER_KG, figure.source === 'unknown', centsPerKgFor(shop, print, figure)),
   );
   return {
     print,

@@ -5,13 +5,14 @@
 import type { Entities, Print, Shop, Spool } from '../model.ts';
 import { DEFAULT_SETTINGS, FEE_STORES } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
+import { amountOfCharge } from './corrected-prices.ts';
 import { type BookedFigure, Rates } from './usage-schema.ts';
 import { centsPerKgOf, MG_PER_KG, unitMillicentsOf } from './prices.ts';
 
 type FirstPrice = Entities['firstPrices'];
 type Lookup = (id: string) => FirstPrice | undefined;
 /** The records that price an ended print. */
-export type Prices = { readonly [T in 'spools' | 'firstPrices']: Pick<Shop[T], 'get'> };
+export type Prices = { readonly [T in 'spools' | 'firstPrices' | 'priceCorrections']: Pick<Shop[T], 'get'> };
 
 const RATES = Rates.keyof().options;
 const PRINTER_RATES = ['hourlyRateCents', 'powerWatts'] as const;
@@ -20,11 +21,12 @@ const SHIPPING_SETTINGS = ['labourRateCents', 'postageCents'] as const;
 const FEE_FIELDS = ['percent', 'perOrderCents'] as const;
 
 const filamentKey = (id: string) => `filament/${id}`;
-const spoolKey = (id: string) => `spool/${id}`;
-const rateKey = (name: keyof Rates, printer = '') => `${name}/${printer}`;
+export const spoolKey = (id: string) => `spool/${id}`;
+export const rateKey = (name: keyof Rates, printer = '') => `${name}/${printer}`;
 export const boughtKey = (part: string) => `part/${part}`;
 export const settingKey = (name: (typeof SHIPPING_SETTINGS)[number]) => `${name}/`;
-export const feeKey = (store: string, name: (typeof FEE_FIELDS)[number]) => `fee/${store}/${name}`;
+/** Without a name, it stands for the whole fee. */
+export const feeKey = (store: string, name?: (typeof FEE_FIELDS)[number]) => `fee/${store}/${name ?? ''}`;
 
 function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): number | null {
   const first = lookUp(spoolKey(id)) ?? lookUp(filamentKey(filament));
@@ -32,18 +34,26 @@ function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): numb
 }
 
 /** A figure's price per kg, in fractional cents. Null if the spool has never had a price, or is not known. */
-export function centsPerKgFor(shop: Prices, { spool: id, centsPerKg }: BookedFigure): number | null {
-  const spool = centsPerKg === null ? shop.spools.get(id) : undefined;
-  return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : centsPerKg;
-}
+export const centsPerKgFor = (shop: Prices, { endedAt }: Print, { spool: id, centsPerKg }: BookedFigure) =>
+  amountOfCharge(shop, {
+    key: spoolKey(id ?? ''),
+    at: endedAt ?? Infinity,
+    stored: centsPerKg,
+    first() {
+      const spool = shop.spools.get(id);
+      return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : null;
+    },
+  });
 
 /** The rate that applies to a print: its own, or else the first that was set later. Null if it has never been set. */
-export const rateFor = (
-  { firstPrices }: Prices,
-  { rates, printer }: Print,
-  name: keyof Rates,
-): number | null =>
-  rates?.[name] ?? (firstPrices.get(rateKey(name, printer)) ?? firstPrices.get(rateKey(name)))?.value ?? null;
+export const rateFor = (shop: Prices, { rates, printer, endedAt }: Print, name: keyof Rates) =>
+  amountOfCharge(shop, {
+    key: rateKey(name, printer),
+    at: endedAt ?? Infinity,
+    stored: rates?.[name] ?? null,
+    first: () =>
+      (shop.firstPrices.get(rateKey(name, printer)) ?? shop.firstPrices.get(rateKey(name)))?.value ?? null,
+  });
 
 /**
  * Notes the prices that the current command has set for the first time.
@@ -54,6 +64,11 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
   const track = (id: string, before: number | null, value: number | null, perMg: number | null = null) => {
     if (before === null && value !== null && !lookUp(id)) draft.put('firstPrices', { id, value, perMg });
     else if (isUndo && value === null && lookUp(id)?.value === before) draft.remove('firstPrices', id);
+  };
+  /** A shipment takes today's price while no first one is noted, so an older shop's is noted before it changes. */
+  const trackShipped = (id: string, before: number | null, value: number | null) => {
+    if (!isUndo && before !== value) track(id, null, before);
+    track(id, before, value);
   };
   const priceOf = (spool: Spool) => centsPerKgOf(spool, draft.get('filaments', spool.filament));
 
@@ -76,14 +91,15 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     } else if (table === 'settings') {
       const after = draft.get(table, id) ?? DEFAULT_SETTINGS;
       for (const name of RATES) track(rateKey(name), before?.[name] ?? null, after[name]);
-      for (const name of SHIPPING_SETTINGS) track(settingKey(name), before?.[name] ?? null, after[name]);
+      for (const name of SHIPPING_SETTINGS)
+        trackShipped(settingKey(name), before?.[name] ?? null, after[name]);
       for (const store of FEE_STORES) {
         const [old, fee] = [before, after].map((settings) =>
           settings?.storeFees.find((row) => row.store === store),
         );
-        for (const name of FEE_FIELDS) track(feeKey(store, name), old?.[name] ?? null, fee?.[name] ?? null);
+        for (const name of FEE_FIELDS) track(feeKey(store, name), null, (old ?? fee)?.[name] ?? null);
       }
     } else if (table === 'parts' && before?.bought)
-      track(boughtKey(id), unitMillicentsOf(before), unitMillicentsOf(draft.get(table, id)));
+      trackShipped(boughtKey(id), unitMillicentsOf(before), unitMillicentsOf(draft.get(table, id)));
   }
 }

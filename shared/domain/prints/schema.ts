@@ -270,6 +270,21 @@ export const firstPriceFields = {
   perMg: managed(Count.nullable()),
 };
 
+const PriceCorrection = z.strictObject({
+  at: z.number(),
+  wrong: z.number(),
+  right: z.number(),
+  /** For a store's fee: which of its two terms was wrong, and what the other was. */
+  fee: z.strictObject({ name: z.enum(['percent', 'perOrderCents']), otherTerm: z.number() }).optional(),
+});
+export type PriceCorrection = Readonly<z.output<typeof PriceCorrection>>;
+
+/** The corrections of one price, oldest first. See corrected-prices.ts. */
+export const priceCorrectionFields = {
+  id: managed(z.string()),
+  corrections: managed(z.array(PriceCorrection).readonly()),
+};
+
 export type AttemptedPrint = Print & Readonly<{ job: string; attempt: Attempt }>;
 
 export const hasLiveAttempt = (print: Print | undefined): print is AttemptedPrint =>

@@ -71,6 +71,8 @@ export const isUndoable = (activity: Activity) =>
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
   activity.action !== 'order.fill' &&
+  // A price's correction is reversed by another.
+  activity.action !== 'settings.correctPrice' &&
   activity.action !== 'file.delete' &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),

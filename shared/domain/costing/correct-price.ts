@@ -1,0 +1,185 @@
+/** Corrects a mistyped price in the past too. An edit is a price change, which leaves the past alone. */
+import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
+import { accept, command, edit, notFound, refuse } from '../handler.ts';
+import type { Spool } from '../model.ts';
+import { boughtKey, feeKey, rateKey, settingKey, spoolKey } from '../prints/first-prices.ts';
+import { centsPerKgOf, unitMillicentsOf } from '../prints/prices.ts';
+import type { PriceCorrection } from '../prints/schema.ts';
+import { Percent, Price, Watts } from '../quantities.ts';
+import type { CommandResult } from '../results.ts';
+import { FEE_STORES } from '../settings/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id, inIdOrder } from '../text.ts';
+
+/** Each price that can be corrected, with the values that it takes. */
+export const PRICES = {
+  filament: Price,
+  spool: Price,
+  boughtPart: Price,
+  hourlyRateCents: Price,
+  powerWatts: Watts,
+  electricityCentsPerMwh: Price,
+  labourRateCents: Price,
+  postageCents: Price,
+  feePercent: Percent,
+  feePerOrderCents: Price,
+} as const;
+export type PriceName = keyof typeof PRICES;
+
+const Body = z.object({
+  price: z.object(PRICES).keyof(),
+  of: Id.optional().meta({
+    description:
+      "The filament, spool or bought part, or for a fee the kind of store. For `hourlyRateCents` or `powerWatts`, a printer whose own it is. The shop's settings take none.",
+  }),
+  wrong: z.number().meta({ description: 'As it was entered, in the unit of its field.' }),
+  right: z.number(),
+});
+type Body = z.output<typeof Body>;
+type Values = Omit<PriceCorrection, 'at'>;
+
+function record(draft: Draft, id: string, values: Values): void {
+  const { corrections = [] } = draft.get('priceCorrections', id) ?? {};
+  draft.put('priceCorrections', { id, corrections: [...corrections, { at: draft.at, ...values }] });
+}
+
+/** Converts both values to the unit that prints or shipments keep. */
+const converted = ({ wrong, right }: Body, convert: (value: number) => number | null): Values => ({
+  wrong: convert(wrong) ?? 0,
+  right: convert(right) ?? 0,
+});
+
+/** A price that has been changed since stays as it is. */
+const replaced = <T extends number | null>(current: T, { wrong, right }: Body) =>
+  current === wrong ? right : current;
+
+function correctFilament(draft: Draft, id: Id, body: Body): CommandResult {
+  const filament = draft.get('filaments', id);
+  if (filament === undefined) return notFound('filaments', id);
+  const perKg = (spool: Spool) =>
+    converted(body, (priceCents) =>
+      centsPerKgOf({ ...spool, priceCents: null }, { ...filament, priceCents }),
+    );
+  const hasOwn = (spool: Spool) =>
+    spool.priceCents !== null && centsPerKgOf(spool, filament) === perKg(spool).wrong;
+  const spools = draft.all('spools').filter((spool) => spool.filament === id && !hasOwn(spool));
+  for (const spool of spools.toArray().sort(inIdOrder)) record(draft, spoolKey(spool.id), perKg(spool));
+  return edit(draft, 'filaments', id, { priceCents: replaced(filament.priceCents, body) });
+}
+
+function correctSpool(draft: Draft, id: Id, body: Body): CommandResult {
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return notFound('spools', id);
+  const filament = draft.get('filaments', spool.filament);
+  const perKg = converted(body, (priceCents) => centsPerKgOf({ ...spool, priceCents }, filament));
+  record(draft, spoolKey(id), perKg);
+  return edit(draft, 'spools', id, { priceCents: replaced(spool.priceCents, body) });
+}
+
+function correctBoughtPart(draft: Draft, id: Id, body: Body): CommandResult {
+  const part = draft.get('parts', id);
+  if (part === undefined) return notFound('parts', id);
+  const { bought, name } = part;
+  if (bought === null) return refuse({ code: 'printedPart', params: { name } });
+  const perPiece = converted(body, (priceCents) =>
+    unitMillicentsOf({ ...part, bought: { ...bought, priceCents } }),
+  );
+  record(draft, boughtKey(id), perPiece);
+  return edit(draft, 'parts', id, { bought: { ...bought, priceCents: replaced(bought.priceCents, body) } });
+}
+
+function correctPrinter(draft: Draft, id: Id, name: 'hourlyRateCents' | 'powerWatts', body: Body) {
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  record(draft, rateKey(name, id), converted(body, Number));
+  return edit(draft, 'printers', id, { [name]: replaced(printer[name], body) });
+}
+
+type SettingName = PriceName & keyof Draft['settings'];
+
+/** A printer keeps a rate of its own, even if that is the shop's wrong one. */
+function correctSetting(draft: Draft, name: SettingName, body: Body): CommandResult {
+  const keys =
+    name === 'labourRateCents' || name === 'postageCents'
+      ? [settingKey(name)]
+      : [...draft.all('printers')]
+          .filter((printer) => name === 'electricityCentsPerMwh' || printer[name] !== body.wrong)
+          .sort(inIdOrder)
+          .map(({ id }) => rateKey(name, id));
+  for (const key of keys) record(draft, key, converted(body, Number));
+  draft.put('settings', { ...draft.settings, [name]: replaced(draft.settings[name], body) });
+  return accept(draft.settings.id);
+}
+
+/** A shipment keeps only the sum of a fee's two terms, so the other term is taken to have been its first or today's. */
+function correctFee(draft: Draft, store: string, name: 'percent' | 'perOrderCents', body: Body) {
+  const { settings } = draft;
+  const other = name === 'percent' ? 'perOrderCents' : 'percent';
+  const terms = [
+    draft.get('firstPrices', feeKey(store, other))?.value,
+    settings.storeFees.find((fee) => fee.store === store)?.[other],
+  ];
+  for (const otherTerm of distinct(terms.filter((term) => term !== undefined)))
+    record(draft, feeKey(store), { ...converted(body, Number), fee: { name, otherTerm } });
+  const storeFees = settings.storeFees.map((fee) =>
+    fee.store === store ? { ...fee, [name]: replaced(fee[name], body) } : fee,
+  );
+  draft.put('settings', { ...settings, storeFees });
+  return accept(settings.id);
+}
+
+/** What is wrong with `of`, or null. */
+function checkSubject({ price, of }: Body): string | null {
+  if (price === 'feePercent' || price === 'feePerOrderCents')
+    return FEE_STORES.some((store) => store === of) ? null : `must be one of ${FEE_STORES.join(', ')}`;
+  if (price === 'filament' || price === 'spool' || price === 'boughtPart')
+    return of === undefined ? 'is required for this price' : null;
+  const mayBePrinters = price === 'hourlyRateCents' || price === 'powerWatts';
+  return of === undefined || mayBePrinters ? null : 'must be left out for this price';
+}
+
+function checkBody(body: Body, context: z.RefinementCtx): void {
+  const problems = {
+    of: checkSubject(body),
+    wrong: PRICES[body.price].safeParse(body.wrong).error?.issues[0]?.message,
+    right:
+      body.right === body.wrong
+        ? 'must differ from wrong'
+        : PRICES[body.price].safeParse(body.right).error?.issues[0]?.message,
+  };
+  for (const [field, message] of Object.entries(problems))
+    if (message) context.addIssue({ code: 'custom', path: [field], message });
+}
+
+export const correctPrice = command(
+  {
+    permission: 'settings.manage',
+    summary:
+      'Replace a mistyped price in every print and shipment that was charged it, and in its field if it is still set.',
+    batchable: false,
+  },
+  Body.superRefine(checkBody),
+  (draft, body) => {
+    const { price, of } = body;
+    switch (price) {
+      case 'filament':
+        return correctFilament(draft, of ?? '', body);
+      case 'spool':
+        return correctSpool(draft, of ?? '', body);
+      case 'boughtPart':
+        return correctBoughtPart(draft, of ?? '', body);
+      case 'feePercent':
+        return correctFee(draft, of ?? '', 'percent', body);
+      case 'feePerOrderCents':
+        return correctFee(draft, of ?? '', 'perOrderCents', body);
+      case 'hourlyRateCents':
+      case 'powerWatts':
+        return of === undefined ? correctSetting(draft, price, body) : correctPrinter(draft, of, price, body);
+      case 'electricityCentsPerMwh':
+      case 'labourRateCents':
+      case 'postageCents':
+        return correctSetting(draft, price, body);
+    }
+  },
+);

@@ -1,0 +1,40 @@
+/** Prints and shipments keep the prices that they were charged, and most are archived. A correction applies as they are read. */
+import type { Shop } from '../model.ts';
+import type { PriceCorrection } from './schema.ts';
+
+export type Corrections = Readonly<{ priceCorrections: Pick<Shop['priceCorrections'], 'get'> }>;
+
+/** A price per kg has been through a division. */
+const TOLERANCE = 1e-6;
+
+export type Charge = Readonly<{
+  /** Names the price, as in `firstPrices`. */
+  key: string;
+  /** When it was charged, in epoch milliseconds. */
+  at: number;
+  /** Null if there was no price at that time. */
+  stored: number | null;
+  /** What the first price that was set afterwards gives. */
+  first: () => number | null;
+  /** What is charged at a price. By default, that price itself. */
+  amountAt?: (price: number, correction: PriceCorrection) => number | null;
+}>;
+
+/**
+ * The stored amount, or else the first price, with the corrections made since. If 200.00 is corrected to 20.00, an
+ * earlier print that was charged 200.00 gets 20.00, and one that was charged 22.00 keeps that.
+ */
+export function amountOfCharge(
+  shop: Corrections,
+  { key, at, stored, first, amountAt }: Charge,
+): number | null {
+  let amount = stored ?? first();
+  for (const correction of shop.priceCorrections.get(key)?.corrections ?? []) {
+    if (amount === null || (stored !== null && at > correction.at)) continue;
+    const [wrong, right] = [correction.wrong, correction.right].map(
+      (price) => amountAt?.(price, correction) ?? price,
+    ) as [number, number];
+    if (Math.abs(amount - wrong) < TOLERANCE) amount = right;
+  }
+  return amount;
+}
