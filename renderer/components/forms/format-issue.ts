@@ -34,7 +34,9 @@ const Params = z.discriminatedUnion('reason', [
     reason: z.enum(['webAddress', 'httpsAddress', 'ntfyAddress', 'brokerAddress', 'signingSecret', 'topic']),
   }),
   z.object({ reason: z.enum(['mailServer', 'emailAddress', 'botToken', 'chatId']) }),
-  z.object({ reason: z.enum(['unchosen', 'repeated', 'sameColour', 'noChosenParts', 'combination']) }),
+  z.object({
+    reason: z.enum(['unchosen', 'repeated', 'sameColour', 'noChosenParts', 'combination', 'samePrice']),
+  }),
   z.object({ reason: z.literal('password') }),
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),
 ]);

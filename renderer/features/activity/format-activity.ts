@@ -427,6 +427,8 @@ const newJobOf = (activity: Activity) =>
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
+  'settings.correctPrice': (context, activity) =>
+    context.translator.t('reports.correct.activity', { changes: changes(context, activity) }),
   'filament.create': added('filaments'),
   'filament.edit': edited('filaments'),
   'spool.create': addedSpools,

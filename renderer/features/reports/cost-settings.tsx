@@ -13,10 +13,10 @@ import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
+import { useBoughtSchema, useBoughtValues } from '../buying/product-parts.tsx';
 import { asOneCommand } from '../files/queue-plates.ts';
+import { PER_KWH } from './formats.ts';
 import { changedFees, SalesFields, salesShape, salesValues } from './sales-settings.tsx';
-
-const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
 
 export function CostSettingsButton() {
   const { t } = useTranslator();
@@ -42,6 +42,8 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
     return filament ? { filament, name: `price${index}` } : [];
   });
   const price = blankAsNull(amount(Price, MONEY, decimal));
+  const packagingSchema = useBoughtSchema();
+  const packagingValues = useBoughtValues(settings.packaging);
   const rate = { width: 3, numeric: true, placeholder: t('forms.unknown') } as const;
   return (
     <CommandForm
@@ -58,7 +60,8 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
           markupPercent: amount(settingsFields.markupPercent.schema.unwrap(), WHOLE, decimal),
           ...salesShape(decimal),
         })
-        .catchall(price)}
+        .and(z.object(Object.fromEntries(priced.map(({ name }) => [name, price]))))
+        .and(packagingSchema)}
       defaults={{
         currency: settings.currency,
         hourlyRateCents: text(settings.hourlyRateCents, MONEY),
@@ -66,6 +69,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         electricityCentsPerMwh: text(settings.electricityCentsPerMwh, PER_KWH),
         markupPercent: text(settings.markupPercent, WHOLE),
         ...salesValues(settings, decimal),
+        ...packagingValues,
         ...Object.fromEntries(priced.map(({ filament, name }) => [name, text(filament.priceCents, MONEY)])),
       }}
       command={(body, changed) =>
@@ -74,6 +78,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
             type: 'settings.edit',
             ...pickChanged(body, (name) => name in settingsFields && changed(name)),
             ...changedFees(body, changed),
+            ...(Object.keys(packagingValues).some(changed) && { packaging: body.boughtParts }),
           },
           ...priced
             .filter(({ name }) => changed(name))
@@ -126,6 +131,16 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         numeric
       />
       <SalesFields />
+      <p className="cost-gap">
+        <span className="hint">{t('reports.correct.offer')}</span>
+        <DialogButton
+          needs="settings.correctPrice"
+          dialog={{ form: 'price.correct' }}
+          className="button small"
+        >
+          {t('reports.correct.open')}
+        </DialogButton>
+      </p>
     </CommandForm>
   );
 }

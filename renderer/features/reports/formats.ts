@@ -1,6 +1,10 @@
 import { useMemo } from 'react';
 import type { Cost, Figure, Figures } from '#shared/contract/reports.ts';
+import { MONEY, type Unit } from '../../components/forms/parse-input.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+
+/** The electricity price is typed per kWh. */
+export const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
 
 /** Formatters for a report's figures. */
 export function useReportFormats(currency: string) {

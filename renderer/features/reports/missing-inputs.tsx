@@ -1,24 +1,44 @@
-import type { ProfitReport } from '#shared/contract/profit.ts';
+import type { Gap, ProfitReport } from '#shared/contract/profit.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-/** Says what a profit or a margin lacks, with the button for what is a setting. */
-export function MissingInputs({ missing }: Pick<ProfitReport, 'missing'>) {
+const SETTINGS: readonly Gap[] = ['labourRate', 'postage', 'storeFees'];
+
+type Props = Pick<ProfitReport, 'missing'> & Partial<Pick<ProfitReport, 'missingIn'>>;
+
+/** Says what a profit or a margin lacks, with the button for the settings, and an order's page for anything else. */
+export function MissingInputs({ missing, missingIn = {} }: Props) {
   const { t } = useTranslator();
-  if (missing.length === 0) return null;
+  const settings = missing.filter((gap) => SETTINGS.includes(gap));
   return (
-    <p className="cost-gap">
-      <span className="hint">{missing.map((gap) => t(`sales.profit.missing.${gap}`)).join(' ')}</span>
-      {missing.some((gap) => gap === 'labourRate' || gap === 'storeFees') && (
-        <DialogButton
-          needs="settings.edit"
-          dialog={{ form: 'cost.settings' }}
-          className="button small"
-          returns
-        >
-          {t('reports.gaps.fill')}
-        </DialogButton>
+    <>
+      {settings.length > 0 && (
+        <p className="cost-gap">
+          <span className="hint">{settings.map((gap) => t(`sales.profit.missing.${gap}`)).join(' ')}</span>
+          <DialogButton
+            needs="settings.edit"
+            dialog={{ form: 'cost.settings' }}
+            className="button small"
+            returns
+          >
+            {t('reports.gaps.fill')}
+          </DialogButton>
+        </p>
       )}
-    </p>
+      {missing
+        .filter((gap) => !SETTINGS.includes(gap))
+        .map((gap) => {
+          const order = missingIn[gap];
+          return (
+            <p key={gap} className="cost-gap">
+              <span className="hint">{t(`sales.profit.missing.${gap}`)}</span>
+              <a className="button small" href={order ? routeHref('orders', order) : routeHref('prints')}>
+                {t(order ? 'sales.profit.showOrder' : 'reports.check')}
+              </a>
+            </p>
+          );
+        })}
+    </>
   );
 }

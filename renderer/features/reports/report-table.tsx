@@ -17,12 +17,8 @@ export function ReportTable({ report }: Readonly<{ report: Report }>) {
     const ascending = column === sort ? order === 'desc' : column === 'name';
     useReportView.setState({ sort: column, order: ascending ? 'asc' : 'desc' });
   };
-  const headerOf = (column: 'name' | (typeof FIGURES)[number]) => {
-    if (column === 'name') return t(`reports.by.${by}`);
-    return column === 'totalCost' && by === 'customer'
-      ? t('reports.printingCost')
-      : t(`reports.figures.${column}`);
-  };
+  const headerOf = (column: 'name' | (typeof FIGURES)[number]) =>
+    t(column === 'name' ? `reports.by.${by}` : `reports.figures.${column}`);
   const cells = (figures: Figures) => columns.map((name) => <td key={name}>{figure(figures, name)}</td>);
   return (
     <section className="card">

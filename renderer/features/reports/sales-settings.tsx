@@ -13,24 +13,30 @@ import {
   MONEY,
   WHOLE,
 } from '../../components/forms/parse-input.ts';
+import { BoughtPartFields } from '../buying/product-parts.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
-const STORE_NAMES = { shopify: 'Shopify', etsy: 'Etsy', woocommerce: 'WooCommerce' };
+export const STORE_NAMES = { shopify: 'Shopify', etsy: 'Etsy', woocommerce: 'WooCommerce' };
 
-/** A fee for each order is a price, which the form takes for any other field. */
 export function salesShape(decimal: DecimalSeparator) {
   const percent = amount(Percent, WHOLE, decimal);
+  const price = blankAsNull(amount(Price, MONEY, decimal));
   return {
-    labourRateCents: blankAsNull(amount(Price, MONEY, decimal)),
+    labourRateCents: price,
+    postageCents: price,
     taxPercent: percent,
     shopifyPercent: blankAsNull(percent),
+    shopifyPerOrder: price,
     etsyPercent: blankAsNull(percent),
+    etsyPerOrder: price,
     woocommercePercent: blankAsNull(percent),
+    woocommercePerOrder: price,
   };
 }
 
-export function salesValues({ labourRateCents, taxPercent, storeFees }: Settings, decimal: DecimalSeparator) {
+export function salesValues(settings: Settings, decimal: DecimalSeparator) {
+  const { labourRateCents, postageCents, taxPercent, storeFees } = settings;
   const fees = FEE_STORES.flatMap((store) => {
     const fee = storeFees.find((one) => one.store === store);
     return [
@@ -40,6 +46,7 @@ export function salesValues({ labourRateCents, taxPercent, storeFees }: Settings
   });
   return {
     labourRateCents: formatPriceInput(labourRateCents, decimal),
+    postageCents: formatPriceInput(postageCents, decimal),
     taxPercent: formatNumberInput(taxPercent, decimal, 1),
     ...Object.fromEntries(fees),
   };
@@ -68,6 +75,13 @@ export function SalesFields() {
     <>
       <TextField {...field} name="labourRateCents" label={t('sales.fields.labourRateCents')} />
       <TextField name="taxPercent" label={t('sales.fields.taxPercent')} width={3} numeric />
+      <TextField
+        {...field}
+        name="postageCents"
+        label={t('reports.settings.postage')}
+        hint={t('reports.settings.postageHint')}
+      />
+      <BoughtPartFields label={t('reports.settings.packaging')} hint={t('reports.settings.packagingHint')} />
       <MoreFields
         label={t('sales.fields.feeCents')}
         names={FEE_STORES.flatMap((store) => [`${store}Percent`, `${store}PerOrder`])}

@@ -4,18 +4,19 @@ import type { ProfitQuery, ProfitScope } from '#shared/contract/profit.ts';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 import type { Preset } from '#shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
-import { useReplica, useShopSettings } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSettings, useTable } from '../../store/replica/replica-store.ts';
 import { useClients } from '../../store/clients.ts';
 
 export type Days = Pick<Report, 'from' | 'to'>;
 type View = Pick<ReportQuery, 'by' | 'sort' | 'order'> &
-  Readonly<{ period: Preset | Days; profitBy: ProfitScope['by'] }>;
+  Readonly<{ period: Preset | Days; profitBy: ProfitScope['by']; showsCosts: boolean }>;
 
 /** What the screen shows, preserved across navigation. */
 export const useReportView = create<View>()(() => ({
   period: 'last30',
   by: 'printer',
   profitBy: 'product',
+  showsCosts: false,
   sort: 'printSeconds',
   order: 'desc',
 }));
@@ -31,6 +32,7 @@ const DEBOUNCE_MS = 150;
  */
 function useFresh<Query, Result>(read: (query: Query) => Promise<Result>, query: Query | undefined) {
   const settings = useShopSettings();
+  const corrections = useTable('priceCorrections');
   const connection = useReplica((replica) => replica.connection);
   const [loaded, setLoaded] = useState<Readonly<{ query: Query; report: Result }>>();
   const [failed, setFailed] = useState(false);
@@ -54,7 +56,7 @@ function useFresh<Query, Result>(read: (query: Query) => Promise<Result>, query:
       document.removeEventListener('visibilitychange', start);
       stop?.();
     };
-  }, [read, query, settings, connection]);
+  }, [read, query, settings, corrections, connection]);
   const isStale = loaded?.query !== query;
   return { report: failed && isStale ? undefined : loaded?.report, failed, loading: isStale && !failed };
 }

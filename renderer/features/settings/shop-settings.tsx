@@ -69,7 +69,7 @@ export function ShopSettings() {
       <SettingsRow name={t('shell.screens.orders')} description={t('optionScreens.settings.summary')}>
         <OrderSettingsButton />
       </SettingsRow>
-      <SettingsRow name={t('reports.figures.totalCost')} description={t('reports.settings.summary')}>
+      <SettingsRow name={t('sales.profit.cost')} description={t('reports.settings.summary')}>
         <CostSettingsButton />
       </SettingsRow>
     </SettingsGroup>

@@ -445,6 +445,15 @@ const FORMS: {
     refused: { currency: 'USD', hourlyRateCents: '-1' },
     expectedError: /or more/,
   },
+  'price.correct': {
+    open: async (page) => {
+      const settings = await openByButton(await screen(page, 'Reports'), 'Cost settings', 'Cost settings');
+      return openByButton(settings, 'Correct a price…', 'Correct a price');
+    },
+    title: 'Correct a price',
+    refused: { wrong: '200', right: '20' },
+    expectedError: /Choose/,
+  },
   'orders.settings': {
     open: async (page) => {
       await openSettings(page, 'general');

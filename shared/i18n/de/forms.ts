@@ -51,6 +51,7 @@ export const forms: Translation<typeof english> = {
     addressInUse: 'Ein anderer Drucker verwendet diese Adresse bereits.',
     invalid: 'Bitte diese Eingabe prüfen.',
     empty: 'Bitte ausfüllen.',
+    samePrice: 'Einen anderen Wert als den falschen eingeben.',
     unchosen: 'Bitte auswählen.',
     noQuantity: 'Für mindestens eine Position eine Menge eingeben.',
     noItems: 'Eine Datei oder ein Produkt hinzufügen.',

@@ -52,6 +52,7 @@ export const forms = {
     addressInUse: 'Another printer already uses this address.',
     invalid: 'Check what you entered here.',
     empty: 'Fill this in.',
+    samePrice: 'Enter another amount than the mistyped one.',
     unchosen: 'Choose one.',
     noQuantity: 'Enter how many, for at least one item.',
     noItems: 'Add a file or product.',

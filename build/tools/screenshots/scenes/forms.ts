@@ -43,6 +43,16 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'reports',
     act: press('Cost settings'),
   },
+  'price.correct': {
+    name: 'reports-correct-price',
+    stage: 'orders',
+    screen: 'reports',
+    async act({ press: click, field }) {
+      await click('Cost settings');
+      await click('Correct a price…');
+      await field('Price').selectOption('filament/F-0002');
+    },
+  },
   'dispatch.settings': {
     name: 'schedule-settings',
     stage: 'automatic',

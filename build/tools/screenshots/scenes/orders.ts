@@ -119,6 +119,12 @@ export const ORDERS: readonly Scene[] = [
   },
   { name: 'orders-today', stage: 'orders', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'orders-profit', stage: 'orders', screen: 'reports', act: ({ see }) => see('.report-profit') },
+  {
+    name: 'orders-profit-costs',
+    stage: 'orders',
+    screen: 'reports',
+    act: ({ field }) => field('Show the costs of each row').check(),
+  },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
 
