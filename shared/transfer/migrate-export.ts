@@ -3,9 +3,7 @@ import { migrate, migrationsAfter } from '../migrations/migrations.ts';
 import { type Fields, OldShop } from '../migrations/old-shop.ts';
 
 /** An export's records by table. Nothing is known of them yet. */
-type Lists = Readonly<Record<string, readonly unknown[]>>;
-
-const isRecord = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+type Lists = Readonly<Record<string, readonly object[]>>;
 
 /** An import leaves out what ties a record to a printer or a store. */
 const UNTIED: Readonly<Record<string, Fields>> = { printers: { connection: null }, orders: { source: null } };
@@ -41,8 +39,7 @@ const ADDED_FIELDS = new Map<number, Readonly<Record<string, string>>>([
 
 function formatOf(lists: Lists, version: number): number {
   if (version > 1) return version;
-  const has = ([table, field]: [string, string]) =>
-    lists[table]?.some((record) => isRecord(record) && field in record);
+  const has = ([table, field]: [string, string]) => lists[table]?.some((record) => field in record);
   return ADDED_FIELDS.entries().find(([, fields]) => Object.entries(fields).some(has))?.[0] ?? 8;
 }
 
@@ -51,8 +48,7 @@ export function* migrateExport(lists: Lists, version: number): Generator<undefin
   const shop = new OldShop();
   let at = 0;
   for (const [table, records] of Object.entries(lists))
-    for (const record of records) {
-      if (!isRecord(record)) return null;
+    for (const record of records as readonly Fields[]) {
       shop.rows(table).push({ ...record, ...UNTIED[table] });
       at = Math.max(at, Number(record['createdAt']) || 0);
     }

@@ -48,7 +48,7 @@ const RECORDS = {
 } as const;
 
 const Header = z.object({ format: z.literal(EXPORT_FORMAT), version: z.int() });
-const list = z.custom<readonly unknown[]>(Array.isArray);
+const list = z.custom<readonly object[]>(Array.isArray);
 const ExportedLists = z.object({
   settings: list.default([]),
   filaments: list,
@@ -63,10 +63,10 @@ const ExportedLists = z.object({
 
 /** Longer than any valid list field. zod reports every bad item, which takes seconds on a malicious list. */
 const MAX_ITEMS = 1_000;
-const hasLongList = (record: unknown): boolean =>
+const isPlausible = (record: unknown): boolean =>
   typeof record === 'object' &&
   record !== null &&
-  Object.values(record).some((value) => Array.isArray(value) && value.length > MAX_ITEMS);
+  !Object.values(record).some((value) => Array.isArray(value) && value.length > MAX_ITEMS);
 
 type ParseFailure = Readonly<{ errors: readonly PathNote[] }>;
 
@@ -83,7 +83,7 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
   if (version === null || given === undefined) return notExport('');
   const tables = ExportedLists.keyof().options;
   for (const table of tables) {
-    const position = given[table].findIndex(hasLongList);
+    const position = given[table].findIndex((record) => !isPlausible(record));
     if (position >= 0) return notExport(formatPath([table, position]));
   }
   const lists = yield* migrateExport(given, version);
