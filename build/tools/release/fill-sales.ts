@@ -49,8 +49,12 @@ const deliver = (api: ShopApi, id: string) => run(api, { type: 'order.deliver', 
 const reject = (api: ShopApi, id: string, parts: number) =>
   run(api, { type: 'order.reject', id, parts, reason: 'Cracked' });
 
+const setMagnets = (api: ShopApi, boughtParts: readonly object[]) =>
+  run(api, { type: 'product.edit', id: 'hook', boughtParts });
+
 /** Sells 5 hooks through a store. After a failed print, plates of 4 make them and leave some in stock. */
 async function sellHooks(api: ShopApi, id: string): Promise<void> {
+  await setMagnets(api, [{ part: 'magnet', quantity: 2 }]);
   await order(api, id, 'hook', 5, { externalId: `etsy:${id}`, discountCents: 300, setupCents: 150 });
   await printAndClear(api, id, FAILURE);
   await printAndClear(api, id);
@@ -78,9 +82,10 @@ export async function startSelling({ api }: Readonly<{ api: ShopApi }>): Promise
       bought: { priceCents: 900, packSize: 50, stock: 100 },
     },
   );
-  const boughtParts = [{ part: 'magnet', quantity: 2 }];
-  await addProduct(api, 'hook', 4, { priceCents: 650, labourMinutes: 3, boughtParts });
+  await addProduct(api, 'hook', 4, { priceCents: 650, labourMinutes: 3 });
   await sellHooks(api, 'hooks-archived');
+  // A new shop could not import the product from CSV, because no table brings its bought parts.
+  await setMagnets(api, []);
 }
 
 /** Each order's id says what became of it. */

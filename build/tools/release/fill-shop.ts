@@ -222,7 +222,7 @@ export async function addPeople({ api }: Shop) {
   return { token: String(token), cookie: response.headers.getSetCookie()[0]?.split(';')[0] };
 }
 
-/** What a snapshot covers, and what only the log holds. */
+/** What a snapshot covers, what only the log holds, and what the CSV exports lack because they cannot carry it. */
 export const STEPS = {
   inSnapshot: [
     changeSettings,
@@ -235,7 +235,8 @@ export const STEPS = {
     sliceModel,
     useSpoolman,
   ],
-  inLog: [notify, addCamera, followStore, revisePart, sellAndTakeBack, workInShop],
+  inLog: [notify, addCamera, followStore, revisePart, workInShop],
+  afterCsv: [sellAndTakeBack],
 };
 
 /** Starts a print that takes a few seconds, and returns its id. */

@@ -32,7 +32,7 @@ const PLAN = {
         `/export/${name}`,
       ]),
     ),
-  } as Record<string, Record<string, string>>,
+  },
 };
 
 export type Release = Readonly<{ format: number; commit: string; checkout: string }>;
@@ -93,7 +93,9 @@ async function runShop(build: OldBuild, scratch: string, plan: typeof PLAN) {
   for (const step of plan.inLog) await step(shop);
 
   const files: Record<string, Uint8Array> = {};
-  for (const [name, paths] of Object.entries(plan.exports)) files[name] = await readExports(api, paths);
+  files['exports-csv'] = await readExports(api, plan.exports['exports-csv']);
+  for (const step of plan.afterCsv) await step(shop);
+  files['exports-json'] = await readExports(api, plan.exports['exports-json']);
   const { url } = await api.send('POST', '/backups', { passphrase: KEYS.passphrase });
   files['backup'] = await api.bytes(String(url).replace('/api/v2', ''));
 
