@@ -35,7 +35,7 @@ function withArchives(records: Record<string, Fields[]>): Fields {
   return Object.fromEntries(tables.map((table) => [table, inIdOrder(recordsIn(table))]));
 }
 
-/** Adds the figures that jobs no longer store. */
+/** Adds the figures that jobs stored up to format 12. */
 function withViews(records: Fields): Fields {
   const {
     jobs = [],
@@ -77,7 +77,8 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
 
   it.runIf(stored)('keeps every record, field by field', () => {
     const before = withArchives(stored?.records ?? {});
-    const after = withViews(withArchives(shop.records));
+    const records = withArchives(shop.records);
+    const after = fixture.format <= 12 ? withViews(records) : records;
     const tables = Object.keys({ ...before, ...after });
     const expected = tables.map((table) => [table, expectedOf(fixture, table, before[table] ?? [])]);
     expect(compare(Object.fromEntries(expected), after)).toEqual([]);
