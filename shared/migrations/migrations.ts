@@ -1,11 +1,12 @@
 /** Takes the data of any release to today's format. Data folders, backups and JSON exports all go through this list. */
 import { TO_FORMAT_12 } from './format-12/migration.ts';
 import { TO_FORMAT_13 } from './format-13/migration.ts';
+import { TO_FORMAT_14 } from './format-14/migration.ts';
 import type { OldShop } from './old-shop.ts';
 import type { Context, Migration, SideFiles } from './types.ts';
 
 /** Oldest first. Append only: a released migration is changed only to correct it. */
-export const MIGRATIONS: readonly Migration[] = [TO_FORMAT_12, TO_FORMAT_13];
+export const MIGRATIONS: readonly Migration[] = [TO_FORMAT_12, TO_FORMAT_13, TO_FORMAT_14];
 
 export const migrationsAfter = (from: number): Migration[] =>
   MIGRATIONS.filter(({ format }) => format > from);

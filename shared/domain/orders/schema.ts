@@ -186,6 +186,9 @@ export const orderFields = {
     deadline: true,
     description: 'Of a quote, in epoch milliseconds. By default, 30 days after it is made.',
   }),
+  needsCheck: input(z.boolean().default(false), {
+    description: 'An update had to assume what its customer has, so Today asks a person to check it.',
+  }),
   /** Commands set this through `resolveLines`. */
   lines: managed(z.array(OrderLine)),
   items: managed(z.array(OrderItem).default([]), {

@@ -1,0 +1,6 @@
+/** From format 13 to 14. */
+import previousDefaults from '../defaults/13.json' with { type: 'json' };
+import type { Migration } from '../types.ts';
+import { migrateLedger } from './ledger.ts';
+
+export const TO_FORMAT_14: Migration = { format: 14, previousDefaults, steps: [migrateLedger] };
