@@ -174,7 +174,8 @@ export const repeatJob = command(
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     const original = draft.getLiveOrArchived('jobs', old);
     if (original === undefined) return notFound('jobs', old);
-    const job = withCurrentPlate(draft, viewIn(draft, original));
+    // A job for an order or for stock stays with its version, but its repeat belongs to neither.
+    const job = withCurrentPlate(draft, { ...viewIn(draft, original), order: null, stockKey: null });
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
     const copies = resolveCopies({ ...amount, parts }, { ...job, coveredParts: 0 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { waitingParts } from '../jobs/schema.ts';
 import { demandsOf, slicingState, tasksOf } from '../slicing/tasks.ts';
+import { connect } from '../testing/connected.ts';
 import { fileId, model } from '../testing/files.ts';
 import { LID, order, OrderShop, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
@@ -311,4 +312,27 @@ it('returns orders and products to the second version when the third is undone, 
   shop.do(revise(true, fileId('third'))).undo();
   expect(shop.order('O')).toMatchObject({ state: 'ready', items: [{ part: NEW }] });
   expect(shop.products.get('PD')?.parts[0]?.part).toBe(NEW);
+});
+
+describe('printing a finished job of a condemned version again', () => {
+  it.each([
+    ['an order', lids('O', 4)],
+    ['stock', { type: 'product.edit', id: 'PD', minimumStock: 4 } as const],
+  ])('queues the new version, if it printed for %s', (_, command) => {
+    const shop = lidShop().do(command).printPlates('J-0001').do(revise(false));
+    shop.do({ type: 'job.repeat', job: 'J-0001', id: 'again' });
+    expect(shop.job('again')).toMatchObject({ part: NEW, fileId: FIXED, order: null, stockKey: null });
+    shop.archiveJobs().do({ type: 'job.repeat', job: 'J-0001', id: 'later' });
+    expect(shop.job('later')).toMatchObject({ part: NEW, fileId: FIXED });
+  });
+
+  it('starts nothing on a connected printer until the new model is sliced', () => {
+    const shop = lidShop().do(lids('O', 4)).printPlates('J-0001').do(model('drawn'), connect('P1'));
+    shop.do(
+      { type: 'part.revise', id: OLD, model: fileId('drawn'), oldPartsGood: false },
+      { type: 'job.repeat', job: 'J-0001', id: 'again' },
+    );
+    const start = { type: 'job.start', id: 'again', printer: 'P1', cleared: true, anyway: true } as const;
+    expect(shop.try(start)).toMatchObject({ refusal: { code: 'notSlicedYet' } });
+  });
 });

@@ -31,7 +31,7 @@ import { Id } from '../text.ts';
 import { summarise } from './usage.ts';
 import { countingFor } from '../jobs/files.ts';
 import type { JobPlate } from '../jobs/plates.ts';
-import { libraryOf } from '../parts/plates.ts';
+import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
 import { isSubstitute } from './substitutes.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/actor.ts';
@@ -106,13 +106,18 @@ function choosePrinter(draft: Draft, job: Job, requested: Id | undefined): Print
   return printer.retired ? retired('printers', id) : printer;
 }
 
-/** Returns a refusal if a connected printer cannot take the job. A job without a library file is only recorded. */
+/** Returns a refusal if a connected printer cannot take the job. A job without a library file is only recorded, unless its file is yet to be sliced. */
 function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): CommandResult | null {
   const { id, connection } = printer;
   if (connection === null) return null;
   if (isFromV1(meta)) return refuse({ code: 'connectedToV1', params: { printer: id } });
   const { fileId } = jobPlateFor(libraryOf(draft), job, printer);
-  if (fileId === null) return null;
+  if (fileId === null) {
+    const { name, part } = viewIn(draft, job);
+    return part !== null && awaitsSlicing(libraryOf(draft), { part })
+      ? refuse({ code: 'notSlicedYet', params: { name } })
+      : null;
+  }
   if (!draft.settings.printerControl) return CONTROL_OFF;
   return draft.get('files', fileId) ? null : refuse({ code: 'fileDeleted', params: { job: job.id } });
 }
