@@ -170,6 +170,7 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
   check('supplies', 'viewer', [
     ...(await both('recentUse', {})),
     await rest('GET', '/api/v2/to-buy'),
+    await rest('GET', '/api/v2/part-stock'),
     await rest('GET', '/api/v2/pick-list'),
   ]);
   check('export', 'operator', [

@@ -176,6 +176,7 @@ export const ITEM_SCHEMAS = [
       .object({
         orders: z.array(z.object({ order: z.string(), customer: z.string(), parts: z.int() })).readonly(),
         toStock: z.int(),
+        toDiscard: z.int().meta({ description: 'Of a condemned version, or personalised spares.' }),
       })
       .nullable()
       .meta({ description: 'Where its good parts go. Null if they are for neither orders nor stock.' }),
@@ -201,6 +202,15 @@ export const ITEM_SCHEMAS = [
       .meta({ description: 'The next job needs a spool change before the plate is confirmed.' }),
     next: Named.nullable().meta({ description: 'The job that is planned next.' }),
   }),
+  item(
+    'oldVersion',
+    ['stop', 'cancel'],
+    'A running print makes a version that has been replaced. With `stop`, `job.stop` ends it.',
+    {
+      print: PrintSummary,
+      toDiscard: z.int().meta({ description: 'Its parts, if they were for an order or for stock.' }),
+    },
+  ),
   item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
   // Before a start, since a print that starts without the answer is not ejected.
   item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
@@ -308,7 +318,7 @@ export const ITEM_SCHEMAS = [
       }),
       version: z
         .object({
-          oldParts: z.int().meta({ description: 'In stock, in undelivered orders and on printers.' }),
+          oldParts: z.int().meta({ description: 'On hand, whether set aside or not, and on printers.' }),
           good: Commands.meta({
             description: 'The batch that makes a new version, and keeps using the old parts.',
           }),

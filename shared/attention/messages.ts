@@ -40,14 +40,15 @@ function formatNames({ t, andList }: Translator, names: readonly string[]): stri
 /** Such as `6 for Ada (O-0012) and 18 to stock`. It names every order, since a person sorts the parts by it. */
 export function formatDestinations(
   { t, andList, number }: Translator,
-  { orders, toStock }: Destinations,
+  { orders, toStock, toDiscard }: Destinations,
 ): string {
-  return andList([
+  const kept = andList([
     ...orders.map(({ order, customer, parts }) =>
       t('packing.forOrder', { number: number(parts), customer, order }),
     ),
     ...(toStock > 0 ? [t('packing.toStock', { number: number(toStock) })] : []),
   ]);
+  return joinFacts(kept, toDiscard > 0 && t('stock.discard', { number: number(toDiscard) }));
 }
 
 const namesOf = (list: readonly Named[]) => list.map(({ name }) => name);
@@ -168,6 +169,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'overdue':
     case 'start':
       return [t(`attention.titles.${item.kind}`)];
+    case 'oldVersion':
+      return [
+        t('stock.oldVersion.title'),
+        item.toDiscard > 0
+          ? t('stock.oldVersion.discards', { count: item.toDiscard })
+          : t('stock.oldVersion.replaced'),
+      ];
     case 'readOnly':
       return [
         t('attention.titles.readOnly'),

@@ -38,6 +38,7 @@ import {
 } from './item.ts';
 import { allowForShutdown, plugItem } from './power.ts';
 import { slotQuestions } from './slots.ts';
+import { oldVersionItem } from './versions.ts';
 
 /** The connection problems that do not end by themselves. Any other may only mean that the printer is switched off. */
 const LASTING_PROBLEMS = new Set([...SETUP_PROBLEMS, 'duplicate', 'noDriver', 'loopbackOnly', 'redirected']);
@@ -136,7 +137,9 @@ function itemsOf(facts: Facts): AttentionItem[] {
     items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
   // Nothing starts on such a printer, so its next steps wait.
   if (hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
-  const plate = isPrinting ? overdueItem(facts) : (failedItem(facts) ?? plateItem(facts));
+  const plate = isPrinting
+    ? (overdueItem(facts) ?? oldVersionItem(facts.shop, printer, facts.running))
+    : (failedItem(facts) ?? plateItem(facts));
   // What follows a failure depends on whether it is printed again.
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
   const next = isPrinting || isUndecided ? null : nextItem(facts);

@@ -21,12 +21,13 @@ import {
   mayBeVersion,
   mayCorrectIn,
   namedPlate,
-  oldPartsOf,
+  oldPartsIn,
   type Records,
   revisionCommands,
 } from './versions.ts';
 
 type JobsOf = (part: Part) => readonly Job[];
+type OldPartsOf = (part: Part) => number;
 
 function jobsIn({ jobs }: Records): JobsOf {
   let byPart: Map<string | null, Job[]> | undefined;
@@ -36,10 +37,11 @@ function jobsIn({ jobs }: Records): JobsOf {
 /** Returns an item for each of `suggestions`, and for each replaced plate that is in doubt, with the commands for each answer. */
 export function suggestionItems(shop: Records): ItemOf<'samePart'>[] {
   const jobsOf = jobsIn(shop);
+  const oldPartsOf = oldPartsIn(shop);
   const found = suggestions(shop, mayCorrectIn(shop));
   return [
-    ...found.flatMap((matches) => suggestionItem(shop, matches, jobsOf)),
-    ...shop.parts.values().flatMap((part) => doubtItems(shop, part)),
+    ...found.flatMap((matches) => suggestionItem(shop, matches, jobsOf, oldPartsOf)),
+    ...shop.parts.values().flatMap((part) => doubtItems(shop, part, oldPartsOf)),
   ];
 }
 
@@ -51,11 +53,11 @@ export function questionAbout(shop: Records, parts: readonly string[]): ItemOf<'
   const suggested = suggestionItems(shop).find((item) => item.parts.join() === parts.join());
   const [part, ...others] = parts.flatMap((id) => shop.parts.get(id) ?? []);
   if (suggested || !part || part.supersededBy || others.length === 0) return suggested;
-  return [suggestionItem(shop, [matchOf(shop, part, others)], jobsIn(shop))].flat()[0];
+  return [suggestionItem(shop, [matchOf(shop, part, others)], jobsIn(shop), oldPartsIn(shop))].flat()[0];
 }
 
 /** The watched folder and scripts replace a plate at once. What else the part has waits for a person's word. */
-function doubtItems(shop: Records, part: Part): ItemOf<'samePart'>[] {
+function doubtItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'samePart'>[] {
   if (!part.plates.some(({ mayBeNewVersion }) => mayBeNewVersion)) return [];
   const { id, name } = part;
   const all = platesOf(shop, part);
@@ -77,7 +79,7 @@ function doubtItems(shop: Records, part: Part): ItemOf<'samePart'>[] {
       affectsWork: true,
       yes: plates.map((plate) => ({ type: 'part.setPlate', id, ...namedPlate(plate), sameShape: true })),
       no: [],
-      version: { oldParts: oldPartsOf(shop, part), good: revise(true), bad: revise(false) },
+      version: { oldParts: oldPartsOf(part), good: revise(true), bad: revise(false) },
     },
   ];
 }
@@ -89,7 +91,12 @@ const describe = (plates: readonly LibraryPlate[]) => ({
 
 export const isWaiting = (job: Job) => job.completedAt === null && waitingCopies(job) > 0;
 
-function suggestionItem(shop: Records, matches: Suggestion, jobsOf: JobsOf): ItemOf<'samePart'> | [] {
+function suggestionItem(
+  shop: Records,
+  matches: Suggestion,
+  jobsOf: JobsOf,
+  oldPartsOf: OldPartsOf,
+): ItemOf<'samePart'> | [] {
   const [first] = matches;
   if (first === undefined) return [];
   const { id, name } = first.part;
@@ -136,7 +143,7 @@ function suggestionItem(shop: Records, matches: Suggestion, jobsOf: JobsOf): Ite
     ),
     version: isVersion
       ? {
-          oldParts: sumBy(matches, ({ part }) => oldPartsOf(shop, part)),
+          oldParts: sumBy(matches, ({ part }) => oldPartsOf(part)),
           good: revise(true),
           bad: revise(false),
         }

@@ -13,7 +13,9 @@ const stockRows = (shop: OrderShop) =>
     .map((item) => Object.values(formatItem(ENGLISH, item)).join(': '));
 
 it('says that the filament that jobs lack is on order, once enough of it is', () => {
-  const shop = new OrderShop({ remainingMg: 500_000 }).do(job('A', { weightMg: 2_000_000 }));
+  const shop = new OrderShop({ totalMg: 1_000_000, remainingMg: 500_000 }).do(
+    job('A', { weightMg: 2_000_000 }),
+  );
   const order = (spools: number) => shop.do({ type: 'filament.markOrdered', id: 'F-0001', spools });
   expect(stockRows(order(1)).join()).not.toContain('on order');
   expect(stockRows(order(2)).join()).toContain('on order');
@@ -30,4 +32,13 @@ it('lists a bought part that the latest deliveries would use up within days', ()
   expect(stockRows(shop.do({ type: 'order.deliver', id: 'A' })).join()).toContain('Magnet');
   expect(stockRows(shop.do({ type: 'part.edit', id: 'magnet', bought: { onOrder: 50 } }))).toEqual([]);
   expect(stockRows(shop.undo().advance(8 * DAY_MS))).toEqual([]);
+});
+
+it('knows that one large spool on order covers what jobs lack', () => {
+  const shop = new OrderShop({ totalMg: 2_500_000, remainingMg: 500_000 }).do(
+    job('A', { weightMg: 2_000_000 }),
+  );
+  expect(stockRows(shop.do({ type: 'filament.markOrdered', id: 'F-0001', spools: 1 })).join()).toContain(
+    'on order',
+  );
 });

@@ -1,9 +1,11 @@
 /** What a new version of a part would change, and the plates that one still lacks. */
 import type { SingleInput } from '../domain/commands.ts';
-import { goodPartsOn } from '../domain/jobs/parts.ts';
+import { partOnPlate } from '../domain/inventory/destinations.ts';
+import { stockLevels, type StockRecords } from '../domain/inventory/levels.ts';
+import { isOwned } from '../domain/jobs/schema.ts';
 import { fitsFile } from '../domain/machines/sliced-for.ts';
-import type { Order, Print, Shop } from '../domain/model.ts';
-import { goodPartsOf, isActive, isClosed } from '../domain/orders/schema.ts';
+import type { Order, Printer, Shop } from '../domain/model.ts';
+import { isClosed } from '../domain/orders/schema.ts';
 import { setupOf } from '../domain/parts/files.ts';
 import { partName, versionMarkOf } from '../domain/parts/name.ts';
 import {
@@ -13,14 +15,13 @@ import {
   mainMaterial,
   platesOf,
 } from '../domain/parts/plates.ts';
-import { isSamePlate, type Part } from '../domain/parts/schema.ts';
-import { countOf } from '../domain/parts/stock.ts';
+import { isCondemned, isSamePlate, type Part } from '../domain/parts/schema.ts';
 import { isSameSetup, type Match, platesIfCurrent } from '../domain/parts/suggestions.ts';
 import { profilesOf } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { about, type ItemOf } from './item.ts';
+import { about, type ItemOf, type PrintSummary } from './item.ts';
 
-export type Records = Pick<Shop, 'parts' | 'files' | 'jobs' | 'orders' | 'products' | 'prints'>;
+export type Records = StockRecords;
 
 export const namedPlate = ({ fileId, plateIndex }: LibraryPlate) => ({ fileId, plate: plateIndex });
 
@@ -69,19 +70,29 @@ export function mayBeVersion(shop: Pick<Shop, 'parts' | 'files'>, { part, others
   );
 }
 
-/** How many of a part are in stock, held by undelivered orders, or on a printer for either. */
-export function oldPartsOf({ orders, jobs, prints }: Records, { id, stock }: Part): number {
-  const items = orders
-    .values()
-    .flatMap((order) => (isActive(order) && order.deliveredAt === null ? order.items : []));
-  const isOnPrinter = ({ job, collectedAt, madeOf }: Print) =>
-    collectedAt === null && madeOf !== null && jobs.get(job)?.part === id;
-  const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
-  return (
-    countOf(stock) +
-    sumBy([...items.filter(({ part }) => part === id)], goodPartsOf) +
-    sumBy([...prints.values().filter(isOnPrinter)], partsOn)
-  );
+/** Returns how many of a part are on hand, or on a printer for an order or for stock. The shop is read at most once. */
+export function oldPartsIn(shop: Records): (part: Part) => number {
+  let levelsOf: ReturnType<typeof stockLevels> | undefined;
+  return (part) => sumBy((levelsOf ??= stockLevels(shop))(part), ({ onHand, printing }) => onHand + printing);
+}
+
+/** Returns an item for a running print of a version that has been replaced, unless its parts can still be sold. */
+export function oldVersionItem(
+  shop: Shop,
+  printer: Printer,
+  summary: PrintSummary | null,
+): ItemOf<'oldVersion'> | null {
+  const print = shop.prints.get(summary?.id);
+  const job = shop.jobs.get(print?.job);
+  if (!summary || !print || !job || print.resolution !== null || print.attempt?.cancelRequested) return null;
+  const part = partOnPlate(shop, print, job);
+  if (part === undefined || !isCondemned(part)) return null;
+  return {
+    ...about('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
+    action: print.attempt === null ? 'cancel' : 'stop',
+    print: summary,
+    toDiscard: isOwned(job) ? print.parts : 0,
+  };
 }
 
 /** Of several corrections, the last one counts, and the others become earlier versions too. */

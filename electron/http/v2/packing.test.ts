@@ -1,9 +1,10 @@
-/** Bought parts, `GET /api/v2/pick-list` and `GET /api/v2/to-buy`. Their rules are tested in the domain. */
+/** Bought parts, `GET /api/v2/part-stock`, `GET /api/v2/pick-list` and `GET /api/v2/to-buy`. Their rules are tested in the domain. */
 import { randomUUID } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
 import { file } from '#shared/domain/testing/files.ts';
 import { order, product } from '#shared/domain/testing/orders.ts';
 import { call, serveSolo } from '../../test/support/http.ts';
+import { PartStock } from './part-stock.ts';
 import { PickListResponse } from './pick-list.ts';
 import { ToBuy } from './to-buy.ts';
 
@@ -28,6 +29,12 @@ it('takes a bought part from its creation to the pick list and the list of thing
   });
   expect((await send('GET', 'pick-list?orders=B,B')).body).toMatchObject({ lines: [{ quantity: 1 }] });
   expect((await send('GET', 'pick-list?orders=A,Z')).status).toBe(404);
+
+  const { items } = (await send('GET', 'part-stock')).body as { items: unknown };
+  expect(PartStock.array().parse(items)).toMatchObject([
+    { part: 'magnet', isBought: true, onHand: 6, allocated: 6, available: 0, isLow: true },
+    { part: 'PT-0001', material: 'PLA', onHand: 2, allocated: 2, available: 0 },
+  ]);
 
   expect(await toBuy()).toMatchObject([{ kind: 'part', id: 'magnet', free: -2, packsToOrder: 1 }]);
   expect((await send('PATCH', 'parts/magnet', { bought: { onOrder: 50 } })).status).toBe(200);

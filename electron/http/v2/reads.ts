@@ -27,6 +27,7 @@ import { QueueQuery, readQueue, WaitingJob } from './queue.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
 import { Shortage, Stock, StockQuery, readShortages, readStock } from './stock.ts';
+import { PartStock, readPartStock } from './part-stock.ts';
 import { readToBuy, ToBuy } from './to-buy.ts';
 
 const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string }>>> = {
@@ -224,6 +225,16 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       response: pageResponses(Stock),
     },
     handler: ({ query }, reply) => sendPage(reply, query, readStock),
+  });
+
+  app.get('/api/v2/part-stock', {
+    schema: {
+      summary:
+        'List the stock of printed and bought parts by colour: on hand, set aside, free and on its way.',
+      querystring: ReadQuery,
+      response: pageResponses(PartStock),
+    },
+    handler: ({ query }, reply) => sendPage(reply, query, readPartStock),
   });
 
   app.get('/api/v2/shortages', {

@@ -15,7 +15,10 @@ function listOf(shop: OrderShop) {
 
 /** Prints 1 kg a week for six weeks, which leaves 1.5 kg. */
 function busyShop() {
-  const shop = new OrderShop({ totalMg: 7_500_000, remainingMg: 7_500_000 });
+  const shop = new OrderShop({ totalMg: 7_500_000, remainingMg: 7_500_000 })
+    .advance(1)
+    // The latest spool, which is used up, says that the shop buys 1 kg at a time.
+    .do(spool('S0', { remainingMg: 0 }));
   for (let week = 0; week < 6; week += 1)
     shop
       .advance(7 * DAY_MS)
@@ -107,4 +110,15 @@ it('takes them out of a purchase that was already on its way', () => {
   const shop = overdrawnShop(100);
   shop.do(putOnOrder(magnetOf(shop), 150), { type: 'part.receive', id: 'magnet' });
   expect(magnetOf(shop).bought).toMatchObject({ stock: 116, onOrder: 0 });
+});
+
+it('orders spools of the size that the shop last bought, and counts them so once they are on order', () => {
+  const shop = new OrderShop({ totalMg: 2_500_000, remainingMg: 1_200_000 }).do({
+    type: 'filament.edit',
+    id: 'F-0001',
+    reorderBelowMg: 5_000_000,
+  });
+  expect(listOf(shop)).toMatchObject([{ packSize: 2_500_000, packsToOrder: 2 }]);
+  shop.do({ type: 'filament.markOrdered', id: 'F-0001', spools: 2 });
+  expect(listOf(shop)).toMatchObject([{ onOrder: 5_000_000, packsToOrder: 0 }]);
 });

@@ -1,13 +1,13 @@
 /** The filament and bought parts that will run out, and how many to order. */
 import type { Filament, Part, Shop } from '../model.ts';
-import { boughtPartsNeeded } from '../orders/bought.ts';
+import { boughtLevel, boughtPartsNeeded } from '../inventory/levels.ts';
+import { USUAL_SPOOL_MG, usualSpoolMg } from '../spools/usual-spool.ts';
 import { shortagesOf, stockOf } from '../spools/stock.ts';
 import type { RecentUse } from './recent-use.ts';
 
 /** Something is listed once it lasts less than the first, and an order makes it last for the second. */
 const WARNING_WEEKS = 2;
 const SUPPLY_WEEKS = 4;
-const USUAL_SPOOL_MG = 1_000_000;
 
 type Level = Readonly<{
   /** What open work leaves of the stock. Negative if it lacks some. */
@@ -46,27 +46,32 @@ function purchaseOf<const S extends Subject>(subject: S, level: Level) {
   return [{ ...subject, ...figures }];
 }
 
+const spoolsOf = ({ spools }: Pick<Shop, 'spools'>, { id }: Pick<Filament, 'id'>) =>
+  [...spools.values()].filter(({ filament }) => filament === id);
+
 /** The spools that were ordered, less those that have been added since. */
-export const spoolsOnOrder = ({ spools }: Pick<Shop, 'spools'>, { id, ordered }: Filament): number => {
+export const spoolsOnOrder = (shop: Pick<Shop, 'spools'>, { id, ordered }: Filament): number => {
   if (ordered === null) return 0;
-  const arrived = [...spools.values()].filter(
-    ({ filament, createdAt }) => filament === id && createdAt > ordered.at,
-  );
+  const arrived = spoolsOf(shop, { id }).filter(({ createdAt }) => createdAt > ordered.at);
   return Math.max(0, ordered.spools - arrived.length);
 };
 
 /** Whether the spools that are on their way have this much. */
 export function isOnOrder(shop: Pick<Shop, 'spools'>, filament: Filament | undefined, mg: number): boolean {
-  return filament !== undefined && spoolsOnOrder(shop, filament) * (filament.netMg ?? USUAL_SPOOL_MG) >= mg;
+  return (
+    filament !== undefined &&
+    spoolsOnOrder(shop, filament) * usualSpoolMg(spoolsOf(shop, filament), filament) >= mg
+  );
 }
 
 type Inventory = Pick<Shop, 'filaments' | 'spools' | 'jobs' | 'printers'>;
 
-function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
+export function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
   const rates = new Map(use.filaments);
+  const spools = Map.groupBy(shop.spools.values(), ({ filament }) => filament);
   const stocked = stockOf(shop).flatMap(({ filament, freeMg, shortMg }) => {
     if (filament.retired) return [];
-    const packSize = filament.netMg ?? USUAL_SPOOL_MG;
+    const packSize = usualSpoolMg(spools.get(filament.id) ?? [], filament);
     return purchaseOf(
       { kind: 'filament', filament },
       {
@@ -106,9 +111,11 @@ export function partsToBuy(shop: Pick<Shop, 'parts' | 'orders'>, use: RecentUse)
   let needed: ReadonlyMap<string, number> | undefined;
   return [...shop.parts.values()].flatMap((part) => {
     if (part.bought === null || part.bought.retired) return [];
-    const { reorderBelow, packSize, onOrder } = part.bought;
-    const stock = isMiscounted(part.bought) ? 0 : part.bought.stock;
-    const free = stock - ((needed ??= boughtPartsNeeded(shop.orders.values())).get(part.id) ?? 0);
+    const { reorderBelow, packSize, onOrder, stock } = part.bought;
+    const wanted = (needed ??= boughtPartsNeeded(shop.orders.values())).get(part.id) ?? 0;
+    // Parts that were shipped before their delivery was recorded come out of that delivery.
+    const owed = isMiscounted(part.bought) ? 0 : Math.max(0, -stock);
+    const free = boughtLevel(part.bought, wanted).onHand - wanted - owed;
     const perWeek = rates.get(part.id) ?? 0;
     return purchaseOf({ kind: 'part', part }, { free, perWeek, reorderBelow, packSize, onOrder });
   });
@@ -118,10 +125,10 @@ const lasts = ({ daysLeft, free }: Purchase) => (free < 0 ? -1 : (daysLeft ?? 7 
 const fullness = ({ free, reorderBelow }: Purchase) => Math.max(0, free) / (reorderBelow || Infinity);
 
 /** The most urgent first. What has been ordered in full comes last. */
+export const byUrgency = (a: Purchase, b: Purchase): number =>
+  Number(a.packsToOrder === 0) - Number(b.packsToOrder === 0) ||
+  lasts(a) - lasts(b) ||
+  fullness(a) - fullness(b);
+
 export const toBuy = (shop: Inventory & Pick<Shop, 'parts' | 'orders'>, use: RecentUse): Purchase[] =>
-  [...filamentToBuy(shop, use), ...partsToBuy(shop, use)].sort(
-    (a, b) =>
-      Number(a.packsToOrder === 0) - Number(b.packsToOrder === 0) ||
-      lasts(a) - lasts(b) ||
-      fullness(a) - fullness(b),
-  );
+  [...filamentToBuy(shop, use), ...partsToBuy(shop, use)].sort(byUrgency);

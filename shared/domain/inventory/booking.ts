@@ -2,7 +2,7 @@
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import type { Job, Print } from '../model.ts';
+import type { Job, Part, Print } from '../model.ts';
 import { neededParts, type Order, type OrderItem } from '../orders/schema.ts';
 import type { ChargedTo } from '../parts/lot-schema.ts';
 import { getPart } from '../parts/plates.ts';
@@ -50,11 +50,17 @@ function madeBy(draft: Draft, print: Print, output: Output | undefined): Made | 
   };
 }
 
-/** A plate that is cleared becomes a lot. Spares that nobody can use are discarded, like its bad parts. */
+/**
+ * How many of a plate's good parts are kept. Spares that nobody can use are discarded, like its bad parts: a plate of 4
+ * name tags keeps the 1 that its order lacks.
+ */
+export const keptOf = (part: Part | undefined, good: number, lacked: number): number =>
+  part && canBeStocked(part) ? good : Math.min(good, lacked);
+
+/** A plate that is cleared becomes a lot. */
 function receive(draft: Draft, print: Print, made: Made): Output {
   const part = getPart(draft, made.part);
-  const usable = part && canBeStocked(part) ? Infinity : lackedBy(draft, made.job);
-  const quantity = Math.min(made.booked.quantity, usable);
+  const quantity = keptOf(part, made.booked.quantity, lackedBy(draft, made.job));
   give(draft, made, { ...made.booked, quantity });
   if (part && quantity > 0) setLots(draft, part, joinLots(part.lots, [{ print: print.id, quantity }]));
   const at = print.collectedAt ?? draft.at;

@@ -4,7 +4,7 @@ import { weakMemo } from '../../lib/weak-memo.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { closeJob } from '../jobs/handlers.ts';
-import { countParts, goodPartsOn, jobPartsOn } from '../jobs/parts.ts';
+import { countParts, goodPartsOn, jobPartsOn, partsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { releaseWaiting } from '../jobs/reservations.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
@@ -121,10 +121,9 @@ function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: reado
 }
 
 function plateOf({ print, job }: Started, owner: Claim | undefined): Plate {
-  const parts = print.outcome === 'running' ? print.parts : goodPartsOn(print);
   return {
     print: print.id,
-    parts: Math.max(0, parts - (print.outputs[0]?.gone ?? 0)),
+    parts: Math.max(0, partsOn(print) - (print.outputs[0]?.gone ?? 0)),
     made: print.madeOf ?? madeOf(job.materials),
     owner:
       print.substitute || (print.attempt?.cancelsJob === true && print.outcome === 'running')

@@ -1,19 +1,23 @@
 /** Where the parts on a finished plate go once it is cleared. */
 import { addTo } from '../../lib/maps.ts';
-import { goodPartsOn } from '../jobs/parts.ts';
+import { goodPartsOn, partsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
-import type { Job, Print, Product, Shop } from '../model.ts';
+import { entryOf, findPart, isInDoubt } from '../parts/plates.ts';
+import type { Job, Part, Print, Product, Shop } from '../model.ts';
 import { countOf, type Filter, madeOf, suiting } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
+import { keptOf } from './booking.ts';
 import { isUndecided, usableBy } from '../catalogue/colours.ts';
 import { neededParts, type Order } from '../orders/schema.ts';
 
 export type Destinations = Readonly<{
   orders: readonly Readonly<{ order: Id; customer: string; parts: number }>[];
   toStock: number;
+  /** Good parts that nobody can use: those of a condemned version, and personalised spares. */
+  toDiscard: number;
 }>;
 
 type Records = Pick<Shop, 'jobs' | 'orders' | 'prints' | 'parts' | 'files' | 'products' | 'settings'>;
@@ -34,8 +38,17 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
   return [{ order, job, lacks, takes, suits, isUndecided: !kept && isUndecided(shop, item, anyColour) }];
 }
 
-const openJobs = ({ jobs }: Records, { part }: Job) =>
-  [...jobs.values()].filter((job) => job.part === part && job.completedAt === null).sort(inQueueOrder);
+/** The part whose plate a print is. That is its job's, unless the plate is another part's. */
+export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Print, job: Job): Part | undefined {
+  const own = findPart(shop, job.part);
+  if (print.fileId === null || entryOf(own, print) || (isOwned(job) && !print.substitute)) return own;
+  const holders = [...shop.parts.values()].filter((part) => entryOf(part, print));
+  const holder = holders.find(({ submittedBy }) => submittedBy === own?.submittedBy) ?? holders[0];
+  return findPart(shop, holder?.id) ?? own;
+}
+
+const openJobs = ({ jobs }: Records, part: Part | undefined) =>
+  [...jobs.values()].filter((job) => job.part === part?.id && job.completedAt === null).sort(inQueueOrder);
 
 /** The other plates on printers that serve these claims first. */
 function otherPlates({ prints }: Records, print: Print, claims: readonly JobClaim[]): Plate[] {
@@ -43,8 +56,7 @@ function otherPlates({ prints }: Records, print: Print, claims: readonly JobClai
   return [...prints.values()].flatMap((other) => {
     const owner = other.collectedAt === null && !other.substitute ? owners.get(other.job) : undefined;
     if (owner === undefined || other.id === print.id || other.madeOf === null) return [];
-    const parts = other.outcome === 'running' ? other.parts : goodPartsOn(other);
-    return { print: other.id, parts, made: other.madeOf, owner, isShared: false };
+    return { print: other.id, parts: partsOn(other), made: other.madeOf, owner, isShared: false };
   });
 }
 
@@ -57,23 +69,27 @@ export function destinationsOf(shop: Records, print: Print, badParts = 0): Desti
   const own = shop.jobs.get(print.job);
   const good = goodPartsOn(print) - badParts;
   if (own === undefined || !isOwned(own) || print.collectedAt !== null || good <= 0) return null;
+  const part = partOnPlate(shop, print, own);
   const products = [...shop.products.values()].filter(({ parts }) =>
-    parts.some(({ part }) => part === own.part),
+    parts.some((choice) => choice.part === part?.id),
   );
   const [first] = print.substitute ? [] : claimOf(shop, own, products);
-  const kept = Math.min(good, first?.lacks ?? 0);
+  const kept = keptOf(part, good, first?.lacks ?? 0);
+  const forOwn = Math.min(kept, first?.lacks ?? 0);
+  const mayBeOldDesign = isInDoubt(shop, part) && entryOf(part, print)?.mayBeNewVersion !== true;
   const claims =
-    kept === good
+    forOwn === kept || mayBeOldDesign
       ? []
-      : openJobs(shop, own).flatMap((job) => (job === first?.job ? [] : claimOf(shop, job, products)));
-  const spares = { ...(print.madeOf ?? madeOf(own.materials)), quantity: good - kept };
+      : openJobs(shop, part).flatMap((job) => (job === first?.job ? [] : claimOf(shop, job, products)));
+  const spares = { ...(print.madeOf ?? madeOf(own.materials)), quantity: kept - forOwn };
   const { covers, stock } = allocate(claims, [spares], otherPlates(shop, print, claims));
-  const given = new Map<Order, number>(first ? [[first.order, kept]] : []);
+  const given = new Map<Order, number>(first ? [[first.order, forOwn]] : []);
   for (const claim of claims) addTo(given, claim.order, countOf(covers.get(claim)?.taken ?? []));
   return {
     orders: [...given].flatMap(([{ id, customer }, parts]) =>
       parts > 0 ? { order: id, customer, parts } : [],
     ),
     toStock: countOf(stock),
+    toDiscard: good - kept,
   };
 }

@@ -1,37 +1,18 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
 import { z } from 'zod';
-import { isHex } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
-import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { edit } from '../handler.ts';
 import type { Job } from '../jobs/schema.ts';
-import { notShared } from '../parts/handlers.ts';
 import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
-import {
-  coloursOf,
-  isCondemned,
-  type MadeOf,
-  type Part,
-  type PartChoice,
-  type StockEntry,
-} from '../parts/schema.ts';
-import {
-  countOf,
-  type Filter,
-  madeOf,
-  sameAs,
-  type Stock,
-  stockKey,
-  take,
-  withEntries,
-} from '../parts/stock.ts';
-import { StockCount } from '../quantities.ts';
+import { type MadeOf, type PartChoice, type StockEntry } from '../parts/schema.ts';
+import { countOf, type Filter, madeOf, type Stock, stockKey, take, withEntries } from '../parts/stock.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { ChoiceInput } from '../catalogue/choices.ts';
-import { inColours, inEachColour, usableBy, wantedBy } from '../catalogue/colours.ts';
+import { inEachColour, usableBy, wantedBy } from '../catalogue/colours.ts';
 import { addJob, asShop } from './add-job.ts';
 import { isLive } from './owned-jobs.ts';
 import { Colour, type Product } from '../catalogue/schema.ts';
@@ -41,7 +22,7 @@ const STOCK_PRIORITY = -9;
 /** Keeps a job within the limit on plates. */
 export const MAX_STOCK_JOB_PARTS = 10_000;
 
-type Minimum = Readonly<{ choice: PartChoice; quantity: number }>;
+type Minimum = Readonly<{ choice: PartChoice; made: MadeOf; quantity: number }>;
 
 /** How many of a part the live ones among `products` want in stock, by the `stockKey` of each material and colour. */
 export function minimumsOf(library: Library, part: Id, products: Iterable<Product>): Map<string, Minimum> {
@@ -50,9 +31,10 @@ export function minimumsOf(library: Library, part: Id, products: Iterable<Produc
     if (product.retired || product.minimumStock === 0) continue;
     const choices = inEachColour(library, product).flat();
     for (const choice of choices.filter((one) => one.part === part)) {
-      const key = stockKey(madeOf(wantedBy(library, choice, false)));
+      const made = madeOf(wantedBy(library, choice, false));
+      const key = stockKey(made);
       const quantity = (minimums.get(key)?.quantity ?? 0) + product.minimumStock * choice.quantity;
-      minimums.set(key, { choice, quantity });
+      minimums.set(key, { choice, made, quantity });
     }
   }
   return minimums;
@@ -107,54 +89,3 @@ export const MadeOfInput = z.object({
   material: ChoiceInput.shape.material.default(null),
   colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
 });
-
-const Count = ById.extend({
-  stock: StockCount,
-  ...ChoiceInput.pick({ material: true, colour: true, colours: true }).shape,
-  madeOf: MadeOfInput.optional().meta({
-    description: "Instead of `material` and `colour`: exactly one entry of the part's stock.",
-  }),
-});
-
-/** Returns which parts are counted, and what any further ones are made of. */
-function countedIn(draft: Draft, part: Part, body: z.output<typeof Count>): [Filter, MadeOf] {
-  if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
-  const plain = {
-    part: part.id,
-    fileId: null,
-    plateIndex: null,
-    material: body.material ?? null,
-    colour: null,
-  };
-  const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(body));
-  const made = madeOf(wantedBy(libraryOf(draft), choice, false));
-  const filter = usableIn(draft, choice, false);
-  // A name says more than a plate's value does.
-  const similar = made.colours.some((one) => isHex(one.colour)) ? part.stock.find(filter) : undefined;
-  return [filter, part.stock.find(sameAs(made)) ?? similar ?? made];
-}
-
-export const countPart = command(
-  {
-    permission: 'jobs.manage',
-    summary:
-      'Set how many of a part are in stock in a material and colour, not counting those that orders have taken.',
-    sets: ['parts.stock'],
-  },
-  Count,
-  (draft, body, meta) => {
-    const part = getPart(draft, body.id);
-    if (part === undefined) return notFound('parts', body.id);
-    const refusal = isCondemned(part)
-      ? refuse({ code: 'notForStock', params: { name: part.name } })
-      : notShared(part);
-    if (refusal !== null) return refusal;
-    if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
-    const [filter, made] = countedIn(draft, part, body);
-    const quantity = body.stock - countOf(part.stock, filter);
-    if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);
-    else takeStock(draft, part.id, -quantity, filter);
-    restock(draft, part.id, meta);
-    return accept(part.id);
-  },
-);

@@ -13,6 +13,9 @@ type Amount = Pick<JobView, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick
 export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
 
+/** The good parts that a plate has, or will have if it finishes. */
+export const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
+
 const platesNeeded = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
 
 /** The good parts that count towards the print's job. */

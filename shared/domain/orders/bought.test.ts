@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
 import { LID, order, OrderShop, product } from '../testing/orders.ts';
-import { boughtPartsNeeded, unpricedPartsOf } from './bought.ts';
+import { boughtPartsNeeded } from '../inventory/levels.ts';
+import { unpricedPartsOf } from './bought.ts';
 import type { Order } from './schema.ts';
 
 /** A lid costs 0.50. Each comes with four magnets at 0.035, in a carton at 0.80. */

@@ -145,7 +145,10 @@ function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Sto
   const original = undone ? stockChange(draft, undone, part) : [];
   if (original.length > 0) return negated(original);
   const change = changes.find(({ table, id }) => table === 'parts' && id === part);
-  const stockIn = (fields?: Partial<Part> | null) => fields?.stock ?? [];
+  const stockIn = (fields?: Partial<Part> | null) => [
+    ...(fields?.stock ?? []),
+    ...negated(fields?.missing ?? []),
+  ];
   return [...stockIn(change?.after), ...negated(stockIn(change?.before))];
 }
 

@@ -150,6 +150,9 @@ export const partFields = {
     description:
       'The available parts: those on hand that are not set aside for an order, by material and colour.',
   }),
+  missing: managed(z.array(StockEntry).default([]), {
+    description: 'All the parts that were set aside for orders, and that a count then did not find.',
+  }),
   bought: managed(Bought.nullable().default(null), {
     description: 'Null unless the shop buys the part. It then has no plates, and its stock is in here.',
   }),

@@ -1,0 +1,81 @@
+/** Corrects a part's stock to what a person has counted. */
+import { z } from 'zod';
+import { ChoiceInput } from '../catalogue/choices.ts';
+import { inColours, wantedBy } from '../catalogue/colours.ts';
+import { isHex } from '../filaments/matching.ts';
+import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { notShared } from '../parts/handlers.ts';
+import { getPart, libraryOf } from '../parts/plates.ts';
+import { coloursOf, isCondemned, type MadeOf, type Part, type PartChoice } from '../parts/schema.ts';
+import { countOf, type Filter, madeOf, negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
+import { StockCount } from '../quantities.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import { withdrawStock } from './booking.ts';
+import { allocatedParts } from './levels.ts';
+import { addStock, MadeOfInput, restock, usableIn } from './stock.ts';
+
+const Count = ById.extend({
+  stock: StockCount,
+  includesAllocated: z.boolean().default(false).meta({
+    description:
+      "`stock` includes the parts that are set aside for orders, as a bought part's always does. If too few are left, the least urgent orders lose theirs.",
+  }),
+  ...ChoiceInput.pick({ material: true, colour: true, colours: true }).shape,
+  madeOf: MadeOfInput.optional().meta({
+    description: "Instead of `material` and `colour`: exactly one entry of the part's stock.",
+  }),
+});
+
+const allocatedOf = (draft: Draft, { id }: Part): Stock =>
+  allocatedParts(draft.find('orders', byPart(id))).get(id) ?? [];
+
+/**
+ * Returns which parts are counted, and what any further ones are made of.
+ * @param known the parts that the count is compared with
+ */
+function countedIn(draft: Draft, part: Part, known: Stock, body: z.output<typeof Count>): [Filter, MadeOf] {
+  if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
+  const plain = {
+    part: part.id,
+    fileId: null,
+    plateIndex: null,
+    material: body.material ?? null,
+    colour: null,
+  };
+  const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(body));
+  const made = madeOf(wantedBy(libraryOf(draft), choice, false));
+  const filter = usableIn(draft, choice, false);
+  // A name says more than a plate's value does.
+  const similar = made.colours.some((one) => isHex(one.colour)) ? known.find(filter) : undefined;
+  return [filter, known.find(sameAs(made)) ?? similar ?? made];
+}
+
+export const countPart = command(
+  {
+    permission: 'jobs.manage',
+    summary:
+      'Set how many of a part are in stock in a material and colour. By default, leave out those that are set aside for orders.',
+    sets: ['parts.stock'],
+  },
+  Count,
+  (draft, body, meta) => {
+    const part = getPart(draft, body.id);
+    if (part === undefined) return notFound('parts', body.id);
+    const refusal = isCondemned(part)
+      ? refuse({ code: 'notForStock', params: { name: part.name } })
+      : notShared(part);
+    if (refusal !== null) return refusal;
+    if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
+    const allocated = body.includesAllocated ? allocatedOf(draft, part) : [];
+    const known = withEntries(part.stock, allocated);
+    const [filter, made] = countedIn(draft, part, known, body);
+    const quantity = body.stock - countOf(known, filter);
+    if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);
+    else withdrawStock(draft, part.id, -quantity, filter);
+    const lost = withEntries(allocated, negated(allocatedOf(draft, part)));
+    if (lost.length > 0) edit(draft, 'parts', part.id, { missing: withEntries(part.missing, lost) });
+    restock(draft, part.id, meta);
+    return accept(part.id);
+  },
+);
