@@ -6,7 +6,16 @@ import type { ModelWarning } from '../domain/slicing/models.ts';
 import type { SliceProblem } from '../domain/slicing/schema.ts';
 
 export type Stage =
-  'toSlice' | 'pending' | 'held' | 'queued' | 'printing' | 'onPrinter' | 'ready' | 'declined' | 'cancelled';
+  | 'toSlice'
+  | 'pending'
+  | 'held'
+  | 'queued'
+  | 'printing'
+  | 'onPrinter'
+  | 'ready'
+  | 'collected'
+  | 'declined'
+  | 'cancelled';
 
 /** A job, or an order that has none. */
 export type OwnPrint = Readonly<{

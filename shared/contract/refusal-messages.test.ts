@@ -130,6 +130,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notHeld: { code: 'notHeld', params: { order: 'O-1', held: 2 } },
   covered: { code: 'covered', params: { job: 'J-1', printer: 'P1' } },
   ownedJob: { code: 'ownedJob', params: { job: 'J-1' } },
+  ownedHandOver: { code: 'ownedHandOver', params: { job: 'J-1' } },
+  notFinished: { code: 'notFinished', params: { job: 'J-1' } },
   lastCopies: { code: 'lastCopies', params: { name: 'lid.gcode' } },
   forbidden: { code: 'forbidden', params: { permission: 'jobs.manage' } },
   firstAdmin: { code: 'firstAdmin', params: {} },

@@ -170,6 +170,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notHeld: ({ t }, { held }) => t('refusals.notHeld', { count: held }),
   covered: ({ t }, params) => t('refusals.covered', params),
   ownedJob: ({ t }, params) => t('refusals.ownedJob', params),
+  ownedHandOver: ({ t }, params) => t('refusals.ownedHandOver', params),
+  notFinished: ({ t }, params) => t('refusals.notFinished', params),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),
   forbidden: ({ t }, { permission }) =>
     t('refusals.forbidden', { permission, action: t(`account.permissions.${permission}`) }),

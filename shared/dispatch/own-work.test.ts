@@ -18,3 +18,22 @@ it.each<CommandInput>([{ type: 'job.create', fileId: BOX }, order('O', [{ fileId
     expect(stageOf(shop)).toBe('ready');
   },
 );
+
+it('a print without an order is collected once it is handed over', () => {
+  const shop = new OrderShop().do({ type: 'job.create', fileId: BOX }).printPlates('J-0001');
+  expect(stageOf(shop.do({ type: 'job.handOver', id: 'J-0001' }))).toBe('collected');
+  expect(stageOf(shop.undo())).toBe('ready');
+});
+
+it('a print for an order is collected once all its parts are shipped, even if the order is then archived', () => {
+  const shop = new OrderShop().do(order('O', [{ fileId: BOX, quantity: 2 }])).printPlates('J-0001', 2);
+  expect(stageOf(shop.do({ type: 'order.ship', id: 'O', lines: [{ line: 1, units: 1 }] }))).toBe('ready');
+  expect(stageOf(shop.do({ type: 'order.deliver', id: 'O' }))).toBe('collected');
+  expect(stageOf(shop.undo())).toBe('ready');
+  expect(stageOf(shop.undo().archiveOrders())).toBe('collected');
+});
+
+it('a print for a cancelled order is not ready to collect', () => {
+  const shop = new OrderShop().do(order('O', [{ fileId: BOX, quantity: 1 }])).printPlates('J-0001');
+  expect(stageOf(shop.do({ type: 'order.cancel', id: 'O' }))).toBe('cancelled');
+});

@@ -1,9 +1,15 @@
 /** A submitter's own prints, where each stands, and which printers are busy. */
 import type { OwnPrint, OwnWork, PrinterUse, Stage } from '../contract/own-work.ts';
-import { awaitsApproval, isOnHold, suppliedParts, waitingCopies } from '../domain/jobs/schema.ts';
-import type { Job, Order, Part, Print, Printer, Shop } from '../domain/model.ts';
+import {
+  awaitsApproval,
+  isHandedOver,
+  isOnHold,
+  suppliedParts,
+  waitingCopies,
+} from '../domain/jobs/schema.ts';
+import type { Job, Order, Part, Print, Printer, Shop, State } from '../domain/model.ts';
 import { isStarted } from '../domain/orders/handlers.ts';
-import { partsToSlice } from '../domain/orders/schema.ts';
+import { dueParts, partsToSlice } from '../domain/orders/schema.ts';
 import { findPart, type Library, platesOf } from '../domain/parts/plates.ts';
 import { refOf } from '../domain/parts/schema.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
@@ -11,6 +17,7 @@ import { getPrinterState } from '../domain/printers/state.ts';
 import { printsOnPlates } from '../domain/prints/collection.ts';
 import { meshOf, modelWarnings, printedSize } from '../domain/slicing/models.ts';
 import { hasModel, slicingState, slicingStep } from '../domain/slicing/tasks.ts';
+import { liveOrArchived } from '../domain/state/archives.ts';
 import { compareNatural } from '../lib/strings.ts';
 import type { Forecast } from './forecast.ts';
 import type { PlanInput } from './model.ts';
@@ -21,17 +28,31 @@ const NAMES_BYTES = 4_000;
 
 type Input = Pick<PlanInput, 'statuses'> &
   Readonly<{
-    /** The whole shop. Only what concerns a model or a printer's use is taken from it. */
-    shop: Shop;
+    /** The whole shop. Only what concerns a model, an archived order or a printer's use is taken from it. */
+    shop: State;
     /** The shop as the submitter sees it. */
     own: Shop;
     outlooks: Forecast['jobs'];
   }>;
 
+/** A job's parts leave with its order. If that is cancelled first, they are no longer for the submitter. */
+function stageOfDone(shop: State, job: Job): Stage {
+  const order = job.order === null ? undefined : liveOrArchived(shop, 'orders', job.order);
+  if (order === undefined) return 'ready';
+  const item = order.items.find(({ jobs }) => jobs.includes(job.id));
+  if (
+    order.state === 'delivered' ||
+    (item?.shipped.length && item.allocated.length === 0 && dueParts(order, item) === 0)
+  )
+    return 'collected';
+  return order.state === 'cancelled' ? 'cancelled' : 'ready';
+}
+
 /** @param print its finished print that has yet to be cleared, if any */
-function stageOf(job: Job, print: Print | undefined): Stage {
+function stageOf(shop: State, job: Job, print: Print | undefined): Stage {
+  if (isHandedOver(job)) return 'collected';
   if (print && job.status !== 'Cancelled' && job.running + waitingCopies(job) === 0) return 'onPrinter';
-  if (job.status === 'Done') return 'ready';
+  if (job.status === 'Done') return stageOfDone(shop, job);
   if (job.status === 'Cancelled') return job.approval === 'declined' ? 'declined' : 'cancelled';
   if (job.running > 0) return 'printing';
   if (awaitsApproval(job)) return 'pending';
@@ -40,7 +61,7 @@ function stageOf(job: Job, print: Print | undefined): Stage {
 
 function stageOfOrder(library: Library, order: Order): Stage {
   if (order.state === 'cancelled') return order.declineReason === null ? 'cancelled' : 'declined';
-  if (order.state !== 'open') return 'ready';
+  if (order.state !== 'open') return order.state === 'delivered' ? 'collected' : 'ready';
   return slicingStep(library, order, order.items)?.code === 'toReview' ? 'pending' : 'toSlice';
 }
 
@@ -74,7 +95,7 @@ function describeJob(input: Input, job: Job, onPlate: Print | undefined): OwnPri
     input.own,
     job,
   );
-  const stage = stageOf(job, onPlate);
+  const stage = stageOf(input.shop, job, onPlate);
   const order = input.own.orders.get(job.order);
   // An order would go on lacking the parts of a cancelled job.
   const withdrawal: OwnPrint['withdrawal'] =

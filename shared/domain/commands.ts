@@ -10,6 +10,7 @@ import {
 } from './filaments/handlers.ts';
 import { enterGap } from './journal/gaps.ts';
 import { approveJob, declineJob } from './jobs/approval.ts';
+import { handOverJob } from './jobs/hand-over.ts';
 import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
   clearPrinter,
@@ -59,7 +60,7 @@ import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
 import { answerProduct } from './catalogue/answers.ts';
-import { countPart } from './inventory/stock.ts';
+import { countPart } from './inventory/count.ts';
 import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, receivePart, setPlate } from './parts/handlers.ts';
 import { revisePart } from './parts/versions.ts';
@@ -160,6 +161,7 @@ export const COMMANDS = {
   'job.stop': stopPrint,
   'job.requeue': requeuePrint,
   'job.reject': rejectParts,
+  'job.handOver': handOverJob,
   'job.cancel': cancelJob,
   'print.fail': failPrint,
   'print.cancel': cancelPrint,

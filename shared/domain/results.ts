@@ -175,6 +175,8 @@ export type Refusal =
   | RefusalOf<'notHeld', { order: Id; held: number }>
   | RefusalOf<'covered', { job: Id; printer: Id }>
   | RefusalOf<'ownedJob', { job: Id }>
+  | RefusalOf<'ownedHandOver', { job: Id }>
+  | RefusalOf<'notFinished', { job: Id }>
   | RefusalOf<'ownedFilament', { job: Id }>
   | RefusalOf<'notForOrder', { print: Id }>
   | RefusalOf<'lastCopies', { name: string }>

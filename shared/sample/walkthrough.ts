@@ -149,6 +149,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('print.fail', 'P-0002', { reason: 'Spaghetti' }, 'Rejected: the print was recorded by hand.'),
   step('print.cancel', 'P-0002', { retry: false }, 'Rejected for the same reason.'),
   step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
+  step('job.handOver', JOB, {}, 'Rejected: the job is not done.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
   step('printer.addSpool', PRINTER, { slot: 1 }, 'Rejected: the printer does not report its filament.'),
   step('printer.changeSpool', PRINTER, { from: SECOND, spool: FIRST }, 'Put the first spool back in.'),

@@ -204,6 +204,8 @@ const CASES: {
   notHeld: [[new Set(['badParts']), { code: 'notHeld', params: { order: 'O-1', held: 2 } }, 'badParts']],
   covered: [[job, { code: 'covered', params: { job: 'J-1', printer: 'P1' } }, null]],
   ownedJob: [[new Set(['parts']), { code: 'ownedJob', params: { job: 'J-1' } }, 'parts']],
+  ownedHandOver: [[job, { code: 'ownedHandOver', params: { job: 'J-1' } }, null]],
+  notFinished: [[job, { code: 'notFinished', params: { job: 'J-1' } }, null]],
   lastCopies: [[job, { code: 'lastCopies', params: { name: 'lid.gcode' } }, null]],
   forbidden: [[job, { code: 'forbidden', params: { permission: 'jobs.manage' } }, null]],
   firstAdmin: [[job, { code: 'firstAdmin', params: {} }, null]],

@@ -11,6 +11,7 @@ import { jobView } from '../../store/replica/names.ts';
 import { usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { ApprovalButtons } from './approval.tsx';
 import { FinishJob } from './finish-job.tsx';
+import { HandOver } from './hand-over.tsx';
 import { JobFixes } from './job-fixes.tsx';
 import { useJobMenu } from './job-menu.tsx';
 import { freeStart } from './queue-selectors.ts';
@@ -54,6 +55,7 @@ export function JobActions({ job, isOnPage = false }: Readonly<{ job: Job; isOnP
           <FinishJob job={job} busy={pending === 'job.finish'} />
         </Allowed>
       )}
+      {status === 'Done' && <HandOver job={job} />}
       <Allowed needs="job.repeat">
         <ActionMenu label={t('jobs.more', { job: jobView(job).name })} actions={menu} />
       </Allowed>

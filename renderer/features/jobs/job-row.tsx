@@ -25,6 +25,7 @@ import { formatOwner } from '../orders/job-owner.tsx';
 import { useLineOfJob } from '../orders/line-values.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
+import { closedLabel } from './closed-label.ts';
 import { JobFinish, JobLateness } from './job-times.tsx';
 import { type JobColumn, partsOf } from './list-selectors.ts';
 import { MaterialChips } from './material-chips.tsx';
@@ -197,7 +198,8 @@ function WaitingStatus({ job }: JobProps) {
 
 /** The state of a running or closed job, and its printers. */
 function PrintStatus({ job }: JobProps) {
-  const { t, printerName, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, printerName, number } = translator;
   const printers = useReplica(useShallow(({ tables }) => printersOf(tables, job)));
   const isRunning = job.status === 'Running';
   const only = isRunning && printers.length === 1 ? (printers[0] ?? '') : '';
@@ -209,9 +211,7 @@ function PrintStatus({ job }: JobProps) {
   return (
     <>
       <p>
-        <StatusBadge state={live?.state ?? job.status}>
-          {job.approval === 'declined' ? t('account.approval.declined') : undefined}
-        </StatusBadge>{' '}
+        <StatusBadge state={live?.state ?? job.status}>{closedLabel(translator, job)}</StatusBadge>{' '}
         {live && live.percent !== null && t('live.percent', { percent: number(live.percent) })}
       </p>
       <p className="job-detail">

@@ -17,6 +17,7 @@ const BADGES = {
   printing: 'Running',
   onPrinter: 'Running',
   ready: 'Done',
+  collected: 'Done',
   declined: 'failed',
   cancelled: 'Cancelled',
 } as const;
@@ -26,7 +27,7 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
   const { t, upcoming, dateAndTime } = translator;
   const now = useNow();
   const { kind, id, name, stage, endsAt, progress, model, picture, withdrawal } = print;
-  const hasEnded = ['onPrinter', 'ready', 'declined', 'cancelled'].includes(stage);
+  const hasEnded = ['onPrinter', 'ready', 'collected', 'declined', 'cancelled'].includes(stage);
   const when =
     endsAt === null
       ? t('submitter.noTime')

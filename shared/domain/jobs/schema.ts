@@ -255,6 +255,10 @@ export const jobFields = {
     csv: ['Completed (UTC)', 'completed', 'completed_at'],
     exportOnly: true,
   }),
+  handedOverAt: managed(z.number().nullable().default(null), {
+    unit: 'epochMs',
+    description: 'When its parts were last collected, in epoch milliseconds. Null for a job of an order.',
+  }),
 };
 
 /** A request to print one or more copies of a file. */
@@ -300,6 +304,10 @@ export const isOwned = ({ order, stockKey }: Job) => order !== null || stockKey 
 
 /** Such a job is not done with its last plate, but once its order or its stock has the parts. */
 export const staysOpen = (job: Job) => isOwned(job) && job.completedAt === null;
+
+/** Parts that are printed again after they were collected have to be collected again. */
+export const isHandedOver = ({ status, completedAt, handedOverAt }: Job) =>
+  status === 'Done' && handedOverAt !== null && handedOverAt >= (completedAt ?? 0);
 
 export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.completedAt === null;
 

@@ -11,6 +11,7 @@ import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
 import { editFile } from '../parts/files.ts';
+import { setHandedOver } from '../jobs/hand-over.ts';
 import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import { setMaterials } from '../prints/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
@@ -296,6 +297,11 @@ function revertFields(
     case 'jobs': {
       const { held, heldBy, failedStarts, rank, orderDueAt, priority, rejectedParts } =
         before as Partial<Job>;
+      const job = draft.getLiveOrArchived('jobs', id);
+      if (job !== undefined && 'handedOverAt' in before) {
+        setHandedOver(draft, job, (before as Pick<Job, 'handedOverAt'>).handedOverAt);
+        return accept(id);
+      }
       const archived = draft.getArchived('jobs', id);
       if (archived !== undefined && rejectedParts !== undefined)
         setArchivedRejects(draft, archived, rejectedParts);

@@ -256,6 +256,7 @@ export const jobs: Translation<typeof english> = {
   activityPhrases: {
     'print.accept': 'die Teile von {{id}} für ihre Bestellung gezählt',
     'job.move': 'Auftrag {{id}} verschoben',
+    'job.handOver': 'Auftrag {{id}} übergeben',
     'job.approve': 'Auftrag {{id}} freigegeben',
     'job.decline': 'Auftrag {{id}} abgelehnt',
   },

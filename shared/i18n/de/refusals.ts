@@ -156,6 +156,9 @@ export const refusals: Translation<typeof english> = {
   covered: '{{job}} hat nichts zu drucken. Die Teile sind auf {{printer}}.',
   ownedJob:
     '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr oder weniger Teile dort die Menge ändern.',
+  ownedHandOver:
+    '{{job}} druckt für eine Bestellung oder den Bestand. Die Teile gehen mit dem Versand einer Bestellung hinaus.',
+  notFinished: '{{job}} ist nicht fertig und kann nicht übergeben werden.',
   lastCopies: 'Zu wenige andere Computer haben eine Kopie von {{name}}.',
   forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',

@@ -16,6 +16,7 @@ export const submitter: Translation<typeof english> = {
     printing: 'Wird gedruckt',
     onPrinter: 'Gedruckt, noch auf dem Drucker',
     ready: 'Abholbereit',
+    collected: 'Abgeholt',
     declined: 'Abgelehnt',
     cancelled: 'Abgebrochen',
   },

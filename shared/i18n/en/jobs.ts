@@ -245,6 +245,7 @@ export const jobs = {
   activityPhrases: {
     'print.accept': 'counted the parts of {{id}} for their order',
     'job.move': 'moved job {{id}}',
+    'job.handOver': 'handed over job {{id}}',
     'job.approve': 'approved job {{id}}',
     'job.decline': 'declined job {{id}}',
   },

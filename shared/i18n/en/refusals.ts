@@ -140,6 +140,8 @@ export const refusals = {
   notHeld_other: 'The order has only {{count}} of these parts.',
   covered: '{{job}} has nothing to print. Its parts are on {{printer}}.',
   ownedJob: '{{job}} prints for an order or for stock. For more or fewer parts, change that.',
+  ownedHandOver: '{{job}} prints for an order or for stock. Its parts leave when an order is shipped.',
+  notFinished: '{{job}} is not done, so it cannot be handed over.',
   lastCopies: 'Too few other computers have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',
   duplicateName: 'There is already a person named {{name}}.',

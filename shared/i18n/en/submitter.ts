@@ -13,6 +13,7 @@ export const submitter = {
     printing: 'Printing',
     onPrinter: 'Printed, still on the printer',
     ready: 'Ready to collect',
+    collected: 'Collected',
     declined: 'Declined',
     cancelled: 'Cancelled',
   },

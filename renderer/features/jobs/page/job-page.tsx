@@ -30,6 +30,7 @@ import { endedPrints } from '../../history/selectors.ts';
 import { OwnerFact } from '../../orders/job-owner.tsx';
 import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
+import { closedLabel } from '../closed-label.ts';
 import { JobActions } from '../job-actions.tsx';
 import { ColourNote } from '../job-colour.tsx';
 import { JobFixes } from '../job-fixes.tsx';
@@ -98,9 +99,7 @@ function Overview({ job }: JobProps) {
       <JobThumbnail job={job} />
       <div>
         <p className="job-progress">
-          <StatusBadge state={job.status}>
-            {job.approval === 'declined' ? t('account.approval.declined') : undefined}
-          </StatusBadge>
+          <StatusBadge state={job.status}>{closedLabel(translator, job)}</StatusBadge>
           {job.declineReason || progress}
         </p>
         <div
