@@ -144,7 +144,7 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as Part['plates'])
       .flatMap((one) => (one.replacedBy ? [] : number(one.quantity)))
       .join(' / ');
-  if (field === 'stock')
+  if (field === 'stock' || field === 'missing')
     return (values as Part['stock'])
       .map((one) =>
         t('orderActivity.line', { quantity: number(one.quantity), name: formatMadeOf(translator, one) }),

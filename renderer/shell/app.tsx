@@ -6,7 +6,7 @@ import { ActivityScreen } from '../features/activity/activity-screen.tsx';
 import { FilamentScreen } from '../features/filament/filament-screen.tsx';
 import { JobsScreen } from '../features/jobs/jobs-screen.tsx';
 import { OrdersScreen } from '../features/orders/orders-screen.tsx';
-import { BoughtScreen } from '../features/buying/bought-screen.tsx';
+import { StockScreen } from '../features/stock/stock-screen.tsx';
 import { ProductsScreen } from '../features/products/products-screen.tsx';
 import { PrintersScreen } from '../features/printers/printers-screen.tsx';
 import { WallScreen } from '../features/printers/wall/wall-screen.tsx';
@@ -50,7 +50,7 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   jobs: JobsScreen,
   orders: OrdersScreen,
   products: ProductsScreen,
-  bought: BoughtScreen,
+  stock: StockScreen,
   files: FilesScreen,
   prints: PrintsScreen,
   reports: ReportsScreen,

@@ -16,6 +16,7 @@ import { ORDER_DIALOGS } from '../features/orders/dialogs.tsx';
 import { PACKING_DIALOGS } from '../features/packing/dialogs.tsx';
 import { PRINTER_DIALOGS } from '../features/printers/dialogs.tsx';
 import { PRINT_DIALOGS } from '../features/prints/dialogs.tsx';
+import { STOCK_DIALOGS } from '../features/stock/dialogs.tsx';
 import { PRODUCT_DIALOGS } from '../features/products/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
 import { REPORT_DIALOGS } from '../features/reports/dialogs.tsx';
@@ -40,6 +41,7 @@ const DIALOGS = {
   ...PRINTER_DIALOGS,
   ...PRINT_DIALOGS,
   ...PRODUCT_DIALOGS,
+  ...STOCK_DIALOGS,
   ...RECOVERY_DIALOGS,
   ...REPORT_DIALOGS,
   ...SHOP_DIALOGS,

@@ -17,7 +17,7 @@ export type Section = (typeof SECTIONS)[number];
 
 export const REPORT_TABS = ['reports', 'prints', 'activity'] as const;
 
-export const ORDER_TABS = ['orders', 'products', 'bought'] as const;
+export const ORDER_TABS = ['orders', 'products', 'stock'] as const;
 
 export const SETTINGS_SECTIONS = [
   'general',
@@ -31,7 +31,7 @@ export const SETTINGS_SECTIONS = [
 ] as const;
 export type SettingsSection = (typeof SETTINGS_SECTIONS)[number];
 
-export const SCREENS = [...SECTIONS, 'products', 'bought', 'prints', 'activity'] as const;
+export const SCREENS = [...SECTIONS, 'products', 'stock', 'prints', 'activity'] as const;
 export type Screen = (typeof SCREENS)[number];
 
 export const sectionOf = (screen: Screen): Section =>

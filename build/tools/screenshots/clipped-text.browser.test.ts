@@ -38,6 +38,7 @@ const STOPS: readonly Stop[] = [
   { route: 'orders', ready: '.orders tbody' },
   { route: 'orders/O-0006', ready: '.jobs tbody' },
   { route: 'orders/bookend', click: '.order-items a', ready: '.model-panel' },
+  { route: 'stock', ready: '.stock-table tbody tr' },
   { route: 'filament', ready: 'main article' },
   { route: 'files', ready: 'main .thumbnail' },
   { route: 'reports', ready: 'main canvas' },

@@ -39,7 +39,7 @@ export function addPartCommands(program: Command, context: CliContext): void {
       printList('parts', rows, {
         PART: 'id',
         NAME: 'name',
-        STOCK: ({ stock }) => formatStock(stock),
+        'FREE STOCK': ({ stock }) => formatStock(stock),
         'SLICED FOR': (part) =>
           distinct(platesOf(library, part).flatMap(({ file }) => file.printerModel ?? [])),
       });
@@ -65,7 +65,7 @@ export function addPartCommands(program: Command, context: CliContext): void {
       });
       print(
         part,
-        `${escapeText(`${part.name} (${part.id}), in stock: ${formatStock(part.stock)}`)}\n\n${table}`,
+        `${escapeText(`${part.name} (${part.id}), free in stock: ${formatStock(part.stock)}`)}\n\n${table}`,
       );
     },
   });
@@ -151,10 +151,10 @@ export function addPartCommands(program: Command, context: CliContext): void {
   action('part.cancelSlicing', { message: ({ name }) => `${name} is no longer being sliced.` });
   action('part.count', {
     params: {
-      stock: 'how many are in stock',
+      stock: 'how many are in stock, without those set aside for orders',
       material: ['--material <name>', "material (default: the plate's)"],
       colour: ['--colour <name>', "colour (default: the plate's)"],
     },
-    message: ({ name }, { stock }) => `${name} in stock: ${formatStock(stock)}.`,
+    message: ({ name }, { stock }) => `${name}, free in stock: ${formatStock(stock)}.`,
   });
 }

@@ -31,7 +31,7 @@ export function addProductCommands(program: Command, context: CliContext): void 
       printList('products', rows, {
         SKU: 'sku',
         PRICE: 'priceCents',
-        'PARTS IN STOCK': { right: stockOf },
+        'FREE PARTS': { right: stockOf },
         MINIMUM: 'minimumStock',
         NAME: 'name',
       });
@@ -91,7 +91,7 @@ async function showProduct({ reader, print }: CliContext, sku: string): Promise<
     PART: 'id',
     QUANTITY: 'quantity',
     COLOUR: (part) => colourText(part) || product.colours,
-    STOCK: ({ stock }) => formatStock(stock),
+    'FREE STOCK': ({ stock }) => formatStock(stock),
     NAME: 'name',
   });
   const title = `${product.name} (${[product.sku, ...product.aliases].join(', ')})`;

@@ -1,4 +1,5 @@
-import { boughtPartsNeeded, unpricedPartsOf } from '#shared/domain/orders/bought.ts';
+import { boughtPartsNeeded } from '#shared/domain/inventory/levels.ts';
+import { unpricedPartsOf } from '#shared/domain/orders/bought.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
@@ -7,7 +8,7 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 
-export const neededOf = weakMemo((orders: Shop['orders']) => boughtPartsNeeded(orders.values()));
+const neededOf = weakMemo((orders: Shop['orders']) => boughtPartsNeeded(orders.values()));
 
 /** A line's bought parts. */
 export function LineParts({ line }: Readonly<{ line: OrderLine }>) {
@@ -35,7 +36,7 @@ export function ShortParts({ order }: Readonly<{ order: Order }>) {
   if (names.length === 0) return null;
   return (
     <p className="part-notice">
-      <a className="job-tone" data-tone="task" href={routeHref('bought')}>
+      <a className="job-tone" data-tone="task" href={routeHref('stock')}>
         {t('buying.shortOf', { names: andList(names) })}
       </a>
     </p>

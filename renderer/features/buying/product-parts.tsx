@@ -66,7 +66,7 @@ export function BoughtPartFields({ label, hint }: Readonly<{ label?: string; hin
   return (
     <>
       <div className="field" data-width={6}>
-        <label htmlFor={id}>{label ?? t('shell.screens.bought')}</label>
+        <label htmlFor={id}>{label ?? t('buying.parts')}</label>
         <select
           id={id}
           value=""

@@ -79,14 +79,16 @@ function ToOrder({ purchase, name }: Props) {
 function OnOrder({ purchase, name }: Props) {
   const { t, number } = useTranslator();
   const runCommand = useRunCommand();
+  const count = purchase.onOrder / unitOf(purchase);
   const receive = () => {
     if (purchase.kind === 'part') runCommand({ type: 'part.receive', id: purchase.part.id }, 'page');
-    if (purchase.kind === 'filament') openDialog({ form: 'spool.create', filament: purchase.filament.id });
+    if (purchase.kind === 'filament')
+      openDialog({ form: 'spool.create', filament: purchase.filament.id, count });
   };
   const forget = t('buying.notOrdered', { name });
   return (
     <div>
-      {t('buying.onOrder', { number: number(purchase.onOrder / unitOf(purchase)) })}
+      {t('buying.onOrder', { number: number(count) })}
       <Allowed needs={purchase.kind === 'part' ? 'part.receive' : 'filament.markOrdered'}>
         <button type="button" className="button" onClick={receive}>
           {t('buying.arrived')}

@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { NO_USE } from '#shared/domain/buying/recent-use.ts';
-import { type Purchase, toBuy } from '#shared/domain/buying/to-buy.ts';
+import { byUrgency, filamentToBuy, partsToBuy, type Purchase } from '#shared/domain/buying/to-buy.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Swatch } from '../../components/swatch.tsx';
@@ -38,8 +38,8 @@ function useRecentUse() {
 const keyOf = (one: Purchase) =>
   `${one.kind}/${one.kind === 'part' ? one.part.id : one.kind === 'filament' ? one.filament.id : [one.material, one.colour].join()}`;
 
-/** The filament and bought parts that will run out. Hidden if there are none. */
-export function ToBuyList() {
+/** The filament or the bought parts that will run out. Hidden if there are none. */
+export function ToBuyList({ of }: Readonly<{ of: 'filament' | 'parts' }>) {
   const { t, number } = useTranslator();
   const shop = useReplica(
     useShallow(({ tables: { filaments, spools, jobs, printers, parts, orders } }) => ({
@@ -52,7 +52,10 @@ export function ToBuyList() {
     })),
   );
   const use = useRecentUse();
-  const purchases = useMemo(() => toBuy(shop, use), [shop, use]);
+  const purchases = useMemo(
+    (): Purchase[] => (of === 'parts' ? partsToBuy : filamentToBuy)(shop, use).toSorted(byUrgency),
+    [of, shop, use],
+  );
   const [showsAll, showAll] = useState(false);
   // Once a person works through the list, a row that they have marked must not make way for the next.
   const [known, setKnown] = useState<readonly string[]>([]);

@@ -14,6 +14,7 @@ export const FILAMENT_DIALOGS = {
     filament: z.string().optional(),
     material: z.string().optional(),
     colour: z.string().nullish(),
+    count: z.int().optional(),
     kept: z.record(z.string(), z.string()).optional(),
   }),
   'spool.edit': recordDialog('spool', EditSpool),

@@ -39,7 +39,7 @@ function Inventory() {
       <>
         <ScreenHeader title={t('filament.title')} />
         {saving}
-        <ToBuyList />
+        <ToBuyList of="filament" />
         <EmptyState
           icon={<Layers size={32} />}
           title={t('filament.empty.title')}
@@ -60,7 +60,7 @@ function Inventory() {
     <>
       <Header />
       {saving}
-      <ToBuyList />
+      <ToBuyList of="filament" />
       <Spools />
     </>
   );

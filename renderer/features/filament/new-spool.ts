@@ -1,6 +1,7 @@
 /** A spool that is not on record yet, as a choice among those that are. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
+import { latestSpool, usualSpoolMg } from '#shared/domain/spools/usual-spool.ts';
 import { formatId } from '#shared/domain/state/draft.ts';
 import { spoolsOf } from './selectors.ts';
 
@@ -8,7 +9,6 @@ type Stock = Pick<Shop, 'spools' | 'filaments'>;
 type Create = Extract<SingleInput, { type: 'spool.create' }>;
 
 const PREFIX = '+';
-const USUAL_SPOOL_MG = 1_000_000;
 
 /** The picker's value for a new spool of a filament that the person then describes. */
 export const NEW_FILAMENT = '?';
@@ -22,10 +22,10 @@ export const filamentToAdd = ({ spools, filaments }: Stock, value: string): Fila
 
 /** The weights and price of a filament's next spool: those of the one it replaces, of its latest, or else its own. */
 export function usualSpool({ spools, filaments }: Stock, filament: string, replaced?: Spool) {
-  const [latest] = spoolsOf(spools, filament).toSorted((a, b) => b.createdAt - a.createdAt);
-  const model = replaced?.filament === filament ? replaced : latest;
+  const models = replaced?.filament === filament ? [replaced] : spoolsOf(spools, filament);
+  const model = latestSpool(models);
   return {
-    totalMg: model?.totalMg ?? filaments.get(filament)?.netMg ?? USUAL_SPOOL_MG,
+    totalMg: usualSpoolMg(models, filaments.get(filament)),
     emptyReelMg: model?.emptyReelMg ?? null,
     priceCents: model?.priceCents ?? null,
   };

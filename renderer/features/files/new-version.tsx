@@ -6,8 +6,6 @@ import { formatItem } from '#shared/attention/messages.ts';
 import { questionAbout } from '#shared/attention/same-part.ts';
 import { latestVersion } from '#shared/domain/parts/plates.ts';
 import { fileIdsIn, type Part } from '#shared/domain/parts/schema.ts';
-import { countOf } from '#shared/domain/parts/stock.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -80,13 +78,16 @@ export function NewVersion({ parts, order, files = [] }: NewVersionProps) {
           choices={choices.map((value) => ({ value, label: t(`files.version.${value}`) }))}
         />
         <p className="hint">{t('files.version.effect')}</p>
+        {choices.includes('bad') && (
+          <p className="hint">{t('files.version.scraps', { count: item.version?.oldParts ?? 0 })}</p>
+        )}
       </div>
     </CommandForm>
   );
 }
 
 export function EarlierVersions({ part }: Readonly<{ part: Part }>) {
-  const { t, number, dateAndTime } = useTranslator();
+  const { t, dateAndTime } = useTranslator();
   const library = useLibrary();
   const earlier = [...library.parts.values()].filter(
     ({ id, supersededBy }) => supersededBy !== null && latestVersion(library, id) === part,
@@ -99,7 +100,6 @@ export function EarlierVersions({ part }: Readonly<{ part: Part }>) {
         const file = fileIdsIn(old)
           .map((id) => library.files.get(id))
           .find(Boolean);
-        const stock = countOf(old.stock);
         return (
           <section key={old.id} className="file-plate" aria-label={file?.name ?? old.name}>
             {file && <Thumbnail file={file} plateIndex={old.plates[0]?.plateIndex} />}
@@ -107,12 +107,7 @@ export function EarlierVersions({ part }: Readonly<{ part: Part }>) {
               <h3>
                 <a href={earlierVersionHref(old.id)}>{file?.name ?? old.name}</a>
               </h3>
-              <p className="muted">
-                {joinFacts(
-                  dateAndTime(old.createdAt),
-                  stock > 0 && t('files.version.inStock', { number: number(stock) }),
-                )}
-              </p>
+              <p className="muted">{dateAndTime(old.createdAt)}</p>
             </div>
             {file && (
               <DialogButton needs="jobs.manage" dialog={{ form: 'part.revise', parts: [part.id, old.id] }}>

@@ -9,6 +9,7 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { useOnHand } from '../stock/levels.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { partHref, whyNoPlates } from './parts.ts';
 import { describeHolders, firstThatFit, modelsFor, type PartRow } from './selectors.ts';
@@ -18,7 +19,8 @@ export type RowProps = Readonly<{ row: PartRow }>;
 
 export const PartCard = memo(function PartCard({ row }: RowProps) {
   const { t, duration, number } = useTranslator();
-  const { id, name, plates, stock, tags } = row;
+  const { id, name, plates, tags } = row;
+  const stock = useOnHand(row.part);
   const seconds = plates[0]?.plate.estimateSeconds;
   return (
     <article className="card file-card" aria-label={name}>

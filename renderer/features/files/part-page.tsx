@@ -1,12 +1,12 @@
 import { ArrowLeft, Pencil, SearchX } from 'lucide-react';
 import { useMemo } from 'react';
-import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
 import { isOutdated, type Part } from '#shared/domain/parts/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
 import { hasModel } from '#shared/domain/slicing/tasks.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -22,7 +22,8 @@ import type { JobProps } from '../jobs/job-row.tsx';
 import { JobList } from '../jobs/job-table.tsx';
 import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
-import { NamedSwatch } from '../orders/line-name.tsx';
+import { formatComing, MadeOfName } from '../stock/figures.tsx';
+import { useLevels } from '../stock/levels.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { EarlierVersions, SupersededNote } from './new-version.tsx';
 import { Submitter } from './part-card.tsx';
@@ -122,7 +123,7 @@ export function PartPage() {
           )}
           <EarlierVersions part={part} />
         </section>
-        {part.personal === null && <Stock part={part} />}
+        {isCurrent && part.personal === null && <Stock part={part} />}
       </div>
       <PartJobs part={part} />
     </div>
@@ -141,7 +142,9 @@ function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
   );
 }
 
-function Stock({ part: { id, stock, model } }: PartProps) {
+function Stock({ part }: PartProps) {
+  const { id, model } = part;
+  const levels = useLevels(part);
   const translator = useTranslator();
   const { t, number } = translator;
   const title = t('files.columns.stock');
@@ -149,15 +152,24 @@ function Stock({ part: { id, stock, model } }: PartProps) {
     <section className="card page-part part-stock" aria-label={title}>
       {model === null && <PartThumbnail part={id} />}
       <h2>{title}</h2>
-      {stock.length === 0 && <p className="muted">{t('files.page.noStock')}</p>}
-      {stock.map((entry) => (
-        <p key={stockKey(entry)} className="product">
-          {entry.colours.map(({ colour }) => (
-            <NamedSwatch key={colour} colour={colour} />
-          ))}
-          {formatMadeOf(translator, entry) || t('files.unknownMaterial')}
-          <strong>{number(entry.quantity)}</strong>
-        </p>
+      {levels.length === 0 && <p className="muted">{t('files.page.noStock')}</p>}
+      {levels.map((level) => (
+        <div key={stockKey(level)}>
+          <p className="product">
+            {level.material === null && level.colours.length === 0 ? (
+              t('files.unknownMaterial')
+            ) : (
+              <MadeOfName made={level} />
+            )}
+            <strong>{number(level.onHand)}</strong>
+          </p>
+          <p className="muted">
+            {joinFacts(
+              level.allocated > 0 && t('stock.allocated', { number: number(level.allocated) }),
+              formatComing(translator, level),
+            )}
+          </p>
+        </div>
       ))}
       <DialogButton needs="part.count" dialog={{ form: 'part.count', id }}>
         {t('files.page.count')}

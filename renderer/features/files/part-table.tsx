@@ -6,6 +6,7 @@ import { FileName } from '../../components/file-name.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { setFilter } from '../filters-store.ts';
+import { useOnHand } from '../stock/levels.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { updateSelection, useFileSelection } from './library-store.ts';
 import { Filament, MissingCopy, Models, type RowProps, Submitter, Tags } from './part-card.tsx';
@@ -54,7 +55,7 @@ export function PartTable({ rows, order, showsFolders }: PartTableProps) {
 }
 
 function partColumns(translator: Translator, showsFolder: boolean): Column<PartRow, FileColumn>[] {
-  const { t, day, duration, number } = translator;
+  const { t, day, duration } = translator;
   const header = (id: FileColumn) => ({ id, sortKey: id, label: t(`files.columns.${id}`) });
   return [
     {
@@ -72,7 +73,7 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       cell: ({ plates: [first] }) =>
         first?.plate.estimateSeconds && duration(first.plate.estimateSeconds * 1_000),
     },
-    { ...header('stock'), width: '5rem', align: 'end', cell: ({ stock }) => stock > 0 && number(stock) },
+    { ...header('stock'), width: '5rem', align: 'end', cell: (row) => <OnHand row={row} /> },
     {
       ...header('added'),
       width: '7.4rem',
@@ -86,6 +87,12 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       </>
     )),
   ];
+}
+
+function OnHand({ row }: RowProps) {
+  const { number } = useTranslator();
+  const onHand = useOnHand(row.part);
+  return onHand > 0 && number(onHand);
 }
 
 function Name({ row, showsFolder }: RowProps & Readonly<{ showsFolder: boolean }>) {

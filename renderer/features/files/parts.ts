@@ -15,7 +15,7 @@ export const partHref = (id: string) => routeHref('files', id);
 
 /** No id starts like this, because ids are trimmed. */
 const EARLIER = ' earlier:';
-/** The address of an earlier version's own page, with its files and its stock. */
+/** The address of an earlier version's own page, with its files. */
 export const earlierVersionHref = (id: string) => routeHref('files', EARLIER + id);
 
 /** The shop's comes first, and a model's file means the part as drawn. */

@@ -10,7 +10,6 @@ import type { Job, LibraryFile, Printer, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { fileIdsIn, isListed, type Part } from '#shared/domain/parts/schema.ts';
 import { jobViewFields } from '#shared/domain/jobs/schema.ts';
-import { countOf } from '#shared/domain/parts/stock.ts';
 import { needsSlicing } from '#shared/domain/preflight/blockers.ts';
 import { compatibilityBlockers } from '#shared/domain/preflight/compatibility.ts';
 import { requirementsOf } from '#shared/domain/preflight/requirements.ts';
@@ -42,7 +41,6 @@ export type PartRow = Readonly<{
   files: readonly LibraryFile[];
   folders: readonly string[];
   tags: readonly string[];
-  stock: number;
   /** When it last got a file, in epoch milliseconds. */
   addedAt: number;
 }>;
@@ -57,7 +55,6 @@ export function rowOf(library: Library, part: Part): PartRow {
     files,
     folders: distinct(files.map(({ folder }) => folder)),
     tags: distinct(files.flatMap(({ tags }) => tags)),
-    stock: countOf(part.stock),
     addedAt: Math.max(part.createdAt, ...files.map(({ createdAt }) => createdAt)),
   };
 }
@@ -71,12 +68,15 @@ export const rowsOf = weakMemo((library: Pick<Shop, 'parts' | 'files'>): readonl
 );
 
 const sortKeys = weakMemo(
-  ({ name, plates: [first], stock, addedAt }: PartRow): Record<FileColumn, string | number | null> => ({
+  ({
+    name,
+    plates: [first],
+    addedAt,
+  }: PartRow): Record<Exclude<FileColumn, 'stock'>, string | number | null> => ({
     name,
     printer: first?.file.printerModel ?? null,
     filament: mainMaterial(first?.filaments ?? []),
     time: first?.plate.estimateSeconds ?? null,
-    stock,
     added: addedAt,
   }),
 );
@@ -91,6 +91,7 @@ const searchText = weakMemo(({ name, plates, files, folders, tags }: PartRow) =>
 export function findParts(
   rows: readonly PartRow[],
   { search, folder, tag, order }: FileFilter,
+  onHandOf: (part: Part) => number,
 ): readonly PartRow[] {
   const terms = splitTerms(normaliseQuery(search));
   const found = rows.filter(
@@ -99,7 +100,9 @@ export function findParts(
       (tag === null || row.tags.includes(tag)) &&
       terms.every((term) => searchText(row).includes(term)),
   );
-  return sortRows(found, (row) => sortKeys(row)[order.column], order.descending, collator.compare);
+  const { column, descending } = order;
+  const keyOf = (row: PartRow) => (column === 'stock' ? onHandOf(row.part) : sortKeys(row)[column]);
+  return sortRows(found, keyOf, descending, collator.compare);
 }
 
 /** The shop's printers, by the name of their model. */

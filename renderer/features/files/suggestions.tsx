@@ -9,9 +9,8 @@ import { FileName } from '../../components/file-name.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useStockRecords } from '../stock/levels.ts';
 import { Runs } from '../today/buttons.tsx';
-import { useLibrary } from './parts.ts';
 import { asOneCommand } from './queue-plates.ts';
 import { PartThumbnail } from './thumbnail.tsx';
 import { isActive } from './uploads/upload-panel.tsx';
@@ -23,15 +22,8 @@ const MAX_MERGED = 200;
 /** The latest suggestions, or those that concern these parts. */
 export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) {
   const translator = useTranslator();
-  const library = useLibrary();
-  const jobs = useTable('jobs');
-  const orders = useTable('orders');
-  const products = useTable('products');
-  const prints = useTable('prints');
-  const items = useMemo(
-    () => suggestionItems({ ...library, jobs, orders, products, prints }),
-    [library, jobs, orders, products, prints],
-  );
+  const shop = useStockRecords();
+  const items = useMemo(() => suggestionItems(shop), [shop]);
   // Waits for the rest of a drop, so that one answer covers all its files.
   const isUploading = useStore(useClients().uploader.store, ({ uploads }) => uploads.some(isActive));
   if (!useAllows()('jobs.manage') || isUploading) return null;

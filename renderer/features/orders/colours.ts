@@ -1,30 +1,23 @@
 /** The colours that an order or a product asks for, and those that its parts really have. */
-import type { Product, Shop } from '#shared/domain/model.ts';
+import { productsByPart } from '#shared/domain/inventory/levels.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { usableBy, wantedBy } from '#shared/domain/catalogue/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, withEntries } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { distinct } from '#shared/lib/arrays.ts';
-import { getOrAdd } from '#shared/lib/maps.ts';
 import { weakMemo } from '#shared/lib/weak-memo.ts';
 
 export type Catalogue = Pick<Shop, 'parts' | 'files' | 'products' | 'settings'>;
 
 const wantedIn = (shop: Catalogue, choice: PartChoice) => wantedBy(shop, choice, settingsOf(shop).anyColour);
 
-const productsByPart = weakMemo((products: Shop['products']) => {
-  const byPart = new Map<string, Product[]>();
-  for (const product of products.values())
-    for (const part of distinct(product.parts.map((one) => one.part)))
-      getOrAdd(byPart, part, () => []).push(product);
-  return byPart;
-});
+const productsIn = weakMemo((products: Shop['products']) => productsByPart(products.values()));
 
 /** Accepts the parts that a choice can use. */
 export const suitsChoice = (shop: Catalogue, choice: PartChoice) =>
-  usableBy(shop, choice, settingsOf(shop).anyColour, productsByPart(shop.products).get(choice.part) ?? []);
+  usableBy(shop, choice, settingsOf(shop).anyColour, productsIn(shop.products).get(choice.part) ?? []);
 
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>

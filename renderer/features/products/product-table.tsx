@@ -1,4 +1,4 @@
-import { Archive, ArchiveRestore, Box, ClipboardList, Pencil } from 'lucide-react';
+import { Archive, ArchiveRestore, Box, Pencil, Warehouse } from 'lucide-react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -8,6 +8,7 @@ import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
 import { toggleSort } from '../../lib/sorting.ts';
+import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -17,6 +18,7 @@ import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter } from '../filters-store.ts';
 import { useMoney } from '../orders/figures.tsx';
 import { NamedSwatch } from '../orders/line-name.tsx';
+import { Available } from '../stock/figures.tsx';
 import type { ProductColumn, ProductFilter, ProductRow } from './selectors.ts';
 
 const keyOf = ({ product }: ProductRow) => product.id;
@@ -67,12 +69,11 @@ function productColumns(
       align: 'end',
       cell: ({ product: { priceCents } }) => priceCents !== null && money(priceCents),
     },
+    { ...header('stock'), ...count, cell: ({ stock }) => number(stock) },
     {
-      ...header('stock'),
+      ...header('available'),
       ...count,
-      cell: ({ product, stock, colours }) => (
-        <Stock product={product} stock={stock} lowest={Math.min(stock, ...colours.map((one) => one.stock))} />
-      ),
+      cell: ({ available, isLow }) => <Available count={available} isLow={isLow} />,
     },
     {
       ...header('minimum'),
@@ -81,7 +82,6 @@ function productColumns(
         minimumStock > 0 &&
         (colours.length > 1 ? t('products.each', { number: number(minimumStock) }) : number(minimumStock)),
     },
-    { ...header('coming'), ...count, width: '8.7rem', cell: ({ coming }) => coming > 0 && number(coming) },
     actionsColumn(translator, 2, ({ product }) => (
       <Allowed needs="product.edit">
         <ProductActions product={product} />
@@ -109,11 +109,15 @@ function Name({ product, colours }: ProductRow) {
       {offered.length > 0 && <p className="order-line-facts">{joinFacts(...offered)}</p>}
       {colours.length > 0 && (
         <p className="order-line-facts">
-          {colours.map(({ colour, stock, coming }) => (
+          {colours.map(({ colour, stock, available }) => (
             <span key={colour} className="colour-name">
               <NamedSwatch colour={colour} />
-              {formatMaterial(translator, { colour })} <Stock product={product} stock={stock} />
-              {coming > 0 && ` ${t('products.coming', { number: number(coming) })}`}
+              {formatMaterial(translator, { colour })}{' '}
+              <Available
+                count={stock}
+                isLow={!retired && product.colours.includes(colour) && available < product.minimumStock}
+              />
+              {available < stock && ` ${t('products.available', { number: number(available) })}`}
             </span>
           ))}
         </p>
@@ -122,23 +126,7 @@ function Name({ product, colours }: ProductRow) {
   );
 }
 
-/** @param lowest the stock of the scarcest colour, which the minimum applies to */
-function Stock({
-  product,
-  stock,
-  lowest = stock,
-}: Readonly<{ product: Product; stock: number; lowest?: number }>) {
-  const { t, number } = useTranslator();
-  const isLow = !product.retired && lowest < product.minimumStock;
-  return (
-    <span className="job-tone" data-tone={isLow ? 'task' : undefined}>
-      {number(stock)}
-      {isLow && <span className="sr-only"> {t('products.low')}</span>}
-    </span>
-  );
-}
-
-function ProductActions({ product: { id, name, retired, parts } }: Readonly<{ product: Product }>) {
+function ProductActions({ product: { id, sku, name, retired, parts } }: Readonly<{ product: Product }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const actions = (): readonly MenuAction[] => [
@@ -161,15 +149,15 @@ function ProductActions({ product: { id, name, retired, parts } }: Readonly<{ pr
   ];
   return (
     <>
-      <button
-        type="button"
+      <a
         className="button icon quiet"
-        aria-label={t('products.count.title', { name })}
-        title={t('products.count.action')}
-        onClick={() => openDialog({ form: 'product.count', id })}
+        href={routeHref('stock')}
+        aria-label={t('stock.show', { name })}
+        title={t('shell.screens.stock')}
+        onClick={() => setFilter('stock', { search: sku })}
       >
-        <ClipboardList aria-hidden size={15} />
-      </button>
+        <Warehouse aria-hidden size={15} />
+      </a>
       <ActionMenu label={t('files.more', { name })} actions={actions} />
     </>
   );

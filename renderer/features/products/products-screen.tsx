@@ -17,14 +17,10 @@ export function ProductsScreen() {
   const { t } = useTranslator();
   const products = useTable('products');
   const shop = useCatalogue();
-  const jobs = useTable('jobs');
-  const prints = useTable('prints');
+  const orders = useTable('orders');
   const typed = useFilters((filters) => filters.products);
   const filter = useDeferredValue(typed);
-  const rows = useMemo(
-    () => findProducts({ ...shop, products, jobs, prints }, filter),
-    [shop, products, jobs, prints, filter],
-  );
+  const rows = useMemo(() => findProducts({ ...shop, orders }, filter), [shop, orders, filter]);
   if (products.size === 0)
     return (
       <>

@@ -1,9 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { inEachColour } from '#shared/domain/catalogue/colours.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
+import { order, OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { countsFor, findProducts, type ProductFilter } from './selectors.ts';
+import { findProducts, type ProductFilter } from './selectors.ts';
 
+const ALL = { search: '', retired: false, order: { column: 'sku', descending: false } } as const;
 const part = (name: string, quantity: number) => ({ fileId: fileId(name), quantity });
 const shop = new ShopFixture().do(
   file('leg'),
@@ -28,15 +29,15 @@ const find = (filter: Partial<ProductFilter>) =>
     retired: false,
     order: { column: 'sku', descending: false },
     ...filter,
-  }).map(({ product, stock, coming }) => `${product.sku}: ${stock} + ${coming}`);
+  }).map(({ product: { sku }, stock }) => `${sku}: ${stock}`);
 
 it('counts whole products by their scarcest part, and sorts SKUs by their numbers', () => {
-  expect(find({})).toEqual(['T-9: 11 + 9', 'T-10: 2 + 3']);
+  expect(find({})).toEqual(['T-9: 11', 'T-10: 2']);
 });
 
 it('finds a product by another SKU or a part, and a retired one only on request', () => {
-  expect(find({ search: 'etsy' })).toEqual(['T-9: 11 + 9']);
-  expect(find({ search: 'TOP', retired: true })).toEqual(['A: 3 + 2', 'T-10: 2 + 3']);
+  expect(find({ search: 'etsy' })).toEqual(['T-9: 11']);
+  expect(find({ search: 'TOP', retired: true })).toEqual(['A: 3', 'T-10: 2']);
 });
 
 /** A lamp is a shade in its colour, on two black feet. */
@@ -73,31 +74,17 @@ it('looks at no stock until a row is shown, or the list is sorted by it', () => 
 });
 
 it('counts each colour apart, and a part that they share only once in the total', () => {
-  const order = { column: 'sku', descending: false } as const;
-  expect(findProducts(lampShop(), { search: 'blue', retired: false, order })).toMatchObject([
+  expect(findProducts(lampShop(), { ...ALL, search: 'blue' })).toMatchObject([
     {
       stock: 5,
-      coming: 7,
+      isLow: true,
       colours: [
-        { colour: 'Red', stock: 5, coming: 0 },
-        { colour: 'Blue', stock: 1, coming: 3 },
-        { colour: 'No. 5', stock: 0, coming: 4 },
+        { colour: 'Red', stock: 5 },
+        { colour: 'Blue', stock: 1 },
+        { colour: 'No. 5', stock: 0 },
       ],
     },
   ]);
-});
-
-it('offers to count each colour that is sold or in stock, once', () => {
-  const lamps = lampShop();
-  const counts = countsFor(lamps, inEachColour(lamps, lamps.products.get('Lamp')!).flat());
-  expect(counts.map(({ colours, quantity }) => `${quantity} ${colours[0]?.colour}`)).toEqual([
-    '5 Red',
-    '1 Blue',
-    '0 No. 5',
-    '9 Pink',
-    '10 Black',
-  ]);
-  expect(counts.filter(({ field }) => field.includes('.'))).toEqual([]);
 });
 
 it('counts the products that can be made in any size, with a part that they share once', () => {
@@ -114,8 +101,38 @@ it('counts the products that can be made in any size, with a part that they shar
     { type: 'part.count', id: 'PT-0001', stock: 5 },
     { type: 'part.count', id: 'PT-0003', stock: 7 },
   );
-  const filter = { search: '', retired: false, order: { column: 'sku', descending: false } } as const;
-  expect(findProducts(pots, filter)).toMatchObject([{ stock: 5 }]);
+  expect(findProducts(pots, ALL)).toMatchObject([{ stock: 5 }]);
   pots.do({ type: 'part.count', id: 'PT-0002', stock: 4 });
-  expect(findProducts(pots, filter)).toMatchObject([{ stock: 7 }]);
+  expect(findProducts(pots, ALL)).toMatchObject([{ stock: 7 }]);
+});
+
+const colourOption = (fields: object = {}) => ({
+  name: 'Colour',
+  kind: 'colour',
+  values: ['Red', 'Blue'].map((colour) => ({ value: colour, colour })),
+  ...fields,
+});
+
+it.each([
+  ['a Colour option', [colourOption()]],
+  ['a colour option for one part', [colourOption({ name: 'Shade', parts: [0] })]],
+  ['no colours', []],
+])('counts 2 red spares of a product with %s, as the library does', (_, options) => {
+  const lids = new OrderShop().do(product({ options }), {
+    type: 'part.count',
+    id: 'PT-0001',
+    colour: 'Red',
+    stock: 2,
+  });
+  expect(findProducts(lids, ALL)).toMatchObject([{ stock: 2, available: 2 }]);
+});
+
+it('keeps a product in stock while it is set aside for an order', () => {
+  const lids = new OrderShop().do(
+    product({ options: [colourOption()] }),
+    { type: 'part.count', id: 'PT-0001', colour: 'Red', stock: 5 },
+    order('O', [{ sku: 'LID', quantity: 3, values: [{ option: 'Colour', value: 'Red' }] }]),
+  );
+  const units = { stock: 5, available: 2 };
+  expect(findProducts(lids, ALL)).toMatchObject([{ ...units, colours: [{ colour: 'Red', ...units }] }]);
 });

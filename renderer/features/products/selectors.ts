@@ -1,46 +1,56 @@
 /** The stock of products, and the rows of their list. */
-import { jobPartsOn } from '#shared/domain/jobs/parts.ts';
-import type { Job, Shop } from '#shared/domain/model.ts';
 import { inColours, inEachColour } from '#shared/domain/catalogue/colours.ts';
-import { alternativesOf } from '#shared/domain/catalogue/configure.ts';
+import { alternativesOf, isMainColour, optionsOf } from '#shared/domain/catalogue/configure.ts';
 import type { Product } from '#shared/domain/catalogue/schema.ts';
-import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
-import { countOf, madeOf, type Stock, stockKey, take, withEntries } from '#shared/domain/parts/stock.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
+import { onHandOf } from '#shared/domain/inventory/levels.ts';
+import type { Part, Shop } from '#shared/domain/model.ts';
+import type { Colours } from '#shared/domain/parts/schema.ts';
+import { countOf, type Stock, stockKey, take } from '#shared/domain/parts/stock.ts';
+import { distinct, distinctBy, sumBy } from '#shared/lib/arrays.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
-import { weakMemo } from '../../lib/collections.ts';
-import { asFieldName } from '../../components/forms/field-name.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
-import { type Catalogue, requiredBy, suitsChoice } from '../orders/colours.ts';
+import { type Catalogue, suitsChoice } from '../orders/colours.ts';
+import { allocatedIn } from '../stock/levels.ts';
 
-export type ProductColumn = 'sku' | 'name' | 'price' | 'stock' | 'minimum' | 'coming';
+export type ProductColumn = 'sku' | 'name' | 'price' | 'stock' | 'available' | 'minimum';
 
 export type ProductFilter = Readonly<{ search: string; retired: boolean; order: SortOrder<ProductColumn> }>;
 
-/** `stock` is in whole products. `coming` is how many more there will be once the stock jobs are done. */
-type Units = Readonly<{ stock: number; coming: number }>;
+/** In whole products: those that the parts on hand make, and those that the free ones among them make. */
+type Units = Readonly<{ stock: number; available: number }>;
 
 export type ProductRow = Units &
-  Readonly<{ product: Product; colours: readonly (Units & Readonly<{ colour: string }>)[] }>;
+  Readonly<{
+    product: Product;
+    colours: readonly (Units & Readonly<{ colour: string }>)[];
+    /** Whether one of the colours that it is kept in has fewer free than its minimum. */
+    isLow: boolean;
+  }>;
 
-/** A product's parts in one size and colour. */
-type Variant = Product['parts'];
+/** A product's parts in one size and colour. Any of a part will do if an option of its own chooses its colour or material. */
+type Variant = readonly (Product['parts'][number] & Readonly<{ takesAny?: boolean }>)[];
 
 /**
- * How many whole products the parts in stock make, in these variants together. A part that they share counts once.
- * @param extra further parts to count, by part id
+ * How many whole products some parts make, in these variants together. A part that they share counts once.
+ * @param partsOf by default, the free ones
  */
 export function unitsInStock(
   shop: Catalogue,
   variants: readonly Variant[],
-  extra: (part: string) => Stock = () => [],
+  partsOf: (part: Part) => Stock = ({ stock }) => stock,
 ): number {
   const left = new Map<string, Stock>();
-  const stockOf = (part: string) =>
-    getOrAdd(left, part, () => withEntries(shop.parts.get(part)?.stock ?? [], extra(part)));
+  const stockOf = (id: string) =>
+    getOrAdd(left, id, () => {
+      const part = shop.parts.get(id);
+      return part ? partsOf(part) : [];
+    });
   return sumBy(variants, (parts) => {
     if (parts.length === 0 || parts.some(({ part }) => stockOf(part).length === 0)) return 0;
-    const needs = parts.map((choice) => ({ ...choice, suits: suitsChoice(shop, choice) }));
+    const needs = parts.map((choice) => ({
+      ...choice,
+      suits: choice.takesAny ? () => true : suitsChoice(shop, choice),
+    }));
     const units = Math.min(
       ...needs.map(({ part, quantity, suits }) => Math.floor(countOf(stockOf(part), suits) / quantity)),
     );
@@ -50,74 +60,68 @@ export function unitsInStock(
   });
 }
 
-const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
-  Map.groupBy(
-    [...jobs.values()].filter((job) => job.stockKey !== null && job.completedAt === null),
-    ({ part }) => part ?? '',
-  ),
-);
+/** The product's variants in each of these colours. */
+function variantsIn(shop: Catalogue, product: Product, colourings: readonly Colours[]): Variant[] {
+  const choosing = product.options.filter(
+    (option) => option.kind === 'material' || (option.kind === 'colour' && !isMainColour(option)),
+  );
+  const parts = product.parts.map((choice, position) => ({
+    ...choice,
+    takesAny: choosing.some((option) => option.parts.length === 0 || option.parts.includes(position)),
+  }));
+  const alternatives = alternativesOf({ ...product, parts });
+  return colourings.flatMap((colours) => alternatives.map((chosen) => inColours(shop, chosen, colours)));
+}
 
-/** The job's good parts that are still on a printer. */
-const uncollectedParts = ({ prints }: Pick<Shop, 'prints'>, { id, coveredBy }: Job) =>
-  sumBy(
-    coveredBy.flatMap((print) => prints.get(print) ?? []),
-    (print) => (print.job === id ? jobPartsOn(print) : 0),
+const soldColoursOf = (product: Product): string[] =>
+  distinct(
+    optionsOf(product)
+      .find(isMainColour)
+      ?.values.flatMap(({ colour }) => colour ?? []) ?? [],
   );
 
 /** The figures are computed when they are first read, since a long list shows few of its rows. */
-function rowOf(shop: Catalogue & Pick<Shop, 'jobs' | 'prints'>, product: Product): ProductRow {
-  const comingOf = (part: string): Stock =>
-    (stockJobsByPart(shop.jobs).get(part) ?? []).map((job) => ({
-      ...madeOf(job.materials),
-      quantity: Math.max(0, (job.parts ?? 0) - job.goodParts + uncollectedParts(shop, job)),
-    }));
-  const unitsOf = (variants: readonly Variant[]): Units => {
-    const stock = unitsInStock(shop, variants);
-    const isComing = product.parts.some(({ part }) => stockJobsByPart(shop.jobs).has(part));
-    return { stock, coming: isComing ? unitsInStock(shop, variants, comingOf) - stock : 0 };
+function rowOf(shop: Catalogue & Pick<Shop, 'orders'>, product: Product): ProductRow {
+  const onHand = (part: Part) => onHandOf(part, allocatedIn(shop.orders));
+  const unitsIn = (colourings: readonly Colours[]): Units => {
+    const variants = variantsIn(shop, product, colourings);
+    return { stock: unitsInStock(shop, variants, onHand), available: unitsInStock(shop, variants) };
+  };
+  // An order can ask for any colour, so 2 red spares count even if the product lists no colours.
+  const everyColour = (): Colours[] => {
+    const parts = product.parts.flatMap(({ part }) => shop.parts.get(part) ?? []);
+    const stocked = distinctBy(parts.flatMap(onHand), stockKey);
+    return [
+      ...soldColoursOf(product).map((colour) => [colour]),
+      [],
+      ...(product.parts.some(({ colour }) => colour === null) ? stocked : []).map(({ colours }) =>
+        colours.map(({ colour }) => colour),
+      ),
+    ];
   };
   let total: Units | undefined;
   let colours: ProductRow['colours'] | undefined;
-  const getTotal = () =>
-    (total ??= unitsOf(
-      alternativesOf(product).flatMap((parts) => inEachColour(shop, { ...product, parts })),
-    ));
+  const getTotal = () => (total ??= unitsIn(everyColour()));
   return {
     product,
     get stock() {
       return getTotal().stock;
     },
-    get coming() {
-      return getTotal().coming;
+    get available() {
+      return getTotal().available;
     },
     get colours() {
-      return (colours ??= product.colours.map((colour) => ({
-        colour,
-        ...unitsOf(alternativesOf(product).map((parts) => inColours(shop, parts, [colour]))),
-      })));
+      return (colours ??= soldColoursOf(product)
+        .map((colour) => ({ colour, ...unitsIn([[colour]]) }))
+        .filter(({ colour, stock }) => stock > 0 || product.colours.includes(colour)));
+    },
+    get isLow() {
+      const { retired, minimumStock } = product;
+      const lacks = (parts: Variant) =>
+        unitsInStock(shop, alternativesOf({ ...product, parts: [...parts] })) < minimumStock;
+      return !retired && minimumStock > 0 && inEachColour(shop, product).some(lacks);
     },
   };
-}
-
-/** One entry of a part's stock. `field` is unique, and fit to name a form field. */
-type Count = StockEntry & Readonly<{ part: string; field: string }>;
-
-/** What there is to count for these choices: all of their parts' stock, and an empty entry for a choice that has none. */
-export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Count[] {
-  const counts = new Map<string, Count>();
-  for (const [part, wanted] of Map.groupBy(choices, (choice) => choice.part)) {
-    const stock = shop.parts.get(part)?.stock ?? [];
-    const entries: StockEntry[] = [];
-    for (const choice of wanted) {
-      const suits = suitsChoice(shop, choice);
-      entries.push([...entries, ...stock].find(suits) ?? { ...requiredBy(shop, choice), quantity: 0 });
-    }
-    for (const entry of [...entries, ...stock]) {
-      const field = asFieldName(`${part}/${stockKey(entry)}`);
-      counts.set(field, { ...entry, part, field });
-    }
-  }
-  return [...counts.values()];
 }
 
 const COLLATOR = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base' });
@@ -127,13 +131,13 @@ const COMPARE: Readonly<Record<ProductColumn, (a: ProductRow, b: ProductRow) => 
   name: (a, b) => COLLATOR.compare(a.product.name, b.product.name),
   price: (a, b) => (a.product.priceCents ?? -1) - (b.product.priceCents ?? -1),
   stock: (a, b) => a.stock - b.stock,
+  available: (a, b) => a.available - b.available,
   minimum: (a, b) => a.product.minimumStock - b.product.minimumStock,
-  coming: (a, b) => a.coming - b.coming,
 };
 
 /** Each word of the search must be in a SKU, the name, a colour or a part's name. */
 export function findProducts(
-  shop: Catalogue & Pick<Shop, 'products' | 'jobs' | 'prints'>,
+  shop: Catalogue & Pick<Shop, 'orders'>,
   { search, retired, order }: ProductFilter,
 ): ProductRow[] {
   const words = search.toLowerCase().split(/\s+/);

@@ -13,6 +13,6 @@ const lowStock = (filaments: readonly string[], parts: readonly string[]) =>
   }) as unknown as ItemOf<'stock'>;
 
 it('puts low stock under Filament, unless it is only of bought parts', () => {
-  expect(screenOf(lowStock([], ['Magnet']))).toBe('bought');
+  expect(screenOf(lowStock([], ['Magnet']))).toBe('stock');
   expect(screenOf(lowStock(['PLA'], ['Magnet']))).toBe('filament');
 });

@@ -10,7 +10,7 @@ export function screenOf(item: AttentionItem): Screen {
   if (item.subject.type === 'order' || 'orders' in item || kind === 'earlierOrders') return 'orders';
   if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
   if ('source' in item) return 'files';
-  if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'bought';
+  if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'stock';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
   return 'jobs';
 }

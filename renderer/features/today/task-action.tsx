@@ -84,7 +84,9 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'controlOff':
       return <Cure item={item} roomy={roomy} />;
     case 'stock':
-      return <Open href={routeHref(screenOf(item))} />;
+      return <Reorder item={item} />;
+    case 'oldVersion':
+      return <StopOldVersion item={item} />;
     case 'model':
       return <ModelAnswers item={item} />;
     case 'identity':
@@ -253,6 +255,34 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'joinRequest':
       return <Open href={settingsHref('computers')} />;
   }
+}
+
+/** Filament and bought parts are ordered on different screens. */
+function Reorder({ item }: Readonly<{ item: ItemOf<'stock'> }>) {
+  const { t } = useTranslator();
+  if (screenOf(item) === 'stock' || item.parts.length === 0) return <Open href={routeHref(screenOf(item))} />;
+  return (['filament', 'stock'] as const).map((screen) => (
+    <a key={screen} className="button" href={routeHref(screen)}>
+      {t(`shell.screens.${screen}`)}
+    </a>
+  ));
+}
+
+function StopOldVersion({ item: { action, print, subject } }: Readonly<{ item: ItemOf<'oldVersion'> }>) {
+  const label = useTranslator().t('stock.oldVersion.stop');
+  return action === 'stop' ? (
+    <Runs
+      needs="job.stop"
+      command={{ type: 'job.stop', id: print.job ?? '', print: print.id }}
+      printer={subject.id}
+    >
+      {label}
+    </Runs>
+  ) : (
+    <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: print.id }}>
+      {label}…
+    </DialogButton>
+  );
 }
 
 function HeldJob({ printer, job: id }: Readonly<{ printer: string; job: string }>) {

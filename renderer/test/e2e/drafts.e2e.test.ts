@@ -291,8 +291,8 @@ type AnswersForm = 'orders.answer';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
 type TaskForm = `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
 
-/** It has the fields of `bought.create`, and a bought part would add one to the product's forms. */
-type BoughtForm = 'bought.edit';
+/** They need a bought part, which would add a field to the product's forms. */
+type BoughtForm = `bought.${'edit' | 'order' | 'receive'}`;
 
 const BOUGHT_INPUTS = {
   name: 'Magnet',
@@ -300,7 +300,6 @@ const BOUGHT_INPUTS = {
   packSize: '0',
   stock: '7',
   reorderBelow: '5',
-  onOrder: '9',
 };
 
 /** The type requires an entry for every form with fields. */
@@ -406,13 +405,6 @@ const FORMS: {
       return openByButton(page, 'Count…', 'Count stock of spacer');
     },
     refused: { 'PT-0001/': '2', 'PT-0001/PLA': '3', colour: 'Teal', stock: '-1' },
-    expectedError: /Enter 0 or more/,
-  },
-  'product.count': {
-    title: 'Count stock of Spacer',
-    open: async (page) =>
-      openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
-    refused: { 'PT-0001/PLA': '-1' },
     expectedError: /Enter 0 or more/,
   },
   'bought.create': {

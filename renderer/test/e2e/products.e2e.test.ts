@@ -37,6 +37,12 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   const row = page.getByRole('row', { name: 'Shelf kit' });
   const figures = () =>
     row.locator('[data-label]').evaluateAll((cells) => cells.map((one) => parseInt(one.textContent)));
+  const count = async (part: string, colour: string, quantity: string) => {
+    const title = `Count stock of ${part}`;
+    const dialog = await openByButton(page.getByRole('row', { name: part }).first(), title, title);
+    await fill(dialog, { [colour]: quantity });
+    await submit(dialog, 'Save');
+  };
   await page.evaluate(() => (location.hash = '#/products'));
   await expectText(page.getByRole('main'), 'No products');
 
@@ -56,23 +62,21 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await keyboard.type('PLA');
   await keyboard.press('Enter');
   await expectText(row, 'KIT', '12.50', '3 parts');
-  await expect.poll(figures).toEqual([0, 3, 3]);
+  await expect.poll(figures).toEqual([0, 0, 3]);
   expect(await get('orders/O-0001')).toMatchObject({ unknownSkus: [], wantedParts: 3 });
 
-  await tabTo(page, 'Count stock of Shelf kit');
+  await tabTo(page, 'Show the stock of Shelf kit');
   await keyboard.press('Enter');
-  await hasFocus(fieldOf(dialogOf(page, 'Count stock of Shelf kit'), 'corner-bracket · PETG Orange'));
-  await keyboard.type('7');
-  await keyboard.press('Tab');
-  await keyboard.type('9');
-  await keyboard.press('Enter');
+  await count('corner-bracket', 'PETG Orange', '7');
+  await count('spacer', 'PLA', '9');
+  await page.evaluate(() => (location.hash = '#/products'));
   // The order takes one kit.
-  await expect.poll(figures).toEqual([2, 3, 1]);
+  await expect.poll(figures).toEqual([3, 2, 3]);
 
   const edit = await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
   await fill(edit.getByRole('group', { name: 'corner-bracket' }), { 'Quantity per product': '1' });
   await submit(edit, 'Save');
-  await expect.poll(figures).toEqual([5, 3, NaN]);
+  await expect.poll(figures).toEqual([7, 5, 3]);
 
   await page.evaluate(() => (location.hash = '#/orders'));
   const order = await openByButton(page, 'New order', 'New order');
@@ -88,18 +92,19 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await fill(edit, { Colours: 'Red' });
   await edit.getByRole('checkbox', { name: 'Lilac' }).check();
   await submit(edit, 'Save');
-  await expectText(row, '3 each', /Red\s+0[^]+\(\+3\)\s+Lilac\s+0[^]+\(\+3\)/);
-  const count = await openByButton(row, 'Count stock of Shelf kit', 'Count stock of Shelf kit');
-  await fill(count, { 'corner-bracket · PETG Lilac': '4', 'spacer · PLA Lilac': '6' });
-  await submit(count, 'Save');
+  await expectText(row, '3 each', /Red\s+0[^]+Lilac\s+0/);
+  await row.getByRole('link', { name: 'Show the stock of Shelf kit' }).click();
+  await count('corner-bracket', 'PETG Lilac', '4');
+  await count('spacer', 'PLA Lilac', '6');
+  await page.evaluate(() => (location.hash = '#/products'));
   await expectText(row, /Red\s+0[^]+Lilac\s+4/);
 
   await page.evaluate(() => (location.hash = '#/orders'));
   await openByButton(page, 'New order', 'New order');
   await fill(order, { Customer: 'Grace', Items: 'product:PD-0001' });
-  await expectText(order, 'KIT · 0 in stock');
+  await expectText(order, 'KIT · 0 free in stock');
   await fill(order, { Colour: 'Lilac' });
-  await expectText(order, 'KIT · 4 in stock');
+  await expectText(order, 'KIT · 4 free in stock');
   await submit(order, 'Create order');
   await expectText(page.getByRole('main'), 'Ready', /corner-bracket\s+Lilac/);
 });

@@ -2,12 +2,6 @@ import type { Translation } from '../language.ts';
 import type { buying as english } from '../en/buying.ts';
 
 export const buying: Translation<typeof english> = {
-  summary_one: '1 Zukaufteil',
-  summary_other: '{{count}} Zukaufteile',
-  empty: {
-    title: 'Zukaufteile anlegen',
-    text: 'Magnete, Schrauben oder Kartons hier anlegen und Produkten hinzufügen. Sie zählen dann zu den Kosten und stehen auf Picklisten.',
-  },
   new: 'Neues Zukaufteil',
   add: 'Teil hinzufügen',
   fields: {
@@ -16,9 +10,8 @@ export const buying: Translation<typeof english> = {
     reorderBelow: 'Nachbestellen unter',
     onOrder: 'Nachbestellt',
   },
-  stockHint: 'In Stück, samt denen für noch nicht ausgelieferte Bestellungen.',
+  parts: 'Zukaufteile',
   packPrice: '{{price}} für {{number}}',
-  needed: 'Für Bestellungen',
   pick: 'Zukaufteil hinzufügen …',
   quantityHint: 'Anzahl pro Produkt angeben. Ein leeres Feld entfernt das Teil.',
   short: '{{amount}} zu wenig',

@@ -142,13 +142,16 @@ export const files: Translation<typeof english> = {
     new: 'Eine neue Version',
     good: 'Eine neue Version, und die alten Teile bleiben verkäuflich',
     bad: 'Eine neue Version, und die alten Teile sind unbrauchbar',
+    scraps_one:
+      'Sind die alten Teile unbrauchbar, wird 1 Teil zu Ausschuss, das auf Lager, zurückgelegt oder auf einem Drucker ist.',
+    scraps_other:
+      'Sind die alten Teile unbrauchbar, werden {{count}} Teile zu Ausschuss, die auf Lager, zurückgelegt oder auf Druckern sind.',
     same: 'Dieselbe Form wie bisher',
     other: 'Ein anderes Teil',
     effect:
-      'Bei einer neuen Version werden das alte Modell und seine Platten nicht mehr gedruckt. Produkte, nicht ausgelieferte Bestellungen und wartende Aufträge erhalten die neue.',
+      'Bei einer neuen Version werden das alte Modell und seine Platten nicht mehr gedruckt. Produkte, offene Bestellungen und wartende Aufträge erhalten die neue.',
     earlier_one: '1 frühere Version',
     earlier_other: '{{count}} frühere Versionen',
-    inStock: '{{number}} auf Lager, unverkäuflich',
     superseded: 'Dies ist eine frühere Version, die nicht mehr gedruckt oder verkauft wird.',
     latest: 'Neueste Version öffnen',
     useAgain: 'Diese Version wieder verwenden…',

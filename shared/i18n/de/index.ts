@@ -57,6 +57,7 @@ import { shipping } from './shipping.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
 import { slicing } from './slicing.ts';
+import { stock } from './stock.ts';
 import { stores } from './stores.ts';
 import { submitter } from './submitter.ts';
 import { tasks } from './tasks.ts';
@@ -124,6 +125,7 @@ export const de = {
   shop,
   errors,
   slicing,
+  stock,
   stores,
   submitter,
   tasks,

@@ -71,7 +71,7 @@ export const orderScreens: Translation<typeof english> = {
     perPlate: '{{number}} pro Platte',
     plates_one: '{{number}} Platte',
     plates_other: '{{number}} Platten',
-    inStock: '{{number}} im Bestand',
+    inStock: '{{number}} frei im Bestand',
     weight: 'Gewicht pro Platte (g)',
     howMany: 'Wie viele ergibt eine Platte? Das steht nicht in der Datei.',
     notStated: 'Diese Angabe fehlt in der Datei.',

@@ -13,14 +13,13 @@ export const products: Translation<typeof english> = {
   search: 'Produkte suchen',
   showRetired: 'Ausgemusterte zeigen',
   retired: 'Ausgemustert',
-  low: '(unter dem Mindestbestand)',
   columns: {
     sku: 'SKU',
     name: 'Name',
     price: 'Preis',
     stock: 'Bestand',
     minimum: 'Minimum',
-    coming: 'In Arbeit',
+    available: 'Frei',
   },
   parts_one: '1 Teil',
   parts_other: '{{count}} Teile',
@@ -45,11 +44,5 @@ export const products: Translation<typeof english> = {
     'Mehrere Farben mit Kommas trennen. Jede hat ihren eigenen Bestand und gilt für die Teile ohne eigene Farbe.',
   shopColours: 'Farben der vorhandenen Filamente',
   each: 'je {{number}}',
-  coming: '(+{{number}})',
-  count: {
-    action: 'Bestand zählen',
-    title: 'Bestand von {{name}} zählen',
-    text: 'Einzelne Teile zählen, ohne die für Bestellungen zurückgelegten.',
-    other: 'Weitere Farbe',
-  },
+  available: '({{number}} frei)',
 };

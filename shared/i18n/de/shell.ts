@@ -16,7 +16,7 @@ export const shell: Translation<typeof english> = {
     jobs: 'Aufträge',
     orders: 'Bestellungen',
     products: 'Produkte',
-    bought: 'Zukaufteile',
+    stock: 'Lager',
     prints: 'Drucke',
     reports: 'Berichte',
     files: 'Bibliothek',

@@ -1,11 +1,5 @@
 /** Bought parts, and the list of things to buy. */
 export const buying = {
-  summary_one: '1 bought part',
-  summary_other: '{{count}} bought parts',
-  empty: {
-    title: 'Add what you buy',
-    text: 'List magnets, screws or cartons here, and add them to products. They then count in costs and on pick lists.',
-  },
   new: 'New bought part',
   add: 'Add part',
   fields: {
@@ -14,9 +8,8 @@ export const buying = {
     reorderBelow: 'Reorder below',
     onOrder: 'On order',
   },
-  stockHint: 'In pieces, including those for orders that you have not delivered yet.',
+  parts: 'Bought parts',
   packPrice: '{{price}} for {{number}}',
-  needed: 'For orders',
   pick: 'Add a bought part…',
   quantityHint: 'Enter how many one product takes. Clear a number to remove its part.',
   short: '{{amount}} short',

@@ -134,13 +134,16 @@ export const files = {
     new: 'A new version',
     good: 'A new version, and the old parts can still be sold',
     bad: 'A new version, and the old parts are no good',
+    scraps_one:
+      'If the old parts are no good, the 1 part that is in stock, set aside or on a printer is scrapped.',
+    scraps_other:
+      'If the old parts are no good, the {{count}} parts that are in stock, set aside or on printers are scrapped.',
     same: 'The same shape as before',
     other: 'Another part',
     effect:
-      'With a new version, the old model and all its plates stop printing. Products, undelivered orders and waiting jobs get the new one.',
+      'With a new version, the old model and all its plates stop printing. Products, open orders and waiting jobs get the new one.',
     earlier_one: '1 earlier version',
     earlier_other: '{{count}} earlier versions',
-    inStock: '{{number}} in stock, not for sale',
     superseded: 'This is an earlier version, which is no longer printed or sold.',
     latest: 'Open the latest version',
     useAgain: 'Use this version again…',

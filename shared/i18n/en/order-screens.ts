@@ -63,7 +63,7 @@ export const orderScreens = {
     perPlate: '{{number}} per plate',
     plates_one: '{{number}} plate',
     plates_other: '{{number}} plates',
-    inStock: '{{number}} in stock',
+    inStock: '{{number}} free in stock',
     weight: 'Weight per plate (g)',
     howMany: 'How many does a plate make? The file does not say.',
     notStated: 'The file does not state this.',

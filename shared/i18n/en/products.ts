@@ -11,14 +11,13 @@ export const products = {
   search: 'Search products',
   showRetired: 'Show retired',
   retired: 'Retired',
-  low: '(below the minimum)',
   columns: {
     sku: 'SKU',
     name: 'Name',
     price: 'Price',
     stock: 'In stock',
     minimum: 'Minimum',
-    coming: 'Being printed',
+    available: 'Free',
   },
   parts_one: '1 part',
   parts_other: '{{count}} parts',
@@ -43,11 +42,5 @@ export const products = {
     'If you sell it in several, list them with commas. Each has its own stock, and goes to the parts without a colour.',
   shopColours: 'Colours of your filaments',
   each: '{{number}} each',
-  coming: '(+{{number}})',
-  count: {
-    action: 'Count stock',
-    title: 'Count stock of {{name}}',
-    text: 'Count single parts, and leave out those that are set aside for orders.',
-    other: 'Another colour',
-  },
+  available: '({{number}} free)',
 } as const;

@@ -15,7 +15,7 @@ export const shell = {
     jobs: 'Jobs',
     orders: 'Orders',
     products: 'Products',
-    bought: 'Bought parts',
+    stock: 'Stock',
     prints: 'Prints',
     reports: 'Reports',
     files: 'Library',

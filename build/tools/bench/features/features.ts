@@ -225,7 +225,7 @@ export const FEATURES: readonly Feature[] = [
     read('to buy', '/to-buy'),
     read('profit', '/reports/profit?by=product'),
     screen('quote', 'orders/Q0'),
-    screen('to buy', 'bought'),
+    screen('to buy', 'stock'),
     { name: 'Screen packing', from: 'orders', show: (window) => window.press(/^Pack/) },
   ),
   // A shop with a submitter requires approval, which changes the other features.

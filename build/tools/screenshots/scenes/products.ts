@@ -1,4 +1,4 @@
-/** The product list and its forms. */
+/** The product list, the Stock page and their forms. */
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { SampleFiles } from '../library-shop.ts';
 import { menu, press, type Scene } from './scene.ts';
@@ -40,11 +40,12 @@ export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] 
 
 const onList = { stage: 'orders', screen: 'products' } as const;
 
-const onBought = { stage: 'orders', screen: 'bought' } as const;
+const onStock = { stage: 'orders', screen: 'stock' } as const;
 
 export const PRODUCTS: readonly Scene[] = [
   { name: 'products-list', ...onList },
-  { name: 'bought-list', ...onBought },
+  { name: 'stock-list', ...onStock },
+  { name: 'stock-empty', stage: 'empty', screen: 'stock' },
   {
     name: 'products-options',
     ...onList,
@@ -63,8 +64,9 @@ export const PRODUCTS: readonly Scene[] = [
 export const PRODUCT_FORMS = {
   'product.create': { name: 'products-new', ...onList, act: press('New product') },
   'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
-  'bought.create': { name: 'bought-new', ...onBought, act: press('New bought part') },
-  'bought.edit': { name: 'bought-edit', ...onBought, act: menu(MAGNET, 'Edit') },
+  'bought.create': { name: 'bought-new', ...onStock, act: press('New bought part') },
+  'bought.edit': { name: 'bought-edit', ...onStock, act: menu(MAGNET, 'Edit') },
+  'bought.order': { name: 'bought-order', ...onStock, act: menu(MAGNET, 'Mark as ordered…') },
+  'bought.receive': { name: 'bought-receive', ...onStock, act: menu('Carton', 'Receive…') },
   'part.count': { name: 'parts-count', stage: 'orders', screen: 'files/PT-0007', act: press('Count…') },
-  'product.count': { name: 'products-count', ...onList, act: press(`Count stock of ${BOX}`) },
 } as const satisfies Readonly<Record<string, Scene>>;

@@ -32,6 +32,8 @@ type AddSpoolProps = Readonly<{
   /** What a job lacks. The colour is a name or `#rrggbb`. */
   material?: string | undefined;
   colour?: string | null | undefined;
+  /** How many spools were on order. */
+  count?: number | undefined;
   /** What the previous spool of a delivery has in common with this one. */
   kept?: Values | undefined;
 }>;
@@ -42,6 +44,7 @@ const KEPT = ['maker', 'material', 'totalMg', 'priceCents', 'location', 'another
 export function AddSpool({
   material,
   colour = null,
+  count = 1,
   kept,
   filament = onlyMatch(material, colour),
 }: AddSpoolProps) {
@@ -56,7 +59,7 @@ export function AddSpool({
     material: material ?? 'PLA',
     colour: formatMaterial(translator, { colour }),
     hex: colour && isHex(colour) ? colour : '',
-    count: '1',
+    count: String(count),
     remainingMg: '',
     id: '',
     location: '',
