@@ -218,5 +218,5 @@ function endShippedNotice(draft: Draft, order: Order): void {
   const store = draft.get('stores', order.source?.store);
   if (store === undefined || order.lines.some((line) => dueUnits(order, line) > 0)) return;
   const notices = store.notices.filter((notice) => notice.order !== order.id || notice.reason !== 'shipped');
-  edit(draft, 'stores', store.id, { notices });
+  if (notices.length < store.notices.length) draft.put('stores', { ...store, notices });
 }

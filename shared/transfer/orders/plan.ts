@@ -279,8 +279,8 @@ class OrderPlanner {
     ];
     for (const refund of refunds.filter(({ cents }) => cents > 0)) {
       const result = this.#dryRun.try({ type: 'order.refund', id, ...refund });
-      for (const { issue } of result.ok ? [] : result.errors)
-        this.#report(order, wanted, { path: ['refundedCents'], issue });
+      for (const error of result.ok ? [] : result.errors)
+        this.#report(order, wanted, { ...error, path: ['refundedCents'] });
     }
   }
 
