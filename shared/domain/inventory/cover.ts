@@ -1,5 +1,5 @@
 /** Runs `allocate` for a part, and stores the result in its orders, its stock and its jobs. */
-import { sumBy } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
@@ -27,7 +27,7 @@ import { viewIn } from '../jobs/figures.ts';
 import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byAwaitedPart, byPart, ON_PRINTERS } from '../state/keys.ts';
+import { byAwaitedPart, byPart, bySharer, ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
 import { isUndecided } from '../catalogue/colours.ts';
@@ -88,7 +88,13 @@ const itemOf = (order: Order, job: Id) =>
     : itemsByJob(order).get(job);
 
 /** The items that have a job, a plate or a model to slice, in queue order. */
-function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: readonly Started[]) {
+function itemClaims(
+  draft: Draft,
+  part: Id,
+  jobs: readonly Job[],
+  started: readonly Started[],
+  awaiting: readonly Order[],
+) {
   const filterFor = filtersIn(draft);
   const claims = new Map<OrderItem, ItemClaim>();
   function claimOf(order: Order, item: OrderItem, job: Job | undefined, takes: Claim['takes']): ItemClaim {
@@ -112,7 +118,7 @@ function itemClaims(draft: Draft, part: Id, jobs: readonly Job[], started: reado
     byJob.set(job.id, claimOf(order, item, main, main && !awaitsApproval(main) ? takes : 'nothing'));
   }
   for (const job of jobs) add(job, true);
-  for (const order of draft.find('orders', byAwaitedPart(part)))
+  for (const order of awaiting)
     for (const item of order.items)
       if (item.part === part && item.toSlice !== undefined)
         claimOf(order, item, undefined, order.needsApproval ? 'nothing' : 'shelf');
@@ -149,18 +155,41 @@ function doubtfulStock(draft: Draft, part: Id): Stock {
   return isNew ? withEntries(stock, negated(withEntries(stock, negated(before)))) : stock;
 }
 
-/** @param hasFallen whether the command has taken some of the part's stock already */
+/** What the command has done to a part. */
+export type PartChange = Readonly<{
+  /** Whether it has taken some of the part's stock already. */
+  hasFallen: boolean;
+  /** The jobs of its new orders, if those are all that has changed. */
+  added: readonly Job[] | null;
+}>;
+
+/**
+ * The jobs and claims whose cover may change. New orders can only take spares from the jobs that have some, so the
+ * thousandth order for a part costs as much as the first. That does not hold if one of those takes any colour: it takes
+ * all its parts from a plate or none, and so may leave some to others.
+ */
+function claimsToCover(draft: Draft, part: Id, started: readonly Started[], added: PartChange['added']) {
+  const live = (jobs: readonly Job[]) =>
+    jobs.filter((job) => isOwned(job) && isLive(draft, job)).sort(inQueueOrder);
+  if (added !== null) {
+    const sharers = draft.find('jobs', bySharer(part));
+    const jobs = live(distinct([...sharers, ...added]));
+    const few = itemClaims(draft, part, jobs, started, []);
+    if (!sharers.some(({ id }) => few.byJob.get(id)?.isUndecided)) return { jobs, ...few };
+  }
+  const jobs = live(draft.find('jobs', byPart(part)));
+  return { jobs, ...itemClaims(draft, part, jobs, started, draft.find('orders', byAwaitedPart(part))) };
+}
+
 export function coverPart(
   draft: Draft,
   part: Id,
   started: readonly Started[],
-  hasFallen: boolean,
+  { hasFallen, added }: PartChange,
   edits: ItemEdits,
   meta: Meta,
 ): void {
-  const liveOnes = () => draft.find('jobs', byPart(part)).filter((job) => isOwned(job) && isLive(draft, job));
-  let jobs = liveOnes().sort(inQueueOrder);
-  const { claims, byJob } = itemClaims(draft, part, jobs, started);
+  const { jobs, claims, byJob } = claimsToCover(draft, part, started, added);
   const minimums = new Map<string | null, Claim>();
   const hasDoubt = isInDoubt(libraryOf(draft), getPart(draft, part));
   const kept = hasDoubt ? doubtfulStock(draft, part) : [];
@@ -180,7 +209,10 @@ export function coverPart(
   if (isTaken) edit(draft, 'parts', part, { stock: hasDoubt ? withEntries(stock, kept) : stock });
   if ((isTaken || hasFallen) && minimums.size > 0) {
     restock(draft, part, meta);
-    jobs = liveOnes();
+    const known = new Set(jobs.map(({ id }) => id));
+    jobs.push(
+      ...draft.find('jobs', bySharer(part)).filter((job) => !known.has(job.id) && isLive(draft, job)),
+    );
   }
   for (const claim of claims) editItem(edits, claim, covers.get(claim));
   const needed = new Set(covers.values().flatMap(({ prints }) => prints));

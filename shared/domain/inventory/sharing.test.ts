@@ -1,5 +1,6 @@
 /** Orders share plates, and have their parts once those have left the printer. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Draft } from '../state/draft.ts';
 import type { CommandInput } from '../commands.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import { clearPlate, connect, reportsOf } from '../testing/connected.ts';
@@ -177,4 +178,23 @@ it('a failed print is charged only to the order that it was for', () => {
   expect(costs()).toEqual([60, 60, 120]);
   shop.start(J3).do({ type: 'job.fail', id: J3, usedMg: 100_000 }).clear();
   expect(costs()).toEqual([60, 60, 360]);
+});
+
+it('reads as few records for the 200th order of a part as for the 20th', () => {
+  const shop = fourOrders().start(J1);
+  const get = vi.spyOn(Draft.prototype, 'get');
+  onTestFinished(() => get.mockRestore());
+  const reads = Array.from({ length: 200 }, (_, n) => {
+    get.mockClear();
+    // Each is more urgent than the last, and so takes its share of the running plate.
+    shop.do({ ...lids(`O${n}`, 6), dueAt: 1e12 - n } as CommandInput);
+    return get.mock.calls.length;
+  });
+  expect(reads[199]).toBe(reads[19]);
+  expect(
+    shop
+      .openJobs()
+      .filter(({ coveredBy }) => coveredBy.length > 0)
+      .map(({ order }) => order),
+  ).toEqual(['O197', 'O198', 'O199']);
 });

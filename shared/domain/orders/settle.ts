@@ -5,7 +5,7 @@
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
-import type { Part, Print } from '../model.ts';
+import type { Job, Part, Print } from '../model.ts';
 import { getPart, hasOtherPlates, latestVersion, libraryBefore, libraryOf } from '../parts/plates.ts';
 import { countOf, sameAs, take } from '../parts/stock.ts';
 import { collectPrints } from '../prints/collection.ts';
@@ -18,7 +18,7 @@ import { type Id } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from '../inventory/booking.ts';
 import { withCurrentPart } from '../catalogue/choices.ts';
 import { findOwnedJob } from '../inventory/owned-jobs.ts';
-import { coverPart, type ItemEdits, startedPlates } from '../inventory/cover.ts';
+import { coverPart, type ItemEdits, type PartChange, startedPlates } from '../inventory/cover.ts';
 import {
   goodPartsOf,
   hasUnknownSku,
@@ -64,8 +64,8 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
   const parts = affectedParts(draft);
   const started = parts.size > 0 ? startedPlates(draft) : undefined;
   const edits: ItemEdits = new Map();
-  for (const [id, before] of parts) {
-    coverPart(draft, id, started?.get(id) ?? [], hasFallen(before, draft.get('parts', id)), edits, meta);
+  for (const [id, change] of parts) {
+    coverPart(draft, id, started?.get(id) ?? [], change, edits, meta);
     yield;
   }
   for (const [id, edited] of edits) {
@@ -147,23 +147,30 @@ const plateOf = (print: Print | undefined) =>
     [print.collectedAt, print.attempt?.cancelRequested ?? false, print.attempt?.cancelsJob ?? false],
   ];
 
-/** The parts whose claims, stock or plates have changed. Each comes with its record from before, if that has changed. */
-function affectedParts(draft: Draft): Map<Id, Part | undefined> {
-  const parts = new Map<Id, Part | undefined>();
-  const add = (part: Id | null | undefined) => {
+/** The parts whose claims, stock or plates have changed. */
+function affectedParts(draft: Draft): Map<Id, PartChange> {
+  const parts = new Map<Id, { hasFallen: boolean; added: Job[] | null }>();
+  const changeOf = (id: Id) => getOrAdd(parts, id, () => ({ hasFallen: false, added: [] }));
+  const add = (part: Id | null | undefined, isNew = false, job?: Job) => {
     const id = getPart(draft, part ?? null)?.id;
-    if (id !== undefined) getOrAdd(parts, id, () => undefined);
+    if (id === undefined) return;
+    const change = changeOf(id);
+    if (!isNew) change.added = null;
+    else if (job) change.added?.push(job);
   };
   for (const { table, id, before } of draft.touched()) {
-    if (table === 'parts') parts.set(id, before);
-    else if (table === 'jobs') add(findOwnedJob(draft, id)?.part);
-    else if (table === 'products')
+    if (table === 'parts') parts.set(id, { hasFallen: hasFallen(before, draft.get(table, id)), added: null });
+    else if (table === 'jobs') {
+      const job = findOwnedJob(draft, id);
+      add(job?.part, before === undefined, job);
+    } else if (table === 'products')
       for (const product of [before, draft.get(table, id)])
         for (const { part } of product?.parts ?? []) add(part);
     else if (table === 'orders') {
       const { state, items = [] } = draft.get(table, id) ?? {};
       for (const [position, item] of items.entries())
-        if (state !== before?.state || !isSameValue(item, before?.items[position])) add(item.part);
+        if (state !== before?.state || !isSameValue(item, before?.items[position]))
+          add(item.part, before === undefined);
     } else if (table === 'prints') {
       const print = draft.getLiveOrArchived(table, id);
       const job = findOwnedJob(draft, print?.job ?? null);

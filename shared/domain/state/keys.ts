@@ -14,6 +14,8 @@ export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
 export const byPart = (part: Id) => `part/${part}`;
+/** Finds a part's open jobs that count on a started plate, or print for stock. */
+export const bySharer = (part: Id) => `sharer/${part}`;
 /** Finds the open and ready orders that wait for a part to be sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
 /** Finds the quotes for a part. */
@@ -61,7 +63,11 @@ const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly stri
       ? NONE
       : [...new Set(skusOf(product).map(bySku)), ...product.parts.map(({ part }) => byPart(part))],
   parts: (part) => fileIdsIn(part).map(byFile),
-  jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
+  jobs: ({ part, completedAt, coveredBy, stockKey }) => {
+    if (part === null) return NONE;
+    const isSharer = completedAt === null && (coveredBy.length > 0 || stockKey !== null);
+    return isSharer ? [byPart(part), bySharer(part)] : [byPart(part)];
+  },
   prints: (print) =>
     print.madeOf !== null && print.collectedAt === null ? [ON_PRINTERS, ...lossKeys(print)] : lossKeys(print),
 };
