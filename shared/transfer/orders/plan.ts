@@ -64,9 +64,12 @@ export function* orderSteps(
   if (read === null) return overflowPlan(limits.rows);
   const origin = preset ?? (isOwnExport(headerOf(content)) ? 'own' : undefined);
   const planner = new OrderPlanner(layout, origin, new DryRun(shop));
-  let planned = 0;
   // An order with a bad row is incomplete, so anything said about it would mislead.
-  for (const order of read.errors.length > 0 ? [] : preset ? oldestFirst(read.orders) : read.orders) {
+  const orders = read.errors.length > 0 ? [] : preset ? oldestFirst(read.orders) : read.orders;
+  const fitting = yield* rowsThatFit(planner, orders, limits.commands);
+  if (fitting !== null) return overflowPlan(fitting);
+  let planned = 0;
+  for (const order of orders) {
     planner.plan(order);
     if (planner.size > limits.commands) return overflowPlan(planned);
     planned += order.rows.length;
@@ -74,6 +77,18 @@ export function* orderSteps(
   }
   const plan = planner.result(read.errors, read.columns);
   return { ...plan, warnings: [...read.warnings, ...plan.warnings], ...(preset && { preset }) };
+}
+
+/** Counts the rows of the first `limit` new orders, without trying any. Null if there are no more than that. */
+function* rowsThatFit(planner: OrderPlanner, orders: readonly FileOrder[], limit: number) {
+  let rows = 0;
+  let added = 0;
+  for (const order of orders.length > limit ? orders : []) {
+    if (planner.isNew(order) && ++added > limit) return rows;
+    rows += order.rows.length;
+    yield;
+  }
+  return null;
 }
 
 /** Shops export the newest order first, but the oldest should get the stock and lead the queue. */
@@ -120,15 +135,25 @@ class OrderPlanner {
     return this.#dryRun.commands.length;
   }
 
-  plan(order: FileOrder): void {
-    const { number, rows } = order;
+  /** Returns a function that says why one of the order's rows is left out, or null if it is wanted. */
+  #skipReasonsOf({ rows }: FileOrder) {
     const draft = new Draft(this.#dryRun.shop);
     const byStatus = skipReasons(
       rows.map(({ given }) => given),
       this.#preset,
     );
-    const reasonOf = (row: OrderRow): SkipReason | null =>
+    return (row: OrderRow): SkipReason | null =>
       byStatus(row) ?? (isIgnored(draft, orderLineOf(draft, row, this.#preset).sku) ? 'ignored' : null);
+  }
+
+  isNew(order: FileOrder): boolean {
+    const reasonOf = this.#skipReasonsOf(order);
+    return order.rows.some(({ given }) => reasonOf(given) === null) && this.#find(order) === undefined;
+  }
+
+  plan(order: FileOrder): void {
+    const { number, rows } = order;
+    const reasonOf = this.#skipReasonsOf(order);
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const existing = this.#find(order);
     if (existing !== undefined) this.#followRefund(order, existing);
