@@ -7,7 +7,7 @@ import type { ModelRequest, ModelSummary } from './read.ts';
 /** Enough for the largest model, on a slow computer. */
 const TIMEOUT_MS = 120_000;
 
-/** Like `readModel`, in a new thread. A model that takes too much time or memory is `tooComplex`. */
+/** Like `readModel`, in another thread. A model that takes too much time or memory is `tooComplex`. */
 export async function readModelInWorker(request: ModelRequest, signal: AbortSignal): Promise<ModelSummary> {
   // A shop without models never loads the script.
   const { WORKER_SCRIPT } = await import('./worker-script.ts');

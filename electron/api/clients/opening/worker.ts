@@ -1,10 +1,10 @@
-/** The thread that reads one workbook or text file. */
-import { parentPort, workerData } from 'node:worker_threads';
+/** The thread that reads workbooks and text files. */
+import { serveRequests } from '../../../platform/serve-requests.ts';
 import { readText } from './text.ts';
 import { readWorkbook } from './workbook.ts';
 
 export type ReadRequest = Readonly<{ as: 'text' | 'workbook'; bytes: Uint8Array; sheet?: string }>;
 
-const { as, bytes, sheet } = workerData as ReadRequest;
-if (as === 'text') parentPort?.postMessage(readText(bytes));
-else void readWorkbook(bytes, sheet).then((result) => parentPort?.postMessage(result));
+serveRequests(({ as, bytes, sheet }: ReadRequest) =>
+  as === 'text' ? readText(bytes) : readWorkbook(bytes, sheet),
+);
