@@ -5,6 +5,7 @@ import { printSummary, readReports, reportOf } from './reports.ts';
 import { runSuite } from './run-suite.ts';
 
 const SUITES = ['unit', 'sim', 'system', 'real', 'boringssl', 'e2e', 'browser', 'desktop'];
+const PROGRESS = './build/tools/test/progress-reporter.ts';
 
 const program = new Command('npm test --')
   .argument('[vitest arguments...]', 'file filters and Vitest options')
@@ -17,7 +18,7 @@ if (unknown !== undefined) program.error(`There is no suite "${unknown}". Choose
 
 for (const suite of suites) {
   rmSync(reportOf(suite), { force: true });
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
+  const reporters = [`--reporter=${PROGRESS}`, '--reporter=json', `--outputFile.json=${reportOf(suite)}`];
   if (!(await runSuite(suite, [...reporters, ...program.args]))) process.exitCode = 1;
 }
 printSummary(await readReports(suites));
