@@ -1,16 +1,14 @@
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';
-import { serveSolo, type TestServer } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { runCli } from '../testing/run-cli.ts';
 
-let served: TestServer;
+const served = await shareServer();
 const cli = (line: string, input = '') =>
   runCli(`127.0.0.1:${served.http.address.port}`, ['printers', ...line.split(' ')], input);
 
 beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
   await cli('add --maker Prusa --model XL --name Goliath --id P1');
 });
 

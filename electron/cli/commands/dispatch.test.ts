@@ -1,15 +1,10 @@
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { serveSolo, type TestServer } from '../../test/support/http.ts';
+import { expect, it } from 'vitest';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { runCli } from '../testing/run-cli.ts';
 
-let served: TestServer;
+const served = await shareServer();
 const cli = (line: string, ...rest: string[]) =>
   runCli(`127.0.0.1:${served.http.address.port}`, [...line.split(' '), ...rest]);
-
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
 
 it('opts a printer in, pauses the shop and says why nothing starts', async () => {
   await cli('printers add --maker Prusa --model XL --name Goliath');

@@ -2,15 +2,15 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { fileRecord } from '#shared/domain/testing/files.ts';
 import { box, textStlOf } from '../../files/models/testing/models.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
-import { serveSolo, type TestServer } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { listen, runCli } from '../testing/run-cli.ts';
 
-let served: TestServer;
+const served = await shareServer();
 
 const cli = (line: string, ...more: string[]) =>
   runCli(`127.0.0.1:${served.http.address.port}`, [...line.split(' '), ...more]);
@@ -31,8 +31,6 @@ const failure = (code: number, message: RegExp) => ({
 const gramsLeft = () => [...served.solo.shop.spools.values()].map(({ remainingMg }) => remainingMg / 1_000);
 
 beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
   await ok('printers add --maker Prusa --model XL --name Goliath --slots 5');
   await ok('filaments add --material PLA --colour Black --net 1000 --empty 200');
   await ok('spools add --filament F-0001 --count 2');

@@ -4,15 +4,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { call, rawRequest } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { allowSlowBody, handleClientError, MAX_PIPELINED } from './protocol.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-});
-afterEach(() => served.http.close());
+const served = await shareServer();
 
 function request(line: string, headers: Readonly<Record<string, string>> = {}, body = ''): string {
   const all = { host: `localhost:${served.port}`, 'content-length': body.length, ...headers };

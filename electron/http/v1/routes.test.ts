@@ -1,20 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import {
-  call,
-  rawRequest,
-  dumpRecords,
-  serveSolo,
-  type TestResponse,
-  type TestServer,
-} from '../../test/support/http.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { call, rawRequest, dumpRecords, type TestResponse } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { JobList } from '#shared/contract/v1.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-});
-afterEach(() => served.http.close());
+const served = await shareServer();
 
 const get = (path: string) => call(served, 'GET', path);
 const post = (path: string, body: unknown, headers?: Record<string, string>) =>

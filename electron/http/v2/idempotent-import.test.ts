@@ -1,14 +1,11 @@
 /** Retrying an import with the same key applies it once and returns the original result. */
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
+import { dumpRecords } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 type Row = { line?: number; path?: string; id: string };
 type Body = {

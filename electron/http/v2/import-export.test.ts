@@ -1,14 +1,11 @@
 /** Import and export over REST, including atomicity and dry runs. */
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { FORMAT } from '#shared/contract/format.ts';
 import { etsyCsv, PRIVATE, shopifyCsv } from '#shared/transfer/testing/order-files.ts';
-import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
+import { dumpRecords } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-});
-afterEach(() => served.http.close());
+const served = await shareServer();
 
 let keys = 0;
 async function importFile(kind: string, body: string | Uint8Array, query = '', type = 'text/csv') {

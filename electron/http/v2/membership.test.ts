@@ -1,20 +1,17 @@
 /** `/api/v2/membership` on loopback. */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { MembershipResult } from '#shared/contract/membership.ts';
 import { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { Problem } from '#shared/contract/problem.ts';
-import { rawRequest, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { rawRequest } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { fakeUnjoined, fakeMembership } from '../../test/support/fake-membership.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 
 const PATH = '/api/v2/membership';
 const request = { id: 'r-1', name: 'CNC-PC', host: '192.168.1.7', digits: '042917' };
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 async function send(method: string, body?: unknown) {
   const response = await fetch(served.url + PATH, {

@@ -1,13 +1,10 @@
 /** Taking orders over `/api/v2`. Their rules are tested in the domain. */
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { exportShop } from '#shared/transfer/export.ts';
-import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
+import { call, write } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 const post = (fields: object) =>
   write(served, 'POST', '/orders', {

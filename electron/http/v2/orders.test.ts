@@ -1,16 +1,15 @@
 /** An order's figures and estimate in the API. The rules are tested in `shared/dispatch`. */
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { EstimateResponse } from '#shared/contract/orders.ts';
 import { Order } from '#shared/contract/v2.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
-import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
+import { call, write } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 
-let served: TestServer;
+const served = await shareServer();
 beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
   const pla = spool('S1', {}, { priceCents: 2_000, netMg: 1_000_000 });
   for (const command of [{ type: 'settings.edit', staffedHours: [] }, printer('P1'), pla, file('hook')])
     expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });

@@ -1,20 +1,19 @@
 /** Blockers in the API. The rules themselves are tested in the domain. */
 import { randomUUID } from 'node:crypto';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { JobForecasts } from '#shared/contract/dispatch.ts';
 import { JobPreflight } from '#shared/contract/preflight.ts';
 import { CONNECTED_SETUP, fileJob, nozzle } from '#shared/domain/testing/connected.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';
-import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { call } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 
-let served: TestServer;
+const served = await shareServer();
 const execute = async (...commands: typeof CONNECTED_SETUP) => {
   for (const command of commands)
     expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });
 };
 beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
   await execute(...CONNECTED_SETUP, spool('BLUE', {}, { material: 'PLA', colour: 'Blue' }));
   for (const id of ['P1', 'P2']) served.solo.printers.set(id, {});
 });

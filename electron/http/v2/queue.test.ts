@@ -1,15 +1,12 @@
 /** `GET /api/v2/queue`. The rules for matching jobs to printers are tested in the domain. */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { call } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { JobFixture } from './testing/tables.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 type Page = { items: { job: string }[]; next: string | null; index: number };
 const queue = async (query = '') => (await call(served, 'GET', `/api/v2/queue${query}`)).body as Page;

@@ -1,13 +1,10 @@
 /** `/api/v2` lists, filters and lookups over HTTP. */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { call } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 const get = (path: string) => call(served, 'GET', `/api/v2${path}`);
 type Page = { items: { id: string }[]; next: string | null; index: number };

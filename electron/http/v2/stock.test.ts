@@ -1,13 +1,12 @@
 /** `GET /api/v2/stock`. Reservation and reorder rules are tested in the domain. */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
+import { call } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { Stock } from './stock.ts';
 
-let served: TestServer;
+const served = await shareServer();
 beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
   for (const command of SHOP) expect(await served.solo.execute(command)).toMatchObject({ ok: true });
 });
 

@@ -2,15 +2,12 @@
  * Keys, operators, responses and refusals of `/api/v2` writes. `openapi.test.ts` covers the individual
  * routes.
  */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { call, rawRequest, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { call, rawRequest, dumpRecords, write } from '../../test/support/http.ts';
+import { shareServer } from '../../test/support/shared-server.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
-let served: TestServer;
-beforeEach(async () => {
-  served = await serveSolo();
-  onTestFinished(() => served.http.close());
-});
+const served = await shareServer();
 
 const PRINTER = { id: 'P1', maker: 'Prusa', model: 'MK4S' };
 const post = (path: string, body?: unknown, headers?: Record<string, string>) =>

@@ -19,12 +19,15 @@ export type TestServer = Readonly<{
   logged: string[];
 }>;
 
+export const removeFiles = ({ filesDirectory }: Solo): Promise<void> =>
+  rm(filesDirectory, { recursive: true, force: true, maxRetries: 5 });
+
 export async function serveSolo(
   uiDirectory: string | null = null,
   imports = createConcurrencyLimit(IMPORTS),
   noAuth = true,
+  solo = createSolo(),
 ): Promise<TestServer> {
-  const solo = createSolo();
   const auth = testAuthenticator(solo);
   const logged: string[] = [];
   const http = await startHttp({
@@ -43,7 +46,7 @@ export async function serveSolo(
     http
       .close()
       .then(() => auth.close())
-      .then(() => rm(solo.filesDirectory, { recursive: true, force: true, maxRetries: 5 }));
+      .then(() => removeFiles(solo));
   return { solo, auth, http: { ...http, close }, url: `http://127.0.0.1:${port}`, port, logged };
 }
 
