@@ -677,7 +677,7 @@ describe('undo', () => {
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
     // Nor an outside print to assign. See prints/correction.test.ts.
     // Nor a load that follows a print. See journal/journal.test.ts.
-    // Orders need files. See orders/orders.property.test.ts.
+    // Orders need files. See orders/orders.property.sim.test.ts.
     // A store's commands log no activity to undo. See stores/sync.test.ts.
     const all = Object.keys(Commands).filter(
       (type) =>

@@ -184,6 +184,7 @@ describe('withoutHistory', () => {
         });
         expect(drain(withoutHistory(cut))).toBe(cut);
       }),
+      { numRuns: fuzzRuns(200) },
     );
   });
 

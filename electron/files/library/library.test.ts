@@ -13,7 +13,8 @@ import { CHUNK_BYTES } from './peers.ts';
 import { gcode, sha256 } from './testing/gcode.ts';
 import { TestShop } from './testing/test-shop.ts';
 
-const BYTES = gcode('lid', 10 * CHUNK_BYTES);
+/** Two chunks, and too small for a thread of its own. */
+const BYTES = gcode('lid', 1.5 * CHUNK_BYTES);
 const ID = sha256(BYTES);
 const BOX = readFileSync(samplePath('parts-box.gcode.3mf'));
 
@@ -160,17 +161,17 @@ describe('fetching', () => {
   });
 
   it('resumes an interrupted transfer after a restart', async () => {
-    await a.add(BYTES);
+    const { id } = await a.add(gcode('lid', 10 * CHUNK_BYTES));
     const b = await shop.start('b');
     shop.onRead((offset) => offset < 8 * CHUNK_BYTES);
-    await expect(b.served(ID)).rejects.toMatchObject({ code: 'fileUnavailable' });
+    await expect(b.served(id)).rejects.toMatchObject({ code: 'fileUnavailable' });
     await b.library.stop();
 
     const restarted = await shop.start('b', b.directory);
     const chunks: number[] = [];
     shop.onRead((offset) => chunks.push(offset / CHUNK_BYTES));
-    expect(await restarted.served(ID)).toBe(ID);
-    expect([chunks, await restarted.names()]).toEqual([[8, 9, 10], [ID]]);
+    expect(await restarted.served(id)).toBe(id);
+    expect([chunks, await restarted.names()]).toEqual([[8, 9, 10], [id]]);
   });
 
   it('starts over if the earlier part is damaged', async () => {

@@ -181,5 +181,6 @@ it('serves a reference page with every path and no broken links', async () => {
   const text = (await call(served, 'GET', '/api/v2/docs')).body as string;
   for (const path of Object.keys(document.paths)) expect(text).toContain(` ${path}</code>`);
   expect(text).toContain('<b>remainingMg</b>');
-  for (const [, name = ''] of text.matchAll(/href="#([^"]+)"/g)) expect(text).toContain(`id="${name}"`);
+  const namesIn = (pattern: RegExp) => new Set(text.matchAll(pattern).map(([, name]) => name));
+  expect([...namesIn(/href="#([^"]+)"/g).difference(namesIn(/id="([^"]+)"/g))]).toEqual([]);
 });

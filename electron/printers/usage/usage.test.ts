@@ -1000,8 +1000,11 @@ describe('a history of 3,000 entries', () => {
     const farm = new UsageFixture('moonraker');
     const older = Array.from({ length: 3_000 }, (_, n) => entryOf(-n, farm.shop.now - (n + 30) * HOUR_MS));
     const list = (entries: typeof older) => {
-      const listed = () => entries.map((one) => ({ ...one, endedAgoMs: farm.shop.now - one.endedAt }));
-      farm.driver = { listRuns: (limit) => Promise.resolve(listed().slice(0, limit)) };
+      const withAge = (entry: (typeof older)[number]) => ({
+        ...entry,
+        endedAgoMs: farm.shop.now - entry.endedAt,
+      });
+      farm.driver = { listRuns: (limit) => Promise.resolve(entries.slice(0, limit).map(withAge)) };
       return farm.outage(() => undefined).then(() => farm.wait(count));
     };
     await list(older);
@@ -1012,13 +1015,9 @@ describe('a history of 3,000 entries', () => {
     return { farm, entries, list };
   }
 
-  it('charges only the runs since the connection, and keeps the journal bounded', async () => {
-    const { farm } = await withHistory(300);
-    expect([farm.grams[0], farm.shop.journals.get('P')?.rows.length]).toEqual([300, MAX_ROWS]);
-  });
-
-  it('charges nothing again if an older copy is restored, and goes on from there', async () => {
+  it('charges only the runs since the connection, in a bounded journal, and none again if an older copy is restored', async () => {
     const { farm, entries, list } = await withHistory(300);
+    expect([farm.grams[0], farm.shop.journals.get('P')?.rows.length]).toEqual([300, MAX_ROWS]);
     await list(entries.slice(150));
     expect(farm.grams[0]).toBe(300);
     farm.shop.advance(HOUR_MS);

@@ -20,13 +20,15 @@ describe('deriveDigits', () => {
   it('is uniformly distributed', () => {
     // Chi-squared test on fixed inputs. With 99 degrees of freedom, 148 corresponds to p = 0.001.
     const counts = new Map<string, number>();
+    const lengths = new Set<number>();
     const draws = 20_000;
     for (let n = 0; n < draws; n++) {
       const digits = deriveDigits(seeded(`a${n}`), seeded(`b${n}`), binding);
-      expect(digits).toHaveLength(6);
+      lengths.add(digits.length);
       for (const bucket of [digits.slice(0, 2), `-${digits.slice(4)}`])
         counts.set(bucket, (counts.get(bucket) ?? 0) + 1);
     }
+    expect([...lengths]).toEqual([6]);
     for (const side of [true, false]) {
       const found = [...counts]
         .filter(([bucket]) => bucket.startsWith('-') === side)

@@ -101,14 +101,14 @@ describe('invitation text', () => {
 
   it('detects every substitution at every position of a sample', async () => {
     const text = formatInvitation((await fc.sample(contents, { seed: 1, numRuns: 1 }))[0]!);
+    const outcomes = new Set<unknown>();
     for (let at = 4; at < text.length; at++) {
       for (const letter of '0123456789ABCDEFGHJKMNPQRSTVWXYZU') {
         if (text[at] === '-' || letter === text[at]) continue;
-        expect(['invitationMistyped', 'invitationIncomplete']).toContain(
-          outcome(text.slice(0, at) + letter + text.slice(at + 1)),
-        );
+        outcomes.add(outcome(text.slice(0, at) + letter + text.slice(at + 1)));
       }
     }
+    expect(['invitationMistyped', 'invitationIncomplete']).toEqual(expect.arrayContaining([...outcomes]));
   });
 
   it('detects transposed characters', async () => {
