@@ -12,16 +12,10 @@ const filesEnding = (suffix: string) => [`{electron,renderer,shared,build}/**/*$
 
 const NOT_UNIT = filesEnding('.{sim,system,real,browser,e2e,desktop}');
 /**
- * Unit tests that mock modules or change the whole process, such as its time zone. The others share a process, which
- * saves imports.
+ * Unit tests that mock modules, import JSX or change the whole process, such as its time zone. The others share a
+ * process, which saves imports.
  */
-const ISOLATED = [
-  ...filesEnding('.isolated'),
-  // The stores are module-level state.
-  'renderer/{store/**/*,lib/*,**/*-store}.test.ts',
-  // These patch node:fs, which must happen before NeDB is first imported.
-  'electron/cluster/storage/*.test.ts',
-];
+const ISOLATED = filesEnding('.isolated');
 
 /** Keeps test workstations away from the developer's own workstations and browser. */
 const envOf = (suite: string) => ({
@@ -38,7 +32,8 @@ const FIX_SEED = 'build/tools/test/seed-setup.ts';
 const inProcess = { execArgv: ['--max-semi-space-size=64'] };
 /** The unit suites run as one group, so that neither waits for the other's last file. */
 const unit = {
-  ...inProcess,
+  // Node.js would warn in every process in which a store looks for `localStorage`.
+  execArgv: [...inProcess.execArgv, '--disable-warning=ExperimentalWarning'],
   sequence: { groupOrder: 0 },
   // Left to the root, where `--maxWorkers` can override it.
   maxWorkers: undefined,
@@ -47,8 +42,15 @@ const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 8 * UI_TIMEOUT_MS };
 
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {
-  unit: { ...unit, include: filesEnding(''), exclude: [...NOT_UNIT, ...ISOLATED] },
-  'unit-isolated': { ...unit, include: ISOLATED, exclude: NOT_UNIT, isolate: true },
+  unit: {
+    ...unit,
+    include: filesEnding(''),
+    exclude: [...NOT_UNIT, ...ISOLATED],
+    // Node.js imports the sources several times faster than Vite does, but knows neither mocks nor JSX.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
+    setupFiles: [FIX_SEED, 'build/tools/test/unit-setup.ts'],
+  },
+  'unit-isolated': { ...unit, include: ISOLATED, isolate: true },
   // Simulations, the mutants that they must catch, and other tests that compute for long.
   sim: {
     ...inProcess,
