@@ -15,18 +15,29 @@ export function printerOf(command: InternalCommand, shop: LiveState | undefined)
 /** The entries about one printer from each start to the next, less one for each change of a slot. */
 export class EntryCounts {
   readonly #printer: SimulatedPrinter;
-  readonly #byRun = new Map<Run, number>();
+  #run: Run | undefined;
+  #current = 0;
+  #mostBefore = 0;
 
   constructor(printer: SimulatedPrinter) {
     this.#printer = printer;
   }
 
   get most(): number {
-    return Math.max(...this.#byRun.values());
+    return Math.max(this.#mostBefore, this.#current);
   }
 
   add(count: number): void {
     const run = this.#printer.history.at(-1);
-    if (run) this.#byRun.set(run, (this.#byRun.get(run) ?? 0) + count);
+    if (run === undefined) return;
+    if (run !== this.#run) this.beginPrint();
+    this.#run = run;
+    this.#current += count;
+  }
+
+  /** Counts from zero again. A print that is stopped during its upload needs this call, because it never becomes a run. */
+  beginPrint(): void {
+    this.#mostBefore = this.most;
+    this.#current = 0;
   }
 }

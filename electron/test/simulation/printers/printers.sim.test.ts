@@ -114,7 +114,7 @@ it.each([4996, 5090, 5096])('marks every wrong weight with seed %i', async (seed
   await expect(runPrinters(seed, { steps: DEFAULT_STEPS, tidy: false })).resolves.toBeDefined();
 });
 
-/** One of its runs takes 32 log entries. */
-it.skip('logs at most 30 entries for each print with calm seed 18', async () => {
+/** In this seed, a person stops the upload that follows a long print. */
+it('logs at most 30 entries for each print with calm seed 18', async () => {
   await expect(runPrinters(18, { steps: DEFAULT_STEPS, calm: true })).resolves.toBeDefined();
 });

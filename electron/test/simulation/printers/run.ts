@@ -364,6 +364,7 @@ class Run {
     if (request === null) return;
     machine.isAttended = true;
     this.#count('entries');
+    if (request.command.type === 'job.stop' && machine.printer.active === null) machine.entries.beginPrint();
     machine.entries.add(1);
     void this.#ask(request).then(() => (machine.isAttended = false));
   }
