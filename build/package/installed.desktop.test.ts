@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { chmod, chown, copyFile, mkdir, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { attachToPackagedWindow } from '#electron/desktop/testing/attach.ts';
 import { startFeed, UPDATE_KEY } from '#electron/desktop/testing/update-feed.ts';
 import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
 import { runApp, type RunningApp } from '#electron/test/support/app-process.ts';
@@ -120,8 +120,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
       const settings = { ...DEFAULT_SETTINGS, updates: { enabled: true, feed: feed.url } };
       await writeFile(join(profile, 'settings.json'), JSON.stringify(settings));
       const { app } = await start(home);
-      const browser = await chromium.connectOverCDP(await app.devTools());
-      const page = await until('the window', () => browser.contexts()[0]?.pages()[0] ?? null);
+      const { page } = await attachToPackagedWindow(app);
       await page.evaluate("location.hash = '#/settings/about'");
       await page.getByRole('button', { name: 'Check now' }).press('Enter');
       const restart = page.getByRole('button', { name: 'Restart to update' });

@@ -6,7 +6,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { chromium } from 'playwright-core';
+import { attachToPackagedWindow } from '#electron/desktop/testing/attach.ts';
 import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
 import { runApp, type RunningApp } from '#electron/test/support/app-process.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
@@ -18,8 +18,7 @@ const PRINTER = 'smoke-test';
 async function exercise(app: RunningApp, url: string): Promise<void> {
   await app.ready();
   await addPrinterWithRetry(url, PRINTER);
-  const browser = await chromium.connectOverCDP(await app.devTools());
-  const page = await until('the window', () => browser.contexts()[0]?.pages()[0] ?? null);
+  const { page } = await attachToPackagedWindow(app);
   // By address, because the window uses the system's language.
   await page.locator('nav a[href="#/printers"]').click();
   await page.getByText(PRINTER).first().waitFor();

@@ -5,9 +5,9 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
 import { z } from 'zod';
-import { evalInMain, INSPECT_FLAG } from '#electron/desktop/testing/main-process.ts';
+import { attachToWindow } from '#electron/desktop/testing/attach.ts';
+import { evalInMain } from '#electron/desktop/testing/main-process.ts';
 import { createShop } from '#electron/test/support/shop-processes.ts';
 import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
 import { sampleShop } from '#shared/sample/shop.ts';
@@ -24,10 +24,7 @@ const CAPTURE_SCRIPT = `require('electron').BrowserWindow.getAllWindows()[0].web
 
 /** Captures the window in both themes. */
 async function capture(shop: ShopProcesses, name: string, expectedText: string): Promise<void> {
-  const browser = await chromium.connectOverCDP(await shop.app(APP).devTools());
-  const [context] = browser.contexts();
-  if (context === undefined) throw new Error('the app has no session');
-  const page = context.pages()[0] ?? (await context.waitForEvent('page'));
+  const { browser, page } = await attachToWindow(shop.app(APP));
   await page.getByText(expectedText).first().waitFor();
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
@@ -43,7 +40,6 @@ async function captureAll(): Promise<void> {
   await mkdir(OUT, { recursive: true });
   const shop = await createShop({
     apps: (number) => number === APP,
-    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
   });
   try {
     await shop.startAll();

@@ -1,6 +1,7 @@
-import { chromium } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { runCli } from '../../cli/testing/run-cli.ts';
+import { connectToPage } from '../../desktop/testing/app-page.ts';
+import { INSPECT_FLAG } from '../../desktop/testing/main-process.ts';
 import { runApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
@@ -9,7 +10,9 @@ import { until } from '../support/until.ts';
 it('starts with a window and a workstation, and exits cleanly on SIGTERM', async () => {
   const [http, peerPort] = await freePorts(2);
   const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
-  const app = runApp({ args: ['--data', await createTempDir(), '--create', 'A', ...addressFlags] });
+  const app = runApp({
+    args: [INSPECT_FLAG, '--data', await createTempDir(), '--create', 'A', ...addressFlags],
+  });
   onTestFinished(async () => {
     await app.kill();
   });
@@ -22,8 +25,7 @@ it('starts with a window and a workstation, and exits cleanly on SIGTERM', async
   expect(await runCli(`127.0.0.1:${http}`, ['lan'])).toMatchObject({ code: 0, stderr: '' });
   expect(printers).toEqual([]);
 
-  const browser = await chromium.connectOverCDP(await app.devTools());
-  const page = browser.contexts()[0]!.pages()[0]!;
+  const page = await connectToPage(app);
   await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   expect(page.url()).toMatch(/^app:\/\/printraft\//);
 

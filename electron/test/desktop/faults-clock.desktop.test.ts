@@ -8,7 +8,7 @@ import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
-import { evalInMain, INSPECT_FLAG } from '../../desktop/testing/main-process.ts';
+import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { showPrinters } from '../../desktop/testing/solo-app.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
@@ -22,7 +22,6 @@ let shop: ShopProcesses;
 beforeAll(async () => {
   shop = await startShop({
     apps: (number) => number === APP,
-    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
     env: (number): Record<string, string> => (number === APP ? { NODE_OPTIONS: `--require ${CLOCK}` } : {}),
   });
 });

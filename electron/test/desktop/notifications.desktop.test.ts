@@ -5,7 +5,7 @@ import { createShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { RunningApp } from '../support/app-process.ts';
-import { closeWindow, INSPECT_FLAG, isWindowVisible } from '../../desktop/testing/main-process.ts';
+import { closeWindow, isWindowVisible } from '../../desktop/testing/main-process.ts';
 import { finishPrint } from '../../desktop/testing/finish-print.ts';
 import { NotificationService } from '../../desktop/testing/notification-service.ts';
 import { startSessionBus } from '../../desktop/testing/session-bus.ts';
@@ -33,7 +33,6 @@ beforeAll(async () => {
   shop = await createShop({
     apps: (number) => number === APP,
     env: () => ({ DBUS_SESSION_BUS_ADDRESS: bus.address }),
-    flags: (number) => (number === APP ? [INSPECT_FLAG] : []),
   });
   await shop.startAll();
   await shop.waitForLeader();

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { provisionShop } from '../../cli/demo/provision.ts';
+import { INSPECT_FLAG } from '../../desktop/testing/main-process.ts';
 import { RunningApp, runApp } from './app-process.ts';
 import { freePorts } from './free-ports.ts';
 import { runEntry } from './run-entry.ts';
@@ -126,7 +127,7 @@ export class ShopProcesses {
     const env = { NODE_EXTRA_CA_CERTS: undefined, ...this.#spawnOptions.env(number) };
     const program = this.#spawnOptions.program(number);
     const child = this.#spawnOptions.apps(number)
-      ? runApp({ args, env })
+      ? runApp({ args: [INSPECT_FLAG, ...args], env })
       : program === null
         ? runEntry('headless', { args, env })
         : new RunningProcess(this.#spawnOptions.runtime, [program, ...args], { env });

@@ -1,13 +1,11 @@
 /** Drives the UI in the window of a real desktop app, over IPC. */
-import { chromium } from 'playwright-core';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
+import { type AppWindow, attachToWindow } from '#electron/desktop/testing/attach.ts';
 import type { RunningApp } from '#electron/test/support/app-process.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 import type { UiDriver } from './ui-driver.ts';
 import { watchPages } from './page-faults.ts';
 
-/** An app's window, driven over the DevTools protocol. */
-type AppWindow = Readonly<{ browser: Browser; page: Page }>;
 /** Tracks how many of a main process's violations have been reported. */
 type WatchedApp = { readonly app: RunningApp; reported: number };
 
@@ -31,13 +29,12 @@ export function createDesktopDriver(currentApp: () => RunningApp): DesktopDriver
   const faults: string[] = [];
 
   const attach = async (app: RunningApp): Promise<AppWindow> => {
-    const browser = await chromium.connectOverCDP(await app.devTools());
-    const [context] = browser.contexts();
-    if (!context) throw new Error('the app has no session');
+    const window = await attachToWindow(app);
+    const context = window.page.context();
     context.setDefaultTimeout(UI_TIMEOUT_MS);
     watchPages(context, { allowsUrl }, (message) => faults.push(message));
     watched.push({ app, reported: 0 });
-    return { browser, page: context.pages()[0] ?? (await context.waitForEvent('page')) };
+    return window;
   };
   const currentPage = async () => {
     const app = currentApp();
