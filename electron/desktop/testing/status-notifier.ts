@@ -2,6 +2,7 @@
  * A fake tray host like those of KDE and GNOME. Uses org.kde.StatusNotifierWatcher and com.canonical.dbusmenu
  * to inspect and click tray items.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { Message, MessageFlag, MessageType, Variant, type MessageBus } from 'dbus-next';
 
 const WATCHER = 'org.kde.StatusNotifierWatcher';
@@ -89,12 +90,18 @@ export class PanelItem {
     );
   }
 
-  /** Reads the current icon, tooltip and menu. */
+  /** Reads the icon, tooltip and menu of one moment. That takes several calls, between which the app may change them. */
   async snapshot(): Promise<TraySnapshot> {
+    const before = await this.#iconAndTooltip();
+    const menu = (await this.#entries()).map(({ label }) => label);
+    return isDeepStrictEqual(before, await this.#iconAndTooltip()) ? { ...before, menu } : this.snapshot();
+  }
+
+  async #iconAndTooltip(): Promise<Omit<TraySnapshot, 'menu'>> {
     const properties = await this.#properties();
     const [[size, , argb]] = properties.IconPixmap?.value as [[number, number, Buffer]];
     const [, , tooltip] = properties.ToolTip?.value as [string, unknown, string];
-    return { icon: { size, argb }, tooltip, menu: (await this.#entries()).map(({ label }) => label) };
+    return { icon: { size, argb }, tooltip };
   }
 
   /** Resolves with the first snapshot that satisfies `condition`, checking now and after each signal. */
