@@ -12,7 +12,7 @@ import { SESSION_PATH, type SessionState } from '#shared/contract/access.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { fakeDesktop } from './in-app.ts';
 import { intercept, stubRequest } from './intercept.ts';
-import { menu, press, type Scene } from './scene.ts';
+import { menu, press, type Scene, unfold } from './scene.ts';
 
 const PASSWORD = 'correct horse';
 const PEOPLE = { Ada: 'admin', Ben: 'operator', Chiara: 'submitter', Deniz: 'viewer' };
@@ -117,15 +117,6 @@ const createToken = (open: string, submit: string): Partial<Scene> => ({
   before: stubRequest('access', { ok: true, id: 'T-0002', token: `prt_${'Zm9vYmFy3x'.repeat(4)}` }),
   act: steps(press(open), ({ field }) => field('Name').fill('iPad'), press(submit)),
 });
-
-/** Opens the folded section that holds this text. Sections can appear in any order. */
-const unfold =
-  (text: string) =>
-  ({ page, translate }: PageDriver) =>
-    page
-      .locator('details', { has: page.getByText(translate(text), { exact: true }) })
-      .locator('summary')
-      .click();
 
 const SETTINGS = { stage: 'people', screen: 'settings/people' } as const;
 const section = (name: SettingsSection) => ({ ...SETTINGS, screen: `settings/${name}` });

@@ -1,7 +1,7 @@
 /** Finding and connecting printers. The search is stubbed, so that scenes do not depend on the network. */
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
-import { menu, type Scene } from './scene.ts';
+import { menu, type Scene, unfold } from './scene.ts';
 import { cameraPicture } from '#electron/printers/simulator/camera.ts';
 import { SimulatedPrinter } from '#electron/printers/simulator/printer.ts';
 
@@ -140,7 +140,7 @@ export const CONNECT: readonly Scene[] = [
     async act(driver) {
       await driver.menu('MK4S-1', 'Connect');
       await driver.dialog().getByText('P1S-Nord').click();
-      await driver.dialog().locator('summary').last().click();
+      await unfold('Start options')(driver);
     },
   },
   {
@@ -150,7 +150,7 @@ export const CONNECT: readonly Scene[] = [
     before: stubRequests({ testConnection: { ok: false, problem: { code: 'identityChanged', detail: '' } } }),
     async act(driver) {
       await driver.menu('MK4S-6', 'Edit connection');
-      await driver.dialog().locator('summary', { hasNotText: 'firewall' }).first().click();
+      await unfold('Advanced connection settings')(driver);
       await runTest(driver);
     },
   },

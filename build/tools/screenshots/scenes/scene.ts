@@ -35,3 +35,12 @@ export type Scene = Readonly<{
 
 export const press = (name: string) => (driver: PageDriver) => driver.press(name);
 export const menu = (record: string, item: string) => (driver: PageDriver) => driver.menu(record, item);
+
+/** Opens the folded section that holds this text. Sections can appear in any order. */
+export const unfold =
+  (text: string) =>
+  ({ page, translate }: PageDriver) =>
+    page
+      .locator('details', { has: page.getByText(translate(text), { exact: true }) })
+      .locator('summary')
+      .click();
