@@ -1,6 +1,6 @@
 /** Reads the JSON reports that the suites leave in dist/test-results/, and prints their summary. */
 import { readFile } from 'node:fs/promises';
-import { formatFailures, formatFlaky, sumResults } from './sum-results.ts';
+import { formatFailures, formatFlaky, formatSkipped, sumResults } from './sum-results.ts';
 
 export const reportOf = (suite: string): string => `dist/test-results/${suite}.json`;
 
@@ -18,7 +18,8 @@ export const readReports = (suites: readonly string[]): Promise<unknown[]> =>
 /** Prints the failures and totals, and sets the exit code if anything failed. */
 export function printSummary(reports: readonly unknown[]): void {
   const { passed, failed, skipped } = sumResults(reports);
-  for (const failure of [...formatFlaky(reports), ...formatFailures(reports)]) console.log(failure);
+  for (const line of [...formatSkipped(reports), ...formatFlaky(reports), ...formatFailures(reports)])
+    console.log(line);
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   if (failed > 0) process.exitCode = 1;
 }

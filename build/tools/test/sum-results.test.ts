@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatFailures, formatFlaky, formatSlowest, sumResults } from './sum-results.ts';
+import { formatFailures, formatFlaky, formatSkipped, formatSlowest, sumResults } from './sum-results.ts';
 
 const results = (numPassedTests: number, numFailedTests: number, success = numFailedTests === 0) => ({
   numPassedTests,
@@ -28,6 +28,16 @@ it('counts skipped tests apart', () => {
     failed: 0,
     skipped: 2,
   });
+});
+
+it('says once why tests were skipped', () => {
+  const skipped = (meta: object) => ({ fullName: 'reads it', status: 'skipped', meta });
+  const reason = { skipReason: 'a file is missing' };
+  const assertionResults = [skipped(reason), skipped({}), skipped(reason)];
+  const file = { name: 'a.test.ts', status: 'passed', startTime: 0, endTime: 1, assertionResults };
+  expect(formatSkipped([{ ...results(0, 0), testResults: [file] }, null])).toEqual([
+    'SKIPPED 2 of the tests, because a file is missing',
+  ]);
 });
 
 it('lists the slowest files of all suites', () => {

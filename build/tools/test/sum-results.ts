@@ -19,6 +19,7 @@ const Results = z.object({
           fullName: z.string(),
           status: z.string(),
           failureMessages: z.array(z.string()).nullish(),
+          meta: z.object({ skipReason: z.string().optional() }).optional(),
         }),
       ),
     }),
@@ -74,6 +75,16 @@ export function formatFlaky(all: readonly unknown[]): readonly string[] {
         ? formatFailure(name, fullName, failureMessages.join('\n'), 'FLAKY')
         : [],
     ),
+  );
+}
+
+/** Formats each reason that skipped tests give, with their number. */
+export function formatSkipped(all: readonly unknown[]): readonly string[] {
+  const reasons = filesOf(all).flatMap(({ assertionResults }) =>
+    assertionResults.flatMap(({ meta }) => meta?.skipReason ?? []),
+  );
+  return [...Map.groupBy(reasons, (reason) => reason)].map(
+    ([reason, { length }]) => `SKIPPED ${length} of the tests, because ${reason}`,
   );
 }
 

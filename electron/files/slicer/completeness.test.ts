@@ -1,14 +1,17 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { judgeCompleteness } from './completeness.ts';
 import { fixturePath, listFixtures, samplePath } from './testing/files.ts';
+import {
+  externalFixture,
+  listExternalFixtures,
+  needsExternalFixtures,
+} from '../../test/support/external-fixtures.ts';
 
-/** Files of other projects, which are kept beside the repository. */
-const FIXTURES = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
-const fixtures = existsSync(FIXTURES) ? readdirSync(FIXTURES) : [];
+const fixtures = listExternalFixtures('slicer');
 const FILES = [
   ...['first-aid-sign.gcode', 'spacer.gcode', 'parts-box.gcode.3mf', 'pen-cup.ufp'].map(
     (name) => [name, readFileSync(samplePath(name))] as const,
@@ -17,7 +20,7 @@ const FILES = [
   ...fixtures
     // The moves of the other two were cut at their source.
     .filter((name) => /\.(?:b?gcode|gcode\.3mf|ufp)$/.test(name) && !/_head|_qoi/.test(name))
-    .map((name) => [name, readFileSync(new URL(name, FIXTURES))] as const),
+    .map((name) => [name, readFileSync(externalFixture('slicer', name))] as const),
 ];
 
 async function judge(name: string, bytes: Uint8Array | string) {
@@ -26,6 +29,10 @@ async function judge(name: string, bytes: Uint8Array | string) {
   const format = (['3mf', 'ufp', 'bgcode'] as const).find((one) => name.endsWith(`.${one}`)) ?? 'gcode';
   return judgeCompleteness(path, format);
 }
+
+it('also covers files from real slicers', needsExternalFixtures('slicer'), () => {
+  expect(fixtures).toContainEqual(expect.stringMatching(/\.ufp$/));
+});
 
 describe.each(FILES)('%s', (name, bytes) => {
   it('is complete', async () => {

@@ -3,14 +3,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { read } from './testing/read.ts';
+import { externalFixture, needsExternalFixtures } from '../../test/support/external-fixtures.ts';
 
-const FOLDER = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
-const load = (name: string) => readFileSync(new URL(name, FOLDER));
-const fixtures = existsSync(FOLDER)
+const load = (name: string) => readFileSync(externalFixture('slicer', name));
+const fixtures = existsSync(externalFixture('slicer'))
   ? Object.entries(JSON.parse(load('expected.json').toString()) as Record<string, FileMetadata>)
   : [];
 
-describe.skipIf(fixtures.length === 0)('files from real slicers', () => {
+describe('files from real slicers', needsExternalFixtures('slicer'), () => {
   it.each(fixtures)('reads %s', async (name, { slicer, plates }) => {
     const actual = await read(load(name));
     expect(actual).toMatchObject({

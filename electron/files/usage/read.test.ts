@@ -1,8 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { interpret } from '../../printers/simulator/interpreter.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
@@ -12,10 +11,9 @@ import { fixturePath, samplePath, zip } from '../slicer/testing/files.ts';
 import { extrudedMm, locate, toolAt, type UsageProfile } from './profile.ts';
 import { type ProfileRequest, scanPlate } from './read.ts';
 import { largestError } from './testing/judge.ts';
+import { externalFixture, needsExternalFixtures } from '../../test/support/external-fixtures.ts';
 
-/** Files of other projects, which are kept beside the repository. */
-const SHARED = fileURLToPath(new URL('../../../../shared/', import.meta.url));
-const fixture = (name: string) => join(SHARED, 'fixtures', 'slicer', name);
+const fixture = (name: string) => externalFixture('slicer', name);
 
 const readProfile = async (request: ProfileRequest) => (await scanPlate(request)).profile;
 const UNSTATED = { index: 1, estimateSeconds: null, filaments: [], objectCount: null, thumbnail: false };
@@ -201,7 +199,7 @@ describe('binary G-code', () => {
   });
 });
 
-describe.skipIf(!existsSync(fixture('')))('files from real slicers', () => {
+describe('files from real slicers', needsExternalFixtures('slicer'), () => {
   it.each([
     ['bambustudio-2.4_four-filaments.gcode.3mf', 130],
     ['bambustudio-2.4_two-plates.gcode.3mf', 110],
@@ -230,9 +228,9 @@ describe.skipIf(!existsSync(fixture('')))('files from real slicers', () => {
     for (const layer of [5, null]) expect(Object.keys(usedAt(profile, layer, 0.4))).toEqual(['0']);
     expect(Object.keys(usedAt(profile, 10, 0.48))).toEqual(['0', '1']);
   });
+});
 
-  it.each([null, 0, 50, 51])('charges 50 g of black for half a sign, at layer %s', async (layer) => {
-    const profile = await profileOf(join(SHARED, 'cases', 'field', 'sign.gcode.3mf'));
-    expect(usedAt(profile, layer, 0.5)).toEqual({ 0: Math.round((30_175.53 * 50) / 90) });
-  });
+it.each([null, 0, 50, 51])('charges 50 g of black for half a sign, at layer %s', async (layer) => {
+  const profile = await profileOf(join(import.meta.dirname, '../../test/cases/sign.gcode.3mf'));
+  expect(usedAt(profile, layer, 0.5)).toEqual({ 0: Math.round((30_175.53 * 50) / 90) });
 });

@@ -1,10 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { fixturePath } from '../../files/slicer/testing/files.ts';
 import { interpret } from './interpreter.ts';
 import { type Program, type Step, totalMm } from './program.ts';
 import { unpackGcode } from './unpack.ts';
+import { externalFixture, needsExternalFixtures } from '../../test/support/external-fixtures.ts';
 
 /** Interprets lines that are separated by `|`. */
 const run = (lines: string) => interpret(Buffer.from(lines.replaceAll('|', '\r\n')));
@@ -108,11 +109,8 @@ it.each([
   expect(mmBy('tool', read(readFileSync(fixturePath(name))))).toEqual(stated);
 });
 
-/** These files belong to other projects, so they are kept beside the repository. */
-const FOLDER = new URL('../../../../shared/fixtures/slicer/', import.meta.url);
-
-describe.skipIf(!existsSync(FOLDER))('files from real slicers', () => {
-  const load = (name: string, plate?: number) => read(readFileSync(new URL(name, FOLDER)), plate);
+describe('files from real slicers', needsExternalFixtures('slicer'), () => {
+  const load = (name: string, plate?: number) => read(readFileSync(externalFixture('slicer', name)), plate);
 
   // The last figure allows for priming and loading, which slicers count only in part.
   it.each([

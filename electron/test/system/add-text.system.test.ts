@@ -1,26 +1,29 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openPackageWithText, withInsertions } from '../../files/slicer/add-text.ts';
 import { placeEjection } from '../../files/slicer/end-code.ts';
 import { openBgcodeText } from '../../files/slicer/plate-gcode.ts';
 import { fixturePath, listFixtures, samplePath, zip } from '../../files/slicer/testing/files.ts';
 import { read } from '../../files/slicer/testing/read.ts';
+import {
+  externalFixture,
+  listExternalFixtures,
+  needsExternalFixtures,
+} from '../support/external-fixtures.ts';
 
 const ADDITION = { addedText: 'EJECT ; schön' };
 const ADDED = /\n; Ejection, added by PrintRaft\n[^]*\n; End of ejection\n;*\n/;
 /** Follows the last command if the nozzle was heated again. */
 const CLOSING = /\nM104 S0\n(?![^]*^[A-Z])/m;
-const FOLDER = fileURLToPath(new URL('../../../../shared/fixtures/slicer/', import.meta.url));
 const fixtures = [
   ...listFixtures().map(fixturePath),
-  ...(existsSync(FOLDER) ? readdirSync(FOLDER) : []).map((name) => join(FOLDER, name)),
+  ...listExternalFixtures('slicer').map((name) => externalFixture('slicer', name)),
 ];
 const directory = mkdtempSync(join(tmpdir(), 'add-text-'));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -75,6 +78,10 @@ it('adds text to binary G-code, once that is decoded', async () => {
   expect(before).toMatch(/^G1X.*E[.\d]/m);
   expect(after).not.toMatch(/^G1X.*E[.\d]/m);
   expect(sent).toMatch(/\nG90\nG1 Z5\.\d+\nEJECT/);
+});
+
+it('also covers files from real slicers', needsExternalFixtures('slicer'), () => {
+  expect(fixtures).toContainEqual(expect.stringMatching(/\.ufp$/));
 });
 
 describe('text that is added to a 3MF', () => {

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Run, trackRun } from '../../print-loop/runs.ts';
-import { hasRecordings, readRecording } from '../testing/recordings.ts';
+import { readRecording } from '../testing/recordings.ts';
 import { Frame } from './messages.ts';
 import { reportOf } from './report.ts';
 import { RENAME_MS, Tracker } from './tracker.ts';
+import { needsExternalFixtures } from '../../../test/support/external-fixtures.ts';
 
 /** Settles each ending at once, which is the worst case. A number lets that many ms pass. */
 function replay(frames: readonly (Frame | number)[]) {
@@ -42,7 +43,7 @@ const history = (id: number, name: string, printfinish: number, usagetime = 0) =
   historyList: [{ id, filename: path(name), printfinish, usagetime }],
 });
 
-describe.runIf(hasRecordings('creality'))('the capture of a K2 Pro', () => {
+describe('the capture of a K2 Pro', needsExternalFixtures('printers/creality'), () => {
   const frames = () =>
     readRecording('creality').flatMap(({ ws, message }) => (ws === 'received' ? [Frame.parse(message)] : []));
 

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '#shared/contract/printer-status.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';
-import { hasRecordings, readRecording } from '../testing/recordings.ts';
+import { readRecording } from '../testing/recordings.ts';
 import { slotMap } from './canvas.ts';
 import { Canvas, type Result } from './messages.ts';
 import { runsOf } from './records.ts';
 import { statusOf } from './simulator/status.ts';
 import { Tracker } from './tracker.ts';
+import { needsExternalFixtures } from '../../../test/support/external-fixtures.ts';
 
 const status = (code: unknown, sub_status: unknown, print_status: object = {}, machine: object = {}) => ({
   machine_status: { status: code, sub_status, progress: 0, ...machine },
@@ -26,7 +27,7 @@ function reportsOf(...steps: (Result | [Result, number])[]): PrinterReport[] {
 }
 const last = (...steps: Parameters<typeof reportsOf>) => reportsOf(...steps).at(-1);
 
-describe.skipIf(!hasRecordings('elegoo'))('the status captured from a printer', () => {
+describe('the status captured from a printer', needsExternalFixtures('printers/elegoo'), () => {
   const captured = () =>
     readRecording('elegoo').find(({ note }) => note?.includes('Carbon 2'))?.message as Result;
   const shapeOf = (value: unknown): unknown =>

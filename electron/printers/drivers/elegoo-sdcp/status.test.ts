@@ -4,13 +4,14 @@ import { latchingFaults, standingFault } from '#shared/domain/machines/status.ts
 import { elegooSdcp } from '#shared/drivers/elegoo-sdcp.ts';
 import { webPageOf } from '#shared/drivers/web-page.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';
-import { hasRecordings, readRecording } from '../testing/recordings.ts';
+import { readRecording } from '../testing/recordings.ts';
 import { traysOf } from './canvas.ts';
 import { elegooSdcpDiscovery } from './discovery.ts';
 import { JobFlag, STUCK_MS } from './job-flag.ts';
 import { Canvas, EXTRUSION, Status } from './messages.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { Tracker } from './tracker.ts';
+import { needsExternalFixtures } from '../../../test/support/external-fixtures.ts';
 
 const status = (CurrentStatus: unknown, info: object, rest = {}) =>
   Status.parse({ CurrentStatus, PrintInfo: info, ...rest });
@@ -27,7 +28,7 @@ function after(statuses: readonly Status[], latest: Parameters<Tracker['name']>[
   return PrinterReport.parse(tracker.report(last));
 }
 
-describe.runIf(hasRecordings('elegoo'))('the captured status', () => {
+describe('the captured status', needsExternalFixtures('printers/elegoo'), () => {
   const captured = () => readRecording('elegoo')[0]!.message;
 
   it('is read', () => {

@@ -1,7 +1,7 @@
 /** Reads recordings of real printers. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { externalFixture } from '../../../test/support/external-fixtures.ts';
 
 export type RecordedLine = Readonly<{
   /** The file and line number, such as `02-idle:4`. */
@@ -44,11 +44,10 @@ export type RecordedLine = Readonly<{
  * stay outside the repository.
  */
 const locate = (folder: string) =>
-  [`../${folder.replace(/\/|$/, '/recordings/')}`, `../../../../../shared/fixtures/printers/${folder}`]
-    .map((path) => fileURLToPath(new URL(path, import.meta.url)))
-    .find((path) => existsSync(path));
-
-export const hasRecordings = (folder: string) => locate(folder) !== undefined;
+  [
+    join(import.meta.dirname, '..', folder.replace(/\/|$/, '/recordings/')),
+    externalFixture('printers', folder),
+  ].find((path) => existsSync(path));
 
 /** Returns the lines of all files in `folder` whose names start with `prefix`, in order. Throws if there are none. */
 export function readRecording(folder: string, prefix = ''): RecordedLine[] {

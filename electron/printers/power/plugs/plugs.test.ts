@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { PlugKind } from '#shared/domain/power/schema.ts';
-import { hasRecordings, readRecording } from '../../drivers/testing/recordings.ts';
+import { readRecording } from '../../drivers/testing/recordings.ts';
 import { createHttpServer, type HttpReply } from '../../simulator/server.ts';
 import { type PlugFirmware, servePlug } from '../testing/plug-servers.ts';
 import { SimulatedRelay } from '../testing/simulated-plug.ts';
 import { openPlug } from './plugs.ts';
+import { needsExternalFixtures } from '../../../test/support/external-fixtures.ts';
 
 const MAC = 'A8032AB12345';
 const PASSWORD = 'p&ss:w örd';
@@ -86,20 +87,24 @@ describe.each<[PlugFirmware, PlugKind]>([
   });
 });
 
-it.skipIf(!hasRecordings('shelly')).each([
+it.each([
   [0, { on: false, watts: 0, counterWh: 2_632 / 60 }],
   [2, { on: true, watts: 2.7, counterWh: 7_258.589 }],
-])('reads a real Shelly’s answers from line %i', async (first, relay) => {
-  const lines = readRecording('shelly', 'plugs').slice(first, first + 2);
-  const url = await answer((path) => ({
-    status: 200,
-    body: lines.find(({ request }) => request?.path === path)?.body,
-  }));
-  expect(await (await open('shelly', url)).read()).toEqual({
-    identity: 'AABBCCDDEEFF',
-    relays: [{ channel: '1', ...relay }],
-  });
-});
+])(
+  'reads a real Shelly’s answers from line %i',
+  needsExternalFixtures('printers/shelly'),
+  async (first, relay) => {
+    const lines = readRecording('shelly', 'plugs').slice(first, first + 2);
+    const url = await answer((path) => ({
+      status: 200,
+      body: lines.find(({ request }) => request?.path === path)?.body,
+    }));
+    expect(await (await open('shelly', url)).read()).toEqual({
+      identity: 'AABBCCDDEEFF',
+      relays: [{ channel: '1', ...relay }],
+    });
+  },
+);
 
 it.each([
   ['one meter for two relays', [{ ison: true }, { ison: true }], [{ power: 9, total: 60 }]],

@@ -11,11 +11,12 @@ import {
   problemOf,
   testUpload,
 } from '../../../printers/drivers/testing/contract.ts';
-import { hasRecordings, readRecording } from '../../../printers/drivers/testing/recordings.ts';
+import { readRecording } from '../../../printers/drivers/testing/recordings.ts';
 import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
 import { Message } from '../../../printers/drivers/bambu/messages.ts';
 import { StatusTracker } from '../../../printers/drivers/bambu/status.ts';
 import { amsMapping, traysOf } from '../../../printers/drivers/bambu/trays.ts';
+import { needsExternalFixtures } from '../../support/external-fixtures.ts';
 
 describeDriverContract('Bambu Lab', {
   connect: connectBambu,
@@ -238,7 +239,7 @@ describe('Bambu Lab: uploads', () => {
   });
 });
 
-describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
+describe('Bambu Lab: captures', needsExternalFixtures('printers/bambu'), () => {
   type Capture = Record<'info' | 'print', Record<string, unknown>>;
   const combine = (messages: object[]) => Object.assign({}, ...messages) as Capture;
   const read = (name: string) => combine(readRecording('bambu', name));

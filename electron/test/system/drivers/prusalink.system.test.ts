@@ -17,10 +17,11 @@ import {
   testUpload,
 } from '../../../printers/drivers/testing/contract.ts';
 import { connectToPlayback } from '../../../printers/drivers/testing/playback.ts';
-import { hasRecordings, readRecording } from '../../../printers/drivers/testing/recordings.ts';
+import { readRecording } from '../../../printers/drivers/testing/recordings.ts';
 import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
+import { needsExternalFixtures } from '../../support/external-fixtures.ts';
 
 const serve =
   (variant: Partial<PrusaLinkOptions>): Serve<PrusaLinkServer> =>
@@ -308,7 +309,7 @@ describe('a Pi that started while its printer was switched off', () => {
   });
 });
 
-describe.runIf(hasRecordings('prusalink'))('PrusaLink and the captures', () => {
+describe('PrusaLink and the captures', needsExternalFixtures('printers/prusalink'), () => {
   it('reads an idle XL', async () => {
     const driver = await connectToPlayback(connectPrusaLink, () => readRecording('prusalink').reverse());
     expect(driver).toMatchObject({

@@ -4,8 +4,9 @@ import { WebSocket } from 'ws';
 import { newSpool, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
 import { eventually } from '../../testing/contract.ts';
-import { hasRecordings, readRecording } from '../../testing/recordings.ts';
+import { readRecording } from '../../testing/recordings.ts';
 import { serveCreality } from './creality.ts';
+import { needsExternalFixtures } from '../../../../test/support/external-fixtures.ts';
 
 type Frame = Record<string, unknown>;
 const PRINT = { opGcodeFile: 'printprt:/mnt/UDISK/printer_data/gcodes/benchy.gcode' };
@@ -35,7 +36,7 @@ const shapeOf = (value: unknown, path = ''): string[] =>
       )
     : [`${path}: ${typeof value}`];
 
-describe.runIf(hasRecordings('creality'))('given the requests of the capture', () => {
+describe('given the requests of the capture', needsExternalFixtures('printers/creality'), () => {
   async function replay() {
     const { frames, send, server } = await connect();
     const lines = readRecording('creality');

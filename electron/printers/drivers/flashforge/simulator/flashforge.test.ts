@@ -1,11 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { newSpool, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
-import { hasRecordings, readRecording, type RecordedLine } from '../../testing/recordings.ts';
+import { readRecording, type RecordedLine } from '../../testing/recordings.ts';
 import { Detail } from '../messages.ts';
 import { toReport } from '../status.ts';
 import { simulate } from '../testing/session.ts';
 import { serveFlashForge } from './flashforge.ts';
+import { needsExternalFixtures } from '../../../../test/support/external-fixtures.ts';
 
 type Answer = Readonly<{ code: number; detail?: Record<string, unknown> }>;
 
@@ -47,7 +48,7 @@ it.each([
 });
 
 // It was recorded from another project's emulator, whose error codes are not the firmware's.
-describe.runIf(hasRecordings('flashforge-emulator'))('the recording of an AD5X', () => {
+describe('the recording of an AD5X', needsExternalFixtures('printers/flashforge-emulator'), () => {
   const essentials = (detail: unknown) => {
     const { state, file, outcome, toolMapping, nozzles, trays } = toReport(Detail.parse(detail));
     return { state, file, outcome, toolMapping, nozzles, trays: trays.map(({ feeding, ...tray }) => tray) };

@@ -1,8 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { hasRecordings, readRecording } from '../../testing/recordings.ts';
+import { readRecording } from '../../testing/recordings.ts';
 import { servePrinter } from '../../../simulator/simulated-printers.ts';
 import { expectRecordedAnswer } from '../../../simulator/testing/replay.ts';
 import { SD_CARD, servePrusaLink } from './prusalink.ts';
+import { needsExternalFixtures } from '../../../../test/support/external-fixtures.ts';
 
 const TOLERANCE = {
   varying: /\.(server|hostname|id|size|free_space|temp_\w+|time_\w+|flow|estimated_print_time)$/,
@@ -18,7 +19,7 @@ async function simulate(board: 'buddy' | 'pi', secret: string) {
   return running;
 }
 
-describe.runIf(hasRecordings('prusalink'))('the simulated PrusaLink', () => {
+describe('the simulated PrusaLink', needsExternalFixtures('printers/prusalink'), () => {
   it.each([
     ['prusalink', 'xl-idle', 'buddy'],
     ['prusalink-gpl', 'buddy-printing', 'buddy'],

@@ -1,7 +1,7 @@
-/** Runs scenarios through `/api/v2` of a real workstation. The case files are not part of the repository. */
+/** Runs the scenarios in `electron/test/cases/` through `/api/v2` of a real workstation. */
 import { randomUUID } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
@@ -10,35 +10,8 @@ import { createTempDir } from '../test/support/fixtures.ts';
 import { runNode } from './run-node.ts';
 import { fetchAsOwner } from '../test/support/owner.ts';
 
-const CASES = resolve(import.meta.dirname, '../../../shared/cases');
-const files = existsSync(CASES) ? readdirSync(CASES, { recursive: true, encoding: 'utf8' }) : [];
-const names = files.filter((name) => name.endsWith('.case.json'));
-
-/** The cases in `open/` that pass by now. The others there describe known faults, and are expected to fail. */
-const FIXED: readonly string[] = [
-  'beige-on-white',
-  'change-by-hand',
-  'class-of',
-  'clips-and-cube',
-  'colour-at-height',
-  'end-macro',
-  'ender-3-v2',
-  'kilograms',
-  'looped',
-  'order-material',
-  'plate-names',
-  'push-below-top',
-  'shopify-colour',
-  'shopify-discount',
-  'small-bowl',
-  'split-clips',
-  'spool-weight',
-  'two-colour-sign',
-  'two-models',
-  'woocommerce',
-];
-const isOpen = (name: string) =>
-  name.startsWith(`open${sep}`) && !FIXED.includes(basename(name, '.case.json'));
+const CASES = resolve(import.meta.dirname, '../test/cases');
+const names = readdirSync(CASES).filter((name) => name.endsWith('.case.json'));
 
 const Fields = z.record(z.string(), z.unknown());
 const Case = z.object({
@@ -114,7 +87,7 @@ async function runCase(name: string): Promise<void> {
     expect(answer.status, JSON.stringify([path, body, answer.body])).toBeOneOf(statuses);
   };
   const upload = async (path: string, file: string) => {
-    const bytes = readFileSync(join(CASES, dirname(name), file));
+    const bytes = readFileSync(join(CASES, file));
     const { status, body } = await send('POST', path, bytes, 'application/octet-stream');
     expect(status, JSON.stringify([file, body])).toBeOneOf([200, 201]);
     return body;
@@ -160,11 +133,7 @@ async function runCase(name: string): Promise<void> {
   }
 }
 
-it.each(names.filter((name) => !isOpen(name)))('%s', runCase);
-it.for(names.filter(isOpen))('%s is a known failure', async (name, { skip }) => {
-  await expect(runCase(name), 'This case passes now. Add it to FIXED.').rejects.toThrow();
-  skip();
-});
+it.each(names)('%s', runCase);
 
 it('a new shop takes the time zone of its computer and keeps it until it is edited', async () => {
   const directory = await createTempDir();
