@@ -20,6 +20,8 @@ env:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      all: true
 
   package:
     strategy:
@@ -29,10 +31,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Check that the tag matches package.json
@@ -126,7 +128,7 @@ jobs:
             npm run release -- smoke "$RUNNER_TEMP/$package/PrintRaft.app/Contents/MacOS/PrintRaft"
           done
 
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ runner.os }}
           if-no-files-found: error
@@ -142,7 +144,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           merge-multiple: true

@@ -4,13 +4,28 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * *'
   workflow_call:
+    inputs:
+      all:
+        description: Run every test, not only the gate
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 jobs:
+  # A change runs the gate. Each night and each release run everything, with a machine for each part.
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        arguments: >-
+          ${{ fromJSON((inputs.all || github.event_name == 'schedule')
+          && '["--all checks unit sim", "--all system", "--all real boringssl", "--all desktop", "--all e2e", "--all browser"]'
+          || '[""]') }}
     runs-on: ubuntu-24.04
     # The tests create network namespaces, mounts and containers.
     container:
@@ -21,14 +36,14 @@ jobs:
       run:
         shell: bash -el {0}
     steps:
-      - uses: actions/checkout@v5
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: ci
           create-args: -c conda-forge python=3.15
       - name: Download Electron
         run: npm ci && npx install-electron && mv node_modules/electron/dist /opt/electron
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.arguments }}
         env:
           ELECTRON_DIST: /opt/electron
 
@@ -41,8 +56,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
