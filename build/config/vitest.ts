@@ -1,4 +1,4 @@
-/** The test suites. A file's suffix selects its suite. */
+/** The test suites. A file's suffix selects its suite, and `.gate` before it puts the file in `.ci/run`. */
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -38,8 +38,9 @@ const unit = {
   // Left to the root, where `--maxWorkers` can override it.
   maxWorkers: undefined,
 };
-const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
-const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 8 * UI_TIMEOUT_MS };
+/** Real workstations meet real timeouts, so their files run one at a time. */
+const withWorkstations = { globalSetup: ['build/tools/test/global-setup.ts'], maxWorkers: 1 };
+const inBrowser = { ...withWorkstations, testTimeout: 8 * UI_TIMEOUT_MS };
 
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   unit: {
@@ -60,10 +61,10 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
     testTimeout: 3_600_000,
   },
   // Real processes, disks and sockets.
-  system: { ...needsBuild, include: filesEnding('.system'), maxWorkers: 2, isolate: true },
+  system: { ...withWorkstations, include: filesEnding('.system'), isolate: true },
   // The drivers and simulators against other people's programs. Installing those takes minutes the first time.
   real: {
-    ...needsBuild,
+    ...withWorkstations,
     include: filesEnding('.real'),
     isolate: true,
     testTimeout: 900_000,
@@ -84,9 +85,8 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   browser: { ...inBrowser, include: filesEnding('.browser'), provide: { input: 'pointer' } },
   // The Electron app.
   desktop: {
-    ...needsBuild,
+    ...withWorkstations,
     include: filesEnding('.desktop'),
-    maxWorkers: 1,
   },
 };
 

@@ -20,9 +20,13 @@ async function readOpenForm(page: Page): Promise<string | undefined> {
   return StoredUiState.parse(JSON.parse(stored ?? 'null')).state.dialog?.form;
 }
 
-/** Checks every scene in German, whose texts are the longer ones, and the main screens in English too. */
-export function describeStage(stage: Stage): void {
-  const isOnStage = (scene: Scene) => scene.stage === stage;
+/** Such as `jobs`, but not `jobs-filters`. */
+export const isMainScreen = ({ name, screen }: Scene): boolean => name === screen;
+const isOtherScene = (scene: Scene) => !isMainScreen(scene);
+
+/** Checks a stage's scenes in German, whose texts are the longer ones, and its screens in English too. */
+export function describeStage(stage: Stage, isWanted = isOtherScene): void {
+  const isOnStage = (scene: Scene) => scene.stage === stage && isWanted(scene);
   describe(`stage ${stage}`, () => {
     const play = sceneFixture(stage);
 

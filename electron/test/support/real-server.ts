@@ -1,4 +1,4 @@
-/** Runs servers from Debian and conda-forge for the tests of drivers and cameras. `.ci/run` installs them. */
+/** Runs servers from Debian and conda-forge for the tests of drivers and cameras. `.ci/run --all` installs them. */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** Node.js for Windows under Debian's Wine. `.ci/run` installs both. */
+/** Node.js for Windows under Debian's Wine. `.ci/run --all` installs both. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';

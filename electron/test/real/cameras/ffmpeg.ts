@@ -1,4 +1,4 @@
-/** Debian's ffmpeg, which `.ci/run` installs. */
+/** Debian's ffmpeg, which `.ci/run --all` installs. */
 import { execFileSync } from 'node:child_process';
 
 /** Returns what it writes to stdout. `args` are separated by spaces. */

@@ -1,4 +1,4 @@
-/** The real OpenSCAD, which `.ci/run` installs, and the guide's template. */
+/** The real OpenSCAD, which `.ci/run --all` installs, and the guide's template. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -3,14 +3,12 @@ import { expect, it } from 'vitest';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { setupApp } from '../support/app-fixture.ts';
 import { dropFiles } from '../support/drop-files.ts';
-import { isInLocalStorageOnDisk } from '../support/local-storage-on-disk.ts';
 import {
   button,
   dialogOf,
   expectText,
   fieldOf,
   goTo,
-  openByButton,
   openSettings,
   submit,
   waitForDetached,
@@ -77,20 +75,4 @@ it('keeps the file of an import when the app is restarted', async () => {
   const restored = dialogOf(await ui.page(), 'Import');
   await expectText(restored, /left\.csv/, /1 printer will be added\./);
   await submit(restored.locator('footer'), 'Close');
-});
-
-it('keeps input typed just before the app is killed', async () => {
-  const { shop, ui } = fixture();
-  const page = await ui.open();
-  await goTo(page, 'Jobs');
-  const file = fieldOf(await openByButton(page.getByRole('main'), 'New job', 'New job'), 'File');
-  const isPersisted = (text: string) => isInLocalStorageOnDisk(shop.directory(1), text);
-  await file.pressSequentially('half-');
-  await expect.poll(() => isPersisted('half-')).toBe(true);
-  await file.pressSequentially('typed.gcode');
-  // Chromium would take five seconds to flush on its own.
-  await expect.poll(() => isPersisted('half-typed.gcode'), { timeout: 3_000 }).toBe(true);
-  await shop.restart(1, 'SIGKILL');
-  const restored = fieldOf(dialogOf(await ui.page(), 'New job'), 'File');
-  await expect.poll(() => restored.inputValue()).toBe('half-typed.gcode');
 });

@@ -1,4 +1,4 @@
 import { describeStage } from './describe-stage.ts';
 import { STAGES } from './play.ts';
 
-for (const stage of STAGES) if (stage !== 'busy') describeStage(stage);
+for (const stage of STAGES) describeStage(stage);

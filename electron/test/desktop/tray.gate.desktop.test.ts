@@ -151,6 +151,7 @@ describe('without a tray host', () => {
     const data = await createTempDir();
     // The suite's default bus has no tray host.
     const app = await startSoloApp(data, {});
+    await waitForVisibility(app, true);
     await closeWindow(app);
     await waitForVisibility(app, false);
 

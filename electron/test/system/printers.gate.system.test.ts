@@ -151,9 +151,18 @@ it('confines misbehaving printers to their own status, and stays on loopback wit
     }),
   );
   await connect('octoprint', (await startFaultyLink((await simulate('octoprint')).url, 'hang')).url, '');
-  await expectStatus(await connect('moonraker', '192.0.2.1', ''), { problem: { code: 'loopbackOnly' } });
+  // 0.0.0.0 is no loopback address, but a connection that slips through reaches only the simulated printer.
+  const outsideLoopback = async (kind: DriverKind) =>
+    (await simulate(kind)).url.replace('127.0.0.1', '0.0.0.0');
+  await expectStatus(await connect('moonraker', await outsideLoopback('moonraker'), ''), {
+    problem: { code: 'loopbackOnly' },
+  });
   expect(
-    await send('POST', '/connection-tests', { kind: 'bambu', url: '192.0.2.1', secret: '12345678' }),
+    await send('POST', '/connection-tests', {
+      kind: 'bambu',
+      url: await outsideLoopback('bambu'),
+      secret: '12345678',
+    }),
   ).toMatchObject({ problem: { code: 'loopbackOnly' } });
 
   const healthy = await startPrint('moonraker', PLATE);

@@ -8,43 +8,13 @@ import { BackupFile, BackupStatus } from '#shared/contract/backups.ts';
 import { FORMAT } from '#shared/contract/format.ts';
 import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../node/backup/archive.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
-import { CANARIES, findLeaks, readKeyFile, sendAsOwner } from '../support/canary.ts';
-import { READY, READY_MS, demo } from '../support/demo.ts';
-import { createTempDir, readTree, startEntry } from '../support/fixtures.ts';
-import { freePorts } from '../support/free-ports.ts';
+import { cli, get, launch, PASSPHRASE, readBackup, setSecret, start } from '../support/backups.ts';
+import { readKeyFile, sendAsOwner } from '../support/canary.ts';
+import { createTempDir, readTree } from '../support/fixtures.ts';
 import { fetchAsOwner } from '../support/owner.ts';
 import { until } from '../support/until.ts';
 
-const PASSPHRASE = 'correct horse battery';
 const SAMPLE = 'electron/cli/demo/samples/spacer.gcode';
-
-async function launch(data: string, args: readonly string[], passphrase?: string) {
-  const [http = '', peerAddress = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
-  const env = { PRINTRAFT_BACKUP_PASSPHRASE: passphrase };
-  const entry = startEntry('headless', ['--data', data, '--http', http, '--link', peerAddress, ...args], {
-    env,
-  });
-  return { entry, data, url: `http://${http}` };
-}
-
-async function start(args: readonly string[], passphrase?: string) {
-  const node = await launch(await createTempDir(), args, passphrase);
-  await node.entry.waitForOutput(/Sign in/);
-  return node;
-}
-
-/** Runs a command that must succeed, with the passphrase on stdin. */
-async function cli(url: string, ...args: string[]) {
-  const entry = startEntry('printraft', ['--http', new URL(url).host, ...args], { stdin: true });
-  entry.type(`${PASSPHRASE}\n`);
-  entry.endInput();
-  expect((await entry.ended).code, entry.stderr).toBe(0);
-  return entry;
-}
-
-const get = (url: string, path: string) => fetchAsOwner(`${url}/api/v2${path}`);
-const setSecret = async (url: string) =>
-  expect((await sendAsOwner(url, 'PUT', '/secrets/test', { value: CANARIES.secret })).status).toBe(204);
 
 async function startSmallShop() {
   const node = await start(['--create', 'Northside']);
@@ -53,63 +23,6 @@ async function startSmallShop() {
   const added = await fetchAsOwner(`${node.url}/api/v2/files?name=spacer.gcode`, { method: 'POST', body });
   return { ...node, fileId: ((await added.json()) as { id: string }).id };
 }
-
-const readBackup = (path: string) =>
-  withArchive(path, async ({ manifest, records }) => {
-    const lines = [];
-    for await (const line of records()) lines.push(line);
-    return { manifest, lines };
-  });
-
-/** Parses JSON without what a new epoch resets. */
-const parseStable = (text: string): unknown =>
-  JSON.parse(text, (key, value: unknown) =>
-    ['holders', 'owner', 'generation', 'printerControl', 'voided'].includes(key) ? undefined : value,
-  );
-
-it('restores the demo’s shop identically from a backup made while it is read-only', async () => {
-  const shop = await demo();
-  const running = shop.run();
-  await running.waitForOutput(READY, READY_MS);
-  const url = shop.url(1);
-  await setSecret(url);
-  const ada = { name: 'Ada', password: CANARIES.password };
-  expect((await sendAsOwner(url, 'POST', '/users', { ...ada, role: 'admin' })).status).toBe(201);
-  const first = join(shop.cwd, 'first.zip');
-  const second = join(shop.cwd, 'second.zip');
-  // A backup fetches what this workstation lacks.
-  await rm(filesDir(join(shop.cwd, '.demo', '1')), { recursive: true, maxRetries: 3 });
-  await cli(url, 'backup', 'create', first);
-  for (const number of [2, 3]) process.kill(await shop.pid(number), 'SIGKILL');
-  await cli(url, 'backup', 'create', first, '--passphrase');
-  const exported = await (await get(url, '/export?consistency=local')).text();
-  await running.kill('SIGTERM');
-
-  const restored = await start(['--restore', first], PASSPHRASE);
-  expect(parseStable(await (await get(restored.url, '/export')).text())).toEqual(parseStable(exported));
-  await cli(restored.url, 'backup', 'create', second, '--passphrase');
-  const before = await readBackup(first);
-  const after = await readBackup(second);
-  // The new workstation, unlike the demo's, has a random id. It reports its slicer, if this computer has one.
-  const records = (lines: string[]) =>
-    lines.filter((line) => !/^\["(state"|session"|slicers",{"id":"n-)/.test(line)).map(parseStable);
-  expect(records(after.lines)).toEqual(records(before.lines));
-  expect(after.lines.join()).toContain('"printerControl":false');
-  expect(after.manifest.blobs).toEqual(before.manifest.blobs);
-  expect(after.manifest.summary).toMatchObject({ missingFiles: [], secrets: 'included' });
-  expect(after.manifest.summary.files).toBeGreaterThan(5);
-
-  const { key } = (await readKeyFile(restored.data))!;
-  expect(findLeaks({ ...CANARIES, key, PASSPHRASE }, { backup: JSON.stringify(before) })).toEqual([]);
-  const signIn = await sendAsOwner(
-    restored.url,
-    'POST',
-    '/session',
-    { method: 'password', ...ada },
-    { origin: restored.url },
-  );
-  expect(signIn.ok).toBe(true);
-}, 600_000);
 
 it('refuses bad input and changes nothing', async () => {
   const shop = await startSmallShop();
