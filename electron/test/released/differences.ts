@@ -20,7 +20,7 @@ type Differences = Readonly<Record<string, readonly Difference[]>>;
 
 const withoutExtension = ({ name }: Fields) => String(name).replace(/\.(gcode|ufp)(\.3mf)?/, '');
 
-/** Every plate got a part, and parts took over from files. `format-8.sim.test.ts` checks what is left unchecked. */
+/** Every plate got a part, and parts took over from files. `format-8.gate.sim.test.ts` checks what is left unchecked. */
 function after8({ stored, at }: Fixture): Differences {
   const parts = stored?.records['parts'] ?? [];
   /** A part was a plate in one colour. Those of a plate have become one. */
