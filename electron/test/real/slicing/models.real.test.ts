@@ -1,25 +1,22 @@
 /** What PrusaSlicer does with awkward and hostile models, and what PrintRaft makes of that. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import type { LibraryPlate } from '#shared/domain/parts/plates.ts';
-import { AS_DRAWN, type SliceSettings } from '#shared/domain/parts/schema.ts';
-import { meshOf, modelWarnings } from '#shared/domain/slicing/models.ts';
+import type { SliceSettings } from '#shared/domain/parts/schema.ts';
 import {
   binaryStlOf,
   box,
   meshXml,
   modelXml,
-  objOf,
   type Solid,
   textStlOf,
   threeMfOf,
 } from '../../../files/models/testing/models.ts';
 import { fixturePath } from '../../../files/slicer/testing/files.ts';
-import { SlicingShop } from '../../../files/slicing/testing/slicing-shop.ts';
 import { createTempDir } from '../../support/fixtures.ts';
-import { lacksSlicer, provenFile, PRUSA_SLICER, STEP_SAMPLE } from './prusa-slicer.ts';
+import { heightOf, openShop } from './open-shop.ts';
+import { lacksSlicer, provenFile, STEP_SAMPLE } from './prusa-slicer.ts';
 
 const CLIP = box(15, 10, 2);
 
@@ -33,44 +30,9 @@ function table(): Solid {
   };
 }
 
-async function openShop(proven?: Buffer) {
-  const shop = new SlicingShop();
-  const { add, library } = await shop.startSlicer('node-1', PRUSA_SLICER);
-  const id = await add('proven.gcode', proven ?? (await provenFile('Box')));
-  shop.do({ type: 'file.edit', id, profile: 'automatic' });
-  async function slice(
-    model: Buffer | string,
-    quantity = 1,
-    settings: Partial<SliceSettings> = {},
-    name = 'model',
-  ) {
-    const ordered = shop.orderModel(await add(name, model), quantity, settings);
-    const { state, plates } = await ordered.settled();
-    const [plate] = plates;
-    const mesh = meshOf(shop, ordered.part());
-    const gcode = plate ? await text((await library.openGcode(plate.fileId, 1)).stream) : '';
-    return { state, plates, plate, gcode, warnings: mesh && modelWarnings(mesh, AS_DRAWN, []) };
-  }
-  return { shop, add, slice };
-}
-
 const gramsOf = (plate?: LibraryPlate) => (plate?.filaments[0]?.weightMg ?? NaN) / 1_000;
-const heightOf = (plate?: LibraryPlate) => plate?.plate.scan?.heightMm;
 
 describe.skipIf(lacksSlicer)('a model', () => {
-  it('is sliced from STL, OBJ, 3MF and STEP, with a picture and in any colour', async () => {
-    const { slice } = await openShop(await provenFile('Box', { 'filament-colour': '#C81E1E' }));
-    const object = `<object id="1">${meshXml(CLIP)}</object>`;
-    for (const model of [binaryStlOf(CLIP), textStlOf(CLIP), objOf(CLIP), threeMfOf(modelXml(object))]) {
-      const { state, plate } = await slice(model, 2);
-      expect([state, plate?.quantity, plate?.file.printerModel]).toEqual([null, 2, 'Box']);
-      expect(heightOf(plate)).toBeCloseTo(2, 0);
-      expect(plate?.filaments).toMatchObject([{ material: 'PLA', defaultColour: true }]);
-    }
-    const { state, plate, warnings } = await slice(readFileSync(STEP_SAMPLE));
-    expect([state, plate?.quantity, warnings]).toEqual([null, 1, []]);
-  });
-
   it('gets as many copies as fit, however many are ordered', async () => {
     const { shop, slice } = await openShop();
     const { plates, gcode } = await slice(binaryStlOf(box(60, 60, 0.6)), 30);
