@@ -7,7 +7,6 @@ import { sceneFixture } from './scene-fixture.ts';
 import { SCENES } from './scenes.ts';
 import { FORMS } from './scenes/forms.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
-import { SCREENS } from './scenes/screens.ts';
 import { findUntranslated } from './untranslated.ts';
 
 /** Maps a scene name to the form it shows. */
@@ -20,17 +19,20 @@ async function readOpenForm(page: Page): Promise<string | undefined> {
   return StoredUiState.parse(JSON.parse(stored ?? 'null')).state.dialog?.form;
 }
 
+/** The stages that have most of the main screens. Each further one would add the start of a shop to the gate. */
+export const MAIN_STAGES: readonly Stage[] = ['busy', 'orders'];
 /** Such as `jobs`, but not `jobs-filters`. */
-export const isMainScreen = ({ name, screen }: Scene): boolean => name === screen;
-const isOtherScene = (scene: Scene) => !isMainScreen(scene);
+export const MAIN_SCREENS = SCENES.filter(
+  ({ name, stage, screen }) => name === screen && MAIN_STAGES.includes(stage),
+);
 
-/** Checks a stage's scenes in German, whose texts are the longer ones, and its screens in English too. */
-export function describeStage(stage: Stage, isWanted = isOtherScene): void {
-  const isOnStage = (scene: Scene) => scene.stage === stage && isWanted(scene);
+/** Checks those of the scenes that are on this stage. German has the longer texts. */
+export function describeStage(stage: Stage, german: readonly Scene[], english: readonly Scene[] = []): void {
+  const isOnStage = (scene: Scene) => scene.stage === stage;
   describe(`stage ${stage}`, () => {
     const play = sceneFixture(stage);
 
-    it.for(SCENES.filter(isOnStage))(
+    it.for(german.filter(isOnStage))(
       '$name is fully translated into German, and accessible',
       async (scene) => {
         const page = await play(scene, 'de');
@@ -41,7 +43,7 @@ export function describeStage(stage: Stage, isWanted = isOtherScene): void {
       },
     );
 
-    it.for(SCREENS.filter(isOnStage))('$name is accessible in English', async (scene) => {
+    it.for(english.filter(isOnStage))('$name is accessible in English', async (scene) => {
       await expectAccessible(await play(scene, 'en'));
     });
   });

@@ -1,6 +1,3 @@
-import { distinct } from '#shared/lib/arrays.ts';
-import { describeStage, isMainScreen } from './describe-stage.ts';
-import { SCENES } from './scenes.ts';
+import { describeStage, MAIN_SCREENS, MAIN_STAGES } from './describe-stage.ts';
 
-for (const stage of distinct(SCENES.filter(isMainScreen).map((scene) => scene.stage)))
-  describeStage(stage, isMainScreen);
+for (const stage of MAIN_STAGES) describeStage(stage, MAIN_SCREENS);

@@ -1,4 +1,8 @@
-import { describeStage } from './describe-stage.ts';
+import { describeStage, MAIN_SCREENS } from './describe-stage.ts';
 import { STAGES } from './play.ts';
+import { SCENES } from './scenes.ts';
+import { SCREENS } from './scenes/screens.ts';
 
-for (const stage of STAGES) describeStage(stage);
+const OTHER_SCENES = SCENES.filter((scene) => !MAIN_SCREENS.includes(scene));
+
+for (const stage of STAGES) describeStage(stage, OTHER_SCENES, SCREENS);
