@@ -5,8 +5,14 @@ import { z } from 'zod';
 import { PRICES, type PriceName } from '#shared/domain/costing/correct-price.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
-import { formatNumberInput } from '../../components/forms/format-input.ts';
-import { amount, MONEY, type Unit, WHOLE } from '../../components/forms/parse-input.ts';
+import { formatNumberInput, formatPriceInput } from '../../components/forms/format-input.ts';
+import {
+  amount,
+  type DecimalSeparator,
+  MONEY,
+  type Unit,
+  WHOLE,
+} from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -21,6 +27,11 @@ const UNITS: Partial<Record<PriceName, Unit>> = {
 };
 const unitOf = ({ price }: ListedPrice) => UNITS[price] ?? MONEY;
 const keyOf = ({ price, of = '' }: ListedPrice) => `${price}/${of}`;
+
+const formatValue = (listed: ListedPrice, decimal: DecimalSeparator) =>
+  unitOf(listed) === MONEY
+    ? formatPriceInput(listed.value, decimal)
+    : formatNumberInput(listed.value, decimal, unitOf(listed).factor);
 
 export function CorrectPriceForm() {
   const translator = useTranslator();
@@ -69,7 +80,7 @@ type PriceFieldProps = Readonly<{
 function PriceField({ prices, find }: PriceFieldProps) {
   const { t, locale } = useTranslator();
   const chosen = find(useWatch<Values>({ name: 'price' }));
-  const now = chosen && formatNumberInput(chosen.value, decimalOf(locale), unitOf(chosen).factor);
+  const now = chosen && formatValue(chosen, decimalOf(locale));
   return (
     <SelectField
       name="price"

@@ -137,6 +137,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
           needs="settings.correctPrice"
           dialog={{ form: 'price.correct' }}
           className="button small"
+          returns
         >
           {t('reports.correct.open')}
         </DialogButton>

@@ -65,15 +65,14 @@ export function entryOfAdjustment(costs: Costs, { at, chargedTo, lots }: Adjustm
 }
 
 /** The three entries of what some printing has cost. */
-export const printingEntries = (at: number, chargedTo: ChargedTo, printing: PrintCost): Entry[] =>
-  (['filament', 'machine', 'energy'] as const).map((kind) => ({
-    at,
-    kind,
-    millicents: printing[kind],
-    isComplete: printing.isComplete,
-    chargedTo,
-    ...(kind === 'machine' && { printing }),
-  }));
+export function printingEntries(at: number, chargedTo: ChargedTo, printing: PrintCost): Entry[] {
+  const { filament, machine, energy, isComplete } = printing;
+  return [
+    { at, kind: 'filament', millicents: filament, isComplete, chargedTo },
+    { at, kind: 'machine', millicents: machine, isComplete, chargedTo, printing },
+    { at, kind: 'energy', millicents: energy, isComplete, chargedTo },
+  ];
+}
 
 /** @param millicents null if it is not known */
 export const entryOf = (

@@ -72,7 +72,7 @@ export const isUndoable = (activity: Activity) =>
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
   activity.action !== 'order.fill' &&
-  // A price's correction is reversed by another.
+  // Undoing a price's correction would restore its field, but not the past.
   activity.action !== 'settings.correctPrice' &&
   activity.action !== 'file.delete' &&
   activity.changes.every(

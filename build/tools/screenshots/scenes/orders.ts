@@ -123,7 +123,7 @@ export const ORDERS: readonly Scene[] = [
     name: 'orders-profit-costs',
     stage: 'orders',
     screen: 'reports',
-    act: ({ field }) => field('Show the costs of each row').check(),
+    act: ({ page }) => page.locator('.report-profit').getByRole('checkbox').check(),
   },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },
 ];
