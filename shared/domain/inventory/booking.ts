@@ -67,6 +67,13 @@ function receive(draft: Draft, print: Print, made: Made): Output {
   return { ...made, gone: 0, received: { at, quantity, chargedTo: lineOf(draft, print.job) } };
 }
 
+/** The good parts that never reached the shelf. A plate of 4 tags for an order of 1 has 3. */
+function discardedOf(draft: Draft, { part: id, booked, received }: Output, cause: string): number {
+  const part = getPart(draft, id);
+  const adjusted = part ? countOfLots(adjustedBy(draft, part, cause)) : 0;
+  return Math.max(0, booked.quantity - received.quantity - adjusted);
+}
+
 /**
  * If a plate of 12 black clips is corrected to 9, 3 are written off. If it is corrected to red after 5 have been shipped,
  * 7 black ones become red.
@@ -77,14 +84,23 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
   const isSameKind = made !== null && made.job === output.job && sameAs(booked)(made.booked);
   const kept = isSameKind ? Math.min(booked.quantity, made.booked.quantity) : 0;
   const isOtherKind = !isSameKind && Boolean(made?.booked.quantity);
-  const { lost, missing } = lose(draft, output, booked.quantity - kept, sameAs(booked), isOtherKind);
+  const cause = `print/${print.id}`;
+  const discarded =
+    kept < booked.quantity ? Math.min(booked.quantity - kept, discardedOf(draft, output, cause)) : 0;
+  const { lost, missing } = lose(
+    draft,
+    output,
+    booked.quantity - kept - discarded,
+    sameAs(booked),
+    isOtherKind,
+  );
   const added = (made?.booked.quantity ?? 0) - kept;
-  const gone = output.gone + missing;
+  const gone = output.gone + missing + discarded;
   const given = Math.max(0, added - gone);
   if (made) give(draft, made, { ...made.booked, quantity: given });
 
   const reason = {
-    cause: `print/${print.id}`,
+    cause,
     chargedTo: lineOf(draft, print.job ?? output.job),
     print: print.id,
   };

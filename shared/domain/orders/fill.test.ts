@@ -185,3 +185,12 @@ describe("an order's number in a file's name", () => {
     expect(listed()).toEqual(expect.arrayContaining(['order 20', '20 Jo']));
   });
 });
+
+describe('the discarded spares of a personalised plate', () => {
+  it('are rejected before the part that the order has, and do not come back', () => {
+    shop.do(plateFile('Emma', { quantity: 4 }), fill('Emma'));
+    shop.printPlates('J-0001').do({ type: 'job.reject', id: 'J-0001', parts: 3, reason: 'Warped' });
+    expect([shop.order('O').allocated, shop.undo().parts.get(ownPart())?.scrapped]).toEqual([1, []]);
+    expect(shop.do({ type: 'job.reject', id: 'J-0001', reason: 'Warped' }).order('O').allocated).toBe(0);
+  });
+});
