@@ -4,7 +4,8 @@ import type { CommandInput } from '../commands.ts';
 import { centsByKind } from '../testing/ledger.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 
-const [J1, J2] = ['J-0001', 'J-0002'];
+const J1 = 'J-0001';
+const J2 = 'J-0002';
 /** A plate takes 100 g, and so costs 2.00. */
 const newShop = () => new OrderShop().do({ type: 'settings.edit', hourlyRateCents: 0, powerWatts: 0 });
 const box = (id: string) => order(id, [{ fileId: BOX, quantity: 1, priceCents: 1_000 }]);
@@ -117,4 +118,10 @@ it('counts a plate as in progress again when its clearing is undone, after a rej
   const cleared = shop.lastActivity();
   shop.do({ type: 'job.reject', id: J1, parts: 1, reason: 'Warped' }).undo().undo(cleared);
   expect(centsByKind(shop)).toEqual({});
+});
+
+it('gives each part its own lots back when a merge is undone', () => {
+  const shop = withSpares().do(box('A')).printPlates(J2);
+  shop.do({ type: 'part.merge', id: 'PT-0001', parts: ['PT-0002'] }).undo();
+  expect(shop.do(deliver('A')).order('A').cost.cents).toBe(200);
 });

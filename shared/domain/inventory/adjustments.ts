@@ -82,6 +82,12 @@ function reasonOfCommand(draft: Draft): Reason {
   return { cause: `activity/${activity?.id ?? 0}`, chargedTo: null };
 }
 
+/** The lots that were printed as this part. They return to it when its merge is undone. */
+const printedAs = (draft: Draft, lots: Lots, { id }: Part): Lots =>
+  lots.filter(({ print }) =>
+    draft.getLiveOrArchived('prints', print)?.outputs.some(({ part }) => getPart(draft, part)?.id === id),
+  );
+
 /**
  * The last step of `settle`. Lots that one part has lost go to another that has gained, as in a merge. Whatever is left
  * over is written off, or written back.
@@ -93,7 +99,7 @@ export function matchLots(draft: Draft): void {
       const count = Math.min(gains.get(to) ?? 0, -(gains.get(from) ?? 0));
       const [source, target] = count > 0 ? [draft.get('parts', from), draft.get('parts', to)] : [];
       if (source === undefined || target === undefined) continue;
-      const { taken, rest } = takeLots(source.lots, count);
+      const { taken, rest } = takeLots(source.lots, count, printedAs(draft, source.lots, target));
       setLots(draft, source, rest);
       setLots(draft, target, joinLots(target.lots, taken));
       addTo(gains, from, count);
