@@ -15,7 +15,15 @@ const atLeast = (count: number, kinds: readonly string[]) => kinds.map((kind) =>
 /** Guards against passing because little happened. */
 const REQUIRED = [
   ...atLeast(50, ['print', 'good plate', 'plate cleared', 'undone at once']),
-  ...atLeast(10, ['order', 'delivery', 'shipped in part', 'redone', 'archived jobs', 'archived prints']),
+  ...atLeast(10, [
+    'order',
+    'delivery',
+    'shipped in part',
+    'redone',
+    'report read',
+    'archived jobs',
+    'archived prints',
+  ]),
   ...atLeast(5, ['store order', 'completed in the store', 'sent for the store', 'store polled']),
   ...atLeast(5, [
     'failure',
@@ -37,6 +45,12 @@ const REQUIRED = [
     'cancelled after shipping',
     'cancelled in the store',
     'reinstated in the store',
+  ]),
+  ...atLeast(1, [
+    'refunded in full by the store',
+    'money refunded by the store',
+    'unit refunded by the store',
+    'free unit',
   ]),
   ...atLeast(1, [
     'quantity edited',

@@ -1,12 +1,13 @@
 /** Carries out deeds in the world and in PrintRaft, undoes some, and compares the two after each command. */
+import { PROFIT_GROUPINGS } from '#shared/contract/profit.ts';
 import type { Refusal } from '#shared/domain/results.ts';
 import { type Ledger, ledgerViolations, readLedger } from '#shared/domain/testing/ledger-invariants.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { addTo } from '#shared/lib/maps.ts';
 import type { Random } from '../../../cluster/raft/testing/random.ts';
 import { tidyShelves } from './bin.ts';
-import { openShop } from './catalogue.ts';
-import { differences } from './checkers.ts';
+import { OPENED_AT, openShop } from './catalogue.ts';
+import { checkReport, differences } from './checkers.ts';
 import type { Action, Deed, Scene } from './deed.ts';
 import { connectStore, sendCompleted } from './store.ts';
 import type { World } from './world.ts';
@@ -27,7 +28,7 @@ export class Business {
   readonly counts = new Map<string, number>();
   world: World;
   /** Epoch milliseconds. */
-  now = Date.UTC(2027, 0, 4);
+  now = OPENED_AT;
   /** The deeds that could still be taken back, oldest first. */
   readonly #reversible: Readonly<{ activity: string; deed: Deed }>[] = [];
   #ledger: Ledger;
@@ -93,6 +94,13 @@ export class Business {
     };
   };
 
+  /** @throws Error if the profit report differs from the world's account */
+  readReport(random: Random): void {
+    const wrong = [...checkReport(this.world, this.shop, this.now, random.pick(PROFIT_GROUPINGS))];
+    if (wrong.length > 0) throw new Error(wrong.join('; '));
+    addTo(this.counts, 'report read', 1);
+  }
+
   #scene(random: Random, step: number): Scene {
     return { world: this.world, shop: this.shop, random, now: this.now, step };
   }
@@ -113,8 +121,8 @@ export class Business {
     if (answer.ok) happen?.(answer.id);
     if (answer.ok === Boolean(happen)) for (const event of events) addTo(this.counts, event, 1);
     if (answer.ok && deed.reverse && isRemembered) this.#reversible.push({ activity, deed });
-    if (sendCompleted(this.world, shop)) addTo(this.counts, 'sent for the store', 1);
     tidyShelves(this.world);
+    if (sendCompleted(this.world, shop)) addTo(this.counts, 'sent for the store', 1);
     this.#check(deed);
     return answer.ok;
   }

@@ -8,6 +8,7 @@ import { PACK_SIZE, WATTS } from './money.ts';
 import { COLOURS, pileOf } from './piles.ts';
 import { addDesign, PRICE_NAMES, type Prices, type World } from './world.ts';
 
+export const OPENED_AT = Date.UTC(2027, 0, 20);
 export const PRINTERS = ['P1', 'P2', 'P3'] as const;
 export const SPOOL_KG = 100;
 const BOUGHT_STOCK = 200;

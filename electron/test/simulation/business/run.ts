@@ -16,6 +16,7 @@ import { STORE_ACTIONS } from './store.ts';
 import { isOwed, PRICE_NAMES } from './world.ts';
 
 export const BUSINESS_STEPS = 400;
+const REPORT_STEPS = 25;
 
 const ACTIONS = [
   ORDER_ACTIONS,
@@ -74,7 +75,9 @@ export function runBusiness(seed: number, { steps, without, trace }: RunOptions)
     if (action && action !== business.undoEarlier && random.chance(0.12))
       business.actByMistake(action, random, step);
     else if (action) business.act(action, random, step);
+    if (step % REPORT_STEPS === 0) business.readReport(random);
   }
   catchUp(business, plan, steps);
+  business.readReport(plan);
   return Object.fromEntries(business.counts);
 }

@@ -146,7 +146,8 @@ const shipTooMany: Action = ({ world, random }) => {
       id: order.id,
       lines: [{ line: line.id, units: Math.min(dueUnits(order, line), ...inShop) + 1 }],
     },
-    mayBeRefused: ['tooManyToShip'],
+    // A line that its store has refunded may have left the order.
+    mayBeRefused: ['tooManyToShip', 'noSuchLine'],
   };
 };
 

@@ -98,7 +98,12 @@ export type Order = {
   refundedCents: number;
   parcels: Parcel[];
   /** Null unless it was placed in the online store. */
-  store: { ref: string; paidAt: number; isCompleted: boolean } | null;
+  store: {
+    ref: string;
+    paidAt: number;
+    status: 'paid' | 'shipped' | 'cancelled' | 'refunded';
+    sold: Line[];
+  } | null;
 };
 
 export type World = {
