@@ -35,7 +35,7 @@ async function call<T>(release: Release, name: string, args: unknown[], records?
       if (reply.kind === 'failed') throw toError(reply.failure);
       worker.postMessage((await batches.next()).value ?? []);
     }
-    throw new Error(`The reader of format ${release.format} stopped without an answer.`);
+    throw new Error("Reading the earlier version's data stopped without an answer.");
   } finally {
     await Promise.all([batches.return(), worker.on('error', () => undefined).terminate()]);
   }

@@ -37,7 +37,7 @@ export async function upgradeFolder({
     log.info(ENGLISH.t(`desktop.upgrade.${step}`, upgradeProgress(step)));
     onUpgradeStep?.(step);
   };
-  log.info(`Updating the data in ${directory} from format ${from.format} to ${FORMAT}.`);
+  log.info(`Updating the data in ${directory} for this version.`);
   await withUpgradeErrors(directory, async () => {
     const { convertFolder } = await import('./convert-folder.ts');
     try {

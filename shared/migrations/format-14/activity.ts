@@ -1,4 +1,4 @@
-/** Keeps the activities of orders undoable. */
+/** Keeps the activities of orders undoable, where the ledger can reverse them. */
 import type { Fields, OldShop } from '../old-shop.ts';
 import type { OldOrder } from './old-records.ts';
 import { shipmentsOf, type Sources, withLedgerFields } from './orders.ts';
@@ -13,33 +13,36 @@ function migrateValues(values: Fields): Fields {
   return next;
 }
 
-const isDelivery = ({ table, before }: Logged) =>
-  table === 'orders' && before !== null && 'deliveredAt' in before;
+/**
+ * The undo of a recent order's only delivery removes its shipment. No other delivery can be undone any more. Nor can a
+ * refund, the rejection of parts that may have been delivered, or the cancellation of a delivered order.
+ * @param live the orders that are not archived
+ */
+export function migrateActivity(shop: OldShop, live: ReadonlyMap<string, OldOrder>, sources: Sources): void {
+  /** Null if it cannot be undone. */
+  function migrateChange(change: Logged): Logged | null {
+    const { table, id, before, after } = change;
+    if (table !== 'orders' || before === null) return change;
+    if ('deliveredAt' in before) {
+      const order = live.get(id);
+      const isOnly = before['deliveredAt'] === null && order?.deliveredAt === after?.['deliveredAt'];
+      return order?.state === 'delivered' && isOnly
+        ? { ...change, before: { shipments: [] }, after: { shipments: shipmentsOf(order, sources) } }
+        : null;
+    }
+    const isCancellation = before['state'] === 'cancelled' || after?.['state'] === 'cancelled';
+    const movesDeliveredParts = sources.lots.has(id) && ('rejects' in before || isCancellation);
+    return movesDeliveredParts || 'refundedCents' in before ? null : change;
+  }
 
-/** The undo of an order's only delivery removes its shipment. No other change to a delivery can be undone any more. */
-export function migrateActivity(
-  shop: OldShop,
-  orders: ReadonlyMap<string, OldOrder>,
-  sources: Sources,
-): void {
   shop.changeLogged('orders', migrateValues);
   shop.change(
     'activity',
     (activity) => {
-      const changes = activity['changes'] as Logged[];
-      const delivery = changes.find(isDelivery);
-      if (delivery === undefined) return activity;
-      const order = orders.get(delivery.id);
-      const isOnly =
-        delivery.before?.['deliveredAt'] === null && order?.deliveredAt === delivery.after?.['deliveredAt'];
-      if (order?.state !== 'delivered' || !isOnly) return { ...activity, converted: true };
-      const shipping = {
-        ...delivery,
-        before: { shipments: [] },
-        after: { shipments: shipmentsOf(order, sources) },
-      };
-      return { ...activity, changes: changes.with(changes.indexOf(delivery), shipping) };
+      if (activity['converted']) return activity;
+      const changes = (activity['changes'] as Logged[]).map(migrateChange);
+      return changes.includes(null) ? { ...activity, converted: true } : { ...activity, changes };
     },
-    { containing: '"deliveredAt":' },
+    { containing: '"table":"orders"' },
   );
 }

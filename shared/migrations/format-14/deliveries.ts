@@ -37,8 +37,11 @@ function keptOf({ rejects }: OldOrder, item: OldItem, position: number): number 
   return Math.max(0, Math.min(kept, countOf(item.held)));
 }
 
-export const isReopened = ({ state, deliveredAt }: OldOrder) =>
+const isReopened = ({ state, deliveredAt }: OldOrder) =>
   deliveredAt !== null && (state === 'open' || state === 'ready');
+
+/** Format 13 did not record what the customer of a reopened order has, even if it was then cancelled. */
+export const needsCheck = ({ state, deliveredAt }: OldOrder) => deliveredAt !== null && state !== 'delivered';
 
 export function partsOfItems(order: OldOrder): ItemParts[] {
   const { items } = order;

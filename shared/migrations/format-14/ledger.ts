@@ -3,7 +3,7 @@ import { addTo } from '../../lib/maps.ts';
 import type { Fields, OldShop } from '../old-shop.ts';
 import type { Context } from '../types.ts';
 import { migrateActivity } from './activity.ts';
-import { partsOfItems } from './deliveries.ts';
+import { needsCheck, partsOfItems } from './deliveries.ts';
 import { averageOf, LotDealer } from './lots.ts';
 import { countOf, type OldOrder, type OldPart, type OldPrint, readAll } from './old-records.ts';
 import { migrateOrder, type ShippedLots } from './orders.ts';
@@ -29,22 +29,37 @@ export function migrateLedger(shop: OldShop, { isExport }: Context): void {
       : [],
   );
   const dealer = new LotDealer([...supplies.values()].flat());
-  const orders = readAll(shop, 'orders', (order: OldOrder) => order);
+  const orders = readAll(shop, 'orders', (order: OldOrder) => {
+    const itemParts = partsOfItems(order);
+    const items = order.items.map(({ part: id, line, jobs, fixedCost }, position) => {
+      const part = currentId(id);
+      const { shipped = [], allocated = [] } = itemParts[position] ?? {};
+      const unitCost = (isExport && fixedCost && averageOf(fixedCost, fixedCost.parts)) || exportedCost(part);
+      return { part, line, jobs, unitCost, shipped: countOf(shipped), allocated: countOf(allocated) };
+    });
+    return { id: order.id, at: order.deliveredAt, items, toCheck: needsCheck(order) ? [order] : [] };
+  });
+  // Today sees only live orders.
+  const liveIds = new Set(shop.rows('orders').map((order) => order['id']));
+  for (const { id, toCheck } of orders.values()) if (!liveIds.has(id)) shop.rows('orders').push(...toCheck);
+  const live = new Map((shop.rows('orders') as OldOrder[]).map((order) => [order.id, order]));
 
   const lots = new Map<string, ShippedLots>();
   const allocated = new Map<string, number>();
   const lines = new Map<unknown, ChargedTo>();
-  for (const order of [...orders.values()].sort((a, b) => (a.deliveredAt ?? 0) - (b.deliveredAt ?? 0))) {
-    const itemParts = partsOfItems(order);
-    const shipped = order.items.map(({ part: id, line, jobs, fixedCost }, position) => {
-      const part = currentId(id);
-      addTo(allocated, part, countOf(itemParts[position]?.allocated ?? []));
-      for (const job of jobs) lines.set(job, { order: order.id, line });
-      const unitCost = (isExport && fixedCost && averageOf(fixedCost, fixedCost.parts)) || exportedCost(part);
-      const count = countOf(itemParts[position]?.shipped ?? []);
-      return { part, lots: dealer.deal(part, count, order.deliveredAt ?? 0, unitCost) };
-    });
-    if (order.deliveredAt !== null) lots.set(order.id, shipped);
+  for (const { id, at, items } of [...orders.values()].sort((a, b) => (a.at ?? 0) - (b.at ?? 0))) {
+    for (const item of items) {
+      addTo(allocated, item.part, item.allocated);
+      for (const job of item.jobs) lines.set(job, { order: id, line: item.line });
+    }
+    if (at !== null)
+      lots.set(
+        id,
+        items.map(({ part, shipped, unitCost }) => ({
+          part,
+          lots: dealer.deal(part, shipped, at, unitCost),
+        })),
+      );
   }
 
   const shippedParts = new Set([...lots.values()].flatMap((items) => items.map(({ part }) => part)));
@@ -69,7 +84,7 @@ export function migrateLedger(shop: OldShop, { isExport }: Context): void {
   const sources = { lots, labourMinutes };
   shop.change('orders', (order) => migrateOrder(order as OldOrder, sources));
   shop.change('prints', (print) => migratePrint(print as OldPrint, dealer.received, lines));
-  migrateActivity(shop, orders, sources);
+  migrateActivity(shop, live, sources);
 }
 
 function migratePrint(

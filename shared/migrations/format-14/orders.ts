@@ -1,7 +1,7 @@
 /** Turns an order's delivery into a shipment, and what it had paid back into a refund. Its income stays as it was. */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Fields } from '../old-shop.ts';
-import { isReopened, type ItemParts, partsOfItems } from './deliveries.ts';
+import { type ItemParts, needsCheck, partsOfItems } from './deliveries.ts';
 import { firstOf, type Lot } from './lots.ts';
 import { countOf, type OldLine, type OldOrder } from './old-records.ts';
 
@@ -31,7 +31,7 @@ function shippedLine({ deliveredParts, fixedCharges }: OldOrder, line: OldLine, 
   };
 }
 
-/** A line that still waits for its product was added after the delivery. */
+/** A line that still waits for its product was added after the delivery, and stays due unless the order is cancelled. */
 const isWaiting = ({ sku, product, byHand }: OldLine) => sku !== null && product === null && !byHand;
 
 function parcelRows(
@@ -50,7 +50,7 @@ function parcelRows(
 export function shipmentsOf(order: OldOrder, sources: Sources): Fields[] {
   if (order.deliveredAt === null) return [];
   const lines = order.lines
-    .filter((line) => !isWaiting(line))
+    .filter((line) => order.state === 'cancelled' || !isWaiting(line))
     .map((line) => shippedLine(order, line, sources));
   const items = parcelRows(order, partsOfItems(order), 'shipped', sources);
   const parcel = { handedOver: false, packaging: [], postageCents: 0, trackingNumber: '' };
@@ -85,6 +85,6 @@ export function migrateOrder(order: OldOrder, sources: Sources): Fields {
     returns:
       returned.length > 0 ? [{ number: 2, at, items: returned, restock: false, replace: true, reason }] : [],
     refunds: refundsOf(order),
-    needsCheck: isReopened(order) || (order.state === 'cancelled' && at !== null),
+    needsCheck: needsCheck(order),
   };
 }
