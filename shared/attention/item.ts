@@ -339,6 +339,18 @@ export const ITEM_SCHEMAS = [
   item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', {
     count: z.int(),
   }),
+  item(
+    'checkOrder',
+    ['confirmOrder'],
+    'An update had to assume what a customer has. `order.edit` with `needsCheck: false` says that it is right.',
+    {
+      cancelled: z
+        .boolean()
+        .meta({ description: 'It was cancelled after its delivery. Otherwise it was reopened.' }),
+      shipped: z.int().meta({ description: 'The parts that count as shipped.' }),
+      returned: z.int().meta({ description: 'Those of them that count as returned.' }),
+    },
+  ),
   item('lateOrder', ['openOrder'], 'An order is late, or is expected to be.', {
     lateMs: z.number().nullable().meta({ description: 'At least. Null if it is not known.' }),
   }),

@@ -39,6 +39,7 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   staffedHours: 'settings.manage',
   approval: 'jobs.approve',
   whichRefunded: 'jobs.manage',
+  checkOrder: 'jobs.manage',
   samePart: 'jobs.manage',
   quantity: 'jobs.manage',
   usage: 'prints.control',

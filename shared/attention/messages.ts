@@ -282,6 +282,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [t('stores.attention.earlier'), t('stores.attention.earlierOrders', { count: item.count })];
     case 'unanswered':
     case 'missingParts':
+    case 'checkOrder':
     case 'lateOrder':
     case 'readyOrders':
       return formatOrderItem(translator, item);
@@ -363,7 +364,7 @@ const WARNING_TITLES: Partial<
 
 function formatOrderItem(
   translator: Translator,
-  item: ItemOf<'unanswered' | 'missingParts' | 'lateOrder' | 'readyOrders'>,
+  item: ItemOf<'unanswered' | 'missingParts' | 'checkOrder' | 'lateOrder' | 'readyOrders'>,
 ): [string, string] {
   const { t, isolate } = translator;
   switch (item.kind) {
@@ -374,6 +375,16 @@ function formatOrderItem(
       ];
     case 'missingParts':
       return [t('attention.missingParts', { count: item.count }), t('attention.details.missingParts')];
+    case 'checkOrder':
+      return [
+        t('attention.titles.checkOrder'),
+        item.cancelled
+          ? t('attention.details.checkCancelled')
+          : t('attention.details.checkReopened', {
+              shipped: translator.number(item.shipped),
+              returned: translator.number(item.returned),
+            }),
+      ];
     case 'lateOrder':
       return [
         t('attention.titles.lateOrder'),

@@ -1,8 +1,10 @@
-/** What orders need. One pass over the table finds the active ones; delivered orders cost nothing more. */
+/** What orders need. One pass over the table finds the active ones and those to check; other orders cost nothing more. */
 import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
+import type { Return } from '../domain/orders/shipment-schema.ts';
+import { countOf } from '../domain/parts/stock.ts';
 import { undecidedOf } from '../domain/orders/undecided.ts';
 import { buyersTexts } from '../domain/catalogue/option-schema.ts';
 import { byId } from '../domain/text.ts';
@@ -15,13 +17,18 @@ const subjectOf = (order: Order): Subject => ({ type: 'order', ...named(order) }
 
 export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const active: Order[] = [];
-  for (const order of shop.orders.values()) if (isActive(order)) active.push(order);
+  const toCheck: Order[] = [];
+  for (const order of shop.orders.values()) {
+    if (isActive(order)) active.push(order);
+    if (order.needsCheck) toCheck.push(order);
+  }
   active.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
   const ready = active.filter(({ state }) => state === 'ready').map(named);
   return [
     ...unansweredItems(active),
     ...active.flatMap(undecidedItems),
     ...active.flatMap((order) => missingItems(shop, order)),
+    ...toCheck.map(checkItem),
     ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
       ? []
@@ -56,6 +63,20 @@ const undecidedItems = (order: Order): AttentionItem[] =>
         lines: distinctBy(texts, ({ text }) => text),
       };
     });
+
+/** The update made the order's first shipment, and a return at the same time if it had been reopened. */
+function checkItem(order: Order): AttentionItem {
+  const partsIn = (record?: Pick<Return, 'items'>) =>
+    sumBy(record?.items ?? [], ({ parts }) => countOf(parts));
+  const returned = order.returns.find(({ at }) => at === order.shipments[0]?.at);
+  return {
+    ...about('checkOrder', 'task', subjectOf(order)),
+    action: 'confirmOrder',
+    cancelled: order.state === 'cancelled' && returned === undefined,
+    shipped: partsIn(order.shipments[0]),
+    returned: partsIn(returned),
+  };
+}
 
 function missingItems(shop: Shop, order: Order): AttentionItem[] {
   const count = sumBy(order.items, (item) => missingParts(shop, order, item));

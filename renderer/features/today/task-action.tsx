@@ -242,6 +242,17 @@ function Action({ item, roomy = false }: Props): ReactNode {
           {t('tasks.actions.requeue')}
         </Runs>
       );
+    case 'checkOrder':
+      return (
+        <>
+          <Open href={routeHref('orders', id)} />
+          <span className="task-second">
+            <Runs needs="order.edit" command={{ type: 'order.edit', id, needsCheck: false }}>
+              {t('tasks.actions.orderIsRight')}
+            </Runs>
+          </span>
+        </>
+      );
     case 'lateOrder':
       return <Open href={routeHref('orders', id)} />;
     case 'readyOrders':

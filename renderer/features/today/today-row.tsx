@@ -77,7 +77,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
             <LateOrder id={subject.id} />
           ) : (
             <p className="muted">
-              {item.kind === 'toFill' && <OrderNumber id={subject.id} />}
+              {(item.kind === 'toFill' || item.kind === 'checkOrder') && <OrderNumber id={subject.id} />}
               {detail}
               {item.kind === NEEDS_CLEARING && !done && (
                 <EjectionLink printer={subject.id} obstacle={item.obstacle} />

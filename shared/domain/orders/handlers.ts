@@ -107,7 +107,7 @@ export const createOrder = steppedCommand(
     const { externalId, currency, setupCents, shippingCents, discountCents, feeCents, taxPercent } = fields;
     const prices = lines.map((line) => line.priceCents ?? (line.discountCents || null));
     const isShops =
-      Boolean(quote || setupCents || shippingCents || discountCents || refundedCents) ||
+      Boolean(quote || setupCents || shippingCents || discountCents || refundedCents || fields.needsCheck) ||
       [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
     if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);

@@ -28,13 +28,13 @@ type Completion = Readonly<{ id: Id; at: number }>;
 const compareCompletions = (entry: Completion, other: Completion) =>
   entry.at - other.at || (entry.id < other.id ? -1 : entry.id === other.id ? 0 : 1);
 
-/** Null unless the job has finished, or the order is closed. */
+/** Null unless the job has finished, or the order is closed. One that Today asks to check is kept from the archive. */
 export function completionOf(record: Job | Order | null | undefined): Completion | null {
   if (!record) return null;
   const { id } = record;
   if ('status' in record) return isFinished(record) ? { id, at: record.completedAt ?? 0 } : null;
   const at = record.state === 'cancelled' ? record.cancelledAt : record.deliveredAt;
-  return isClosed(record) ? { id, at: at ?? 0 } : null;
+  return isClosed(record) && !record.needsCheck ? { id, at: at ?? 0 } : null;
 }
 
 /** The ids of those records that are finished, oldest first. */

@@ -28,6 +28,7 @@ export const attention: Translation<typeof english> = {
     newPlates: 'Braucht eine neue Platte',
     revision: 'Eine neue Version?',
     quantity: 'Wie viele pro Platte?',
+    checkOrder: 'Bestellung prüfen',
     lateOrder: 'Bestellung verspätet',
     approval: 'Wartet auf Freigabe',
     stock: 'Bestand niedrig',
@@ -116,6 +117,10 @@ export const attention: Translation<typeof english> = {
     loadFilament: 'Laden Sie Filament; der Auftrag startet von selbst.',
   },
   details: {
+    checkCancelled:
+      'Sie wurde nach der Lieferung storniert. Seit dem Update gilt der Verkauf als erstattet und ihre Teile als versendet. Der Bestand kann daher zu hoch sein.',
+    checkReopened:
+      'Sie wurde nach der Lieferung wieder geöffnet. Annahme des Updates: {{shipped}} versendet, davon {{returned}} zurückgekommen und zu ersetzen.',
     missingParts: 'Kein Auftrag wird sie drucken.',
     identity: 'Er hat vielleicht die Adresse mit einem anderen Drucker getauscht.',
     controlOff: 'Drucker werden nur überwacht.',

@@ -22,6 +22,7 @@ export const tasks: Translation<typeof english> = {
     alwaysStaffed: 'Immer',
     setHours: 'Zeiten festlegen',
     requeue: 'Einreihen',
+    orderIsRight: 'Stimmt so',
   },
   picker: {
     search: 'Suchen',

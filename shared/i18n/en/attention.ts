@@ -26,6 +26,7 @@ export const attention = {
     newPlates: 'Needs a new plate',
     revision: 'A new version?',
     quantity: 'How many per plate?',
+    checkOrder: 'Check this order',
     lateOrder: 'Late order',
     approval: 'Awaiting approval',
     stock: 'Low stock',
@@ -116,6 +117,10 @@ export const attention = {
     loadFilament: 'Load filament; the job starts by itself.',
   },
   details: {
+    checkCancelled:
+      'It was cancelled after delivery. The update counts the sale as refunded and its parts as shipped, so your stock may be too high.',
+    checkReopened:
+      'It was reopened after delivery. The update assumed that {{returned}} of the {{shipped}} shipped came back to be replaced.',
     missingParts: 'No job will print them.',
     identity: 'It may have swapped addresses with another printer.',
     controlOff: 'Printers are only monitored.',

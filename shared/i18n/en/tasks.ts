@@ -20,6 +20,7 @@ export const tasks = {
     alwaysStaffed: 'Always',
     setHours: 'Set hours',
     requeue: 'Queue parts',
+    orderIsRight: 'That is right',
   },
   picker: {
     search: 'Search',
