@@ -84,7 +84,7 @@ export async function startSelling({ api }: Readonly<{ api: ShopApi }>): Promise
   );
   await addProduct(api, 'hook', 4, { priceCents: 650, labourMinutes: 3 });
   await sellHooks(api, 'hooks-archived');
-  // A new shop could not import the product from CSV, because no table brings its bought parts.
+  // In format 13, a new shop cannot import a product's bought parts from CSV.
   await setMagnets(api, []);
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { planCsv } from '../testing/import-csv.ts';
+import { LID, order, OrderShop } from '../../domain/testing/orders.ts';
+import { csvOf, planCsv } from '../testing/import-csv.ts';
 import { commands, error, errors, shop } from '../testing/small-shop.ts';
 
 describe('job CSV import', () => {
@@ -16,6 +17,16 @@ describe('job CSV import', () => {
   it('creates only the remaining copies of a partly finished job', () => {
     const csv = 'ID,File,Weight,Spool,Copies,Copies done,Status\nJ9,c,1,S1,5,2,Running\n';
     expect(commands('jobs', csv)).toMatchObject([{ type: 'job.create', copies: 3 }]);
+  });
+
+  it('skips a job whose uncleared plate has all its parts', () => {
+    const source = new OrderShop().do(order('A', [{ fileId: LID, quantity: 3 }]));
+    source.start('J-0001').do({ type: 'job.finish', id: 'J-0001' });
+    expect(planCsv('jobs', csvOf('jobs', source), new OrderShop())).toMatchObject({
+      errors: [],
+      commands: [],
+      warnings: [{ line: 2, column: 'Status' }],
+    });
   });
 
   it('skips unknown finished jobs with a warning and imports the rest', () => {

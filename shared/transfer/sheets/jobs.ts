@@ -69,8 +69,12 @@ function withoutEmptyMaterials({ materials = [], ...row }: Partial<JobView>): Pa
 function planNew(given: Partial<JobView>): RowPlan {
   const { copies = 1, done = 0, parts = null, goodParts = 0, status = 'Queued', held } = given;
   const issues: RowIssue[] = [];
-  if (isFinished({ status })) {
-    const skipReason = { field: 'status', ...fileMessage('jobEnded', { status }) };
+  // A job whose last plate waits to be cleared has nothing left to print.
+  const ending = isFinished({ status })
+    ? status
+    : parts !== null && goodParts > 0 && goodParts >= parts && 'Done';
+  if (ending) {
+    const skipReason = { field: 'status', ...fileMessage('jobEnded', { status: ending }) };
     return { issues, skipReason, create: null, after: () => [] };
   }
   if (parts === null && (done < 0 || (done > 0 && done >= copies)))

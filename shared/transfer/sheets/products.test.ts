@@ -69,3 +69,22 @@ it('lists bought parts among the others', () => {
   importCsv('products', 'SKU,Parts\nKIT,box\n', shop);
   expect(shop.products.get('PD-0001')?.boughtParts).toEqual([]);
 });
+
+it.each([
+  ['lacks the products', []],
+  ['has one without its bought part', [product()]],
+])('adds a bought part once to a shop that %s', (_, commands) => {
+  const boughtParts = [{ part: 'M', quantity: 4 }];
+  const shop = new OrderShop().do(
+    { type: 'part.create', id: 'M', name: 'Magnet', bought: {} },
+    product({ boughtParts }),
+    product({ id: 'PD2', sku: 'CAP', boughtParts }),
+  );
+  const into = new OrderShop().do(...commands);
+  expect(importCsv('products', csvOf('products', shop), into).errors).toEqual([]);
+  expect([...into.parts.values()].filter(({ bought }) => bought)).toMatchObject([
+    { id: 'PT-0003', name: 'Magnet' },
+  ]);
+  const listed = { boughtParts: [{ part: 'PT-0003', quantity: 4 }] };
+  expect([...into.products.values()]).toMatchObject([listed, listed]);
+});

@@ -1,10 +1,12 @@
-/** The products sheet. It holds the products that are on sale, and finds them by SKU. Its parts must be in the library. */
+/** The products sheet. It holds the products that are on sale, and finds them by SKU. Its printed parts must be in the library. */
 import { fileMessage } from '../../contract/file-issues.ts';
 import { isSameValue } from '../../domain/canonical.ts';
 import type { LibraryFile, Part, Product, Shop, State } from '../../domain/model.ts';
 import { defaultPlate, findPart, lookUpPart } from '../../domain/parts/plates.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { bySku } from '../../domain/state/keys.ts';
+import type { Id } from '../../domain/text.ts';
+import { getOrAdd } from '../../lib/maps.ts';
 import { productFields } from '../../domain/catalogue/schema.ts';
 import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
@@ -14,7 +16,8 @@ import { planEdit } from './plan-edit.ts';
 import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
 /** `name` is the name or id of a part, or else of a library file. With a plate, it is always a file's. */
-type PartCell = Omit<Product['parts'][number], 'part' | 'fileId'> & Readonly<{ name: string }>;
+type PartCell = Omit<Product['parts'][number], 'part' | 'fileId'> &
+  Readonly<{ name: string; isBought?: boolean }>;
 type ProductRow = Partial<
   Omit<Product, 'parts' | 'options'> &
     Readonly<{ parts: readonly PartCell[]; options: readonly OptionInput[] }>
@@ -22,13 +25,15 @@ type ProductRow = Partial<
 
 const whole = amount('whole');
 
-/** `part | quantity | plate | colour | material`. Only the part is required. */
+const BOUGHT = 'bought';
+
+/** `part | quantity | plate | colour | material`, or `part | quantity | bought`. Only the part is required. */
 const partCodec: Codec<PartCell> = {
-  write: ({ name, quantity, plateIndex, colour, material }) =>
+  write: ({ name, quantity, plateIndex, colour, material, isBought }) =>
     joinParts([
       name,
       whole.write(quantity),
-      plateIndex === null ? '' : whole.write(plateIndex),
+      isBought ? BOUGHT : plateIndex === null ? '' : whole.write(plateIndex),
       colour,
       material,
     ]),
@@ -36,7 +41,8 @@ const partCodec: Codec<PartCell> = {
     const [name = '', quantityText = '', plateText = '', colour = '', material = ''] = splitParts(cell);
     const quantity = whole.read(quantityText, format);
     if (!quantity.ok) return quantity;
-    const plate = whole.read(plateText, format);
+    const isBought = plateText.toLowerCase() === BOUGHT;
+    const plate = whole.read(isBought ? '' : plateText, format);
     if (!plate.ok) return plate;
     return ok({
       name,
@@ -44,22 +50,23 @@ const partCodec: Codec<PartCell> = {
       plateIndex: plate.value ?? null,
       colour: colour || null,
       material: material || null,
+      isBought,
     });
   },
 };
 const partsCodec = list(partCodec);
 
 /** The parts or files that a cell may mean. */
-function meaningsOf({ parts, files }: Shop, { name, plateIndex }: PartCell) {
+function meaningsOf({ parts, files }: Shop, { name, plateIndex, isBought }: PartCell) {
   const isNamed = (record: Part | LibraryFile) => record.id === name || record.name === name;
   const named = [...parts.values()].filter(
     (part) =>
       plateIndex === null &&
       isNamed(part) &&
       part.personal === null &&
-      (part.plates.length > 0 || part.bought !== null || part.template !== null),
+      (part.bought !== null || (!isBought && (part.plates.length > 0 || part.template !== null))),
   );
-  return named.length > 0
+  return named.length > 0 || isBought
     ? named.map(({ id }) => ({ part: id, fileId: null }))
     : [...files.values()].filter(isNamed).map(({ id }) => ({ part: null, fileId: id }));
 }
@@ -84,7 +91,7 @@ function cellOf(shop: State, entry: Product['parts'][number]): PartCell {
   return [byPart, ...byFile].find((cell) => describes(shop, cell, entry)) ?? byPart;
 }
 
-/** Bought parts follow the printed ones, by name unless another part has that too. */
+/** Bought parts follow the printed ones, by name unless another bought part has that too. */
 function cellsOf(shop: State, { parts, boughtParts }: Product): PartCell[] {
   const bought = boughtParts.map(({ part, quantity }) => {
     const cell = {
@@ -93,32 +100,40 @@ function cellsOf(shop: State, { parts, boughtParts }: Product): PartCell[] {
       plateIndex: null,
       colour: null,
       material: null,
+      isBought: true,
     };
     return meaningsOf(shop, cell).length === 1 ? cell : { ...cell, name: part };
   });
   return [...parts.map((entry) => cellOf(shop, entry)), ...bought];
 }
 
-function resolveParts(shop: Shop, cells: readonly PartCell[]) {
+/** No table lists bought parts, so one that the shop lacks is added. */
+function resolveParts(shop: State, cells: readonly PartCell[]) {
   const issues: RowIssue[] = [];
+  const draft = new Draft(shop);
+  const added = new Map<string, Id>();
   const parts = cells.map((cell) => {
-    const { name, ...choice } = cell;
+    const { name, isBought, ...choice } = cell;
     const [meaning, other] = meaningsOf(shop, cell);
+    if (meaning === undefined && isBought)
+      return { ...choice, part: getOrAdd(added, name, () => draft.newId('parts')), fileId: null };
     if (meaning === undefined || other !== undefined)
       issues.push({ field: 'parts', ...fileMessage(other ? 'ambiguousPart' : 'noSuchPart', { name }) });
     return { ...choice, ...meaning };
   });
-  return { parts, issues };
+  const before = [...added].map(([name, id]) => ({ type: 'part.create', id, name, bought: {} }) as const);
+  return { parts, issues, before };
 }
 
 /** Whether the cells describe the parts that a product has, even if their files are not in the library. */
 function hasParts(shop: State, product: Product, cells: readonly PartCell[]): boolean {
-  const written = cellsOf(shop, product).map(partCodec.write);
+  const textOf = (cell: PartCell) => partCodec.write({ ...cell, isBought: false });
+  const written = cellsOf(shop, product).map(textOf);
   return (
     cells.length === written.length &&
     cells.every((cell, n) => {
       const entry = product.parts[n];
-      return partCodec.write(cell) === written[n] || (entry !== undefined && describes(shop, cell, entry));
+      return textOf(cell) === written[n] || (entry !== undefined && describes(shop, cell, entry));
     })
   );
 }
@@ -127,11 +142,12 @@ function plan(given: ProductRow, shop: State): RowPlan {
   const { parts: cells = [], options, ...fields } = given;
   const product = shop.products.get(given.id);
   const isKept = product !== undefined && (cells.length === 0 || hasParts(shop, product, cells));
-  const { parts, issues } = resolveParts(shop, isKept ? [] : cells);
+  const { parts, issues, before } = resolveParts(shop, isKept ? [] : cells);
   if (!isKept && parts.length === 0) issues.push({ field: 'parts', ...fileMessage('missing') });
   if (product === undefined)
     return {
       issues,
+      before,
       create: { ...fields, name: given.name ?? given.sku, parts, options, type: 'product.create' },
       after: () => [],
     };
@@ -147,6 +163,7 @@ function plan(given: ProductRow, shop: State): RowPlan {
     issues: [...issues, ...edit.issues],
     create: null,
     after: (id) => [
+      ...before,
       ...edit.commands,
       ...(isKept && hasOptions
         ? []
