@@ -145,6 +145,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchShipment: ({ t }, params) => t('refusals.noSuchShipment', params),
   nothingToShip: ({ t }, params) => t('refusals.nothingToShip', params),
   tooManyToShip: ({ t }, params) => t('refusals.tooManyToShip', params),
+  miscounted: ({ t }, params) => t('refusals.miscounted', params),
   tooManyToReturn: ({ t }, params) => t('refusals.tooManyToReturn', params),
   tooManyToCancel: ({ t }, params) => t('refusals.tooManyToCancel', params),
   notForStock: ({ t }, params) => t('refusals.notForStock', params),

@@ -150,6 +150,7 @@ export type Refusal =
   | RefusalOf<'noSuchShipment', { order: Id }>
   | RefusalOf<'nothingToShip', { order: Id }>
   | RefusalOf<'tooManyToShip', TooMany>
+  | RefusalOf<'miscounted', { order: Id }>
   | RefusalOf<'tooManyToReturn', TooMany>
   | RefusalOf<'tooManyToCancel', TooMany>
   | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number }>

@@ -1,11 +1,13 @@
 /** Exports the whole shop as JSON, for migration, inspection or backup. */
 import { FORMAT } from '../contract/format.ts';
 import { EXPORT_START } from '../contract/full-export.ts';
+import { Costs } from '../domain/costing/costs.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
-import { hasArchive, type State } from '../domain/model.ts';
+import { hasArchive, type Order, type Part, type State } from '../domain/model.ts';
 import { viewRecord } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
 import { archivedRecords } from '../domain/state/archived-records.ts';
+import { pricedOrder, pricedPart } from './export-costs.ts';
 
 /** Approximate chunk length in characters. */
 const CHUNK_LENGTH = 32_768;
@@ -35,7 +37,13 @@ export function* exportShop(state: State): Generator<string, undefined> {
 /** Counters are omitted because they can be derived. */
 function* sections(state: State): Generator<readonly [name: string, records: Iterable<object>]> {
   yield ['settings', state.settings.values()];
-  for (const table of ENTITY_TABLES) yield [table, recordsOf(state, table)];
+  const costs = new Costs(state);
+  for (const table of ENTITY_TABLES) {
+    const records = recordsOf(state, table);
+    if (table === 'parts') yield [table, records.map((part) => pricedPart(costs, part as Part))];
+    else if (table === 'orders') yield [table, records.map((order) => pricedOrder(costs, order as Order))];
+    else yield [table, records];
+  }
   yield ['activity', archivedRecords(state.archive.activity)];
 }
 

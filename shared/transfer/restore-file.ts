@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { FORMAT } from '../contract/format.ts';
 import { EXPORT_FORMAT } from '../contract/full-export.ts';
+import { isJsonObject } from '../contract/json-object.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
 import { type Entities, type EntityTable, viewFieldsOf } from '../domain/entities.ts';
 import { DEFAULT_SETTINGS, settingsFields } from '../domain/settings/schema.ts';
@@ -68,6 +69,10 @@ const isPlausible = (record: unknown): boolean =>
   record !== null &&
   !Object.values(record).some((value) => Array.isArray(value) && value.length > MAX_ITEMS);
 
+/** A part's adjustments are history, and years of them are a long list. */
+const withoutAdjustments = (part: object) =>
+  isJsonObject(part) ? { ...part, adjustments: undefined } : part;
+
 type ParseFailure = Readonly<{ errors: readonly PathNote[] }>;
 
 const notExport = (path: string): ParseFailure => ({ errors: [{ path, ...fileMessage('notExport') }] });
@@ -82,6 +87,7 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
   const given = ExportedLists.safeParse(json).data;
   if (version === null || given === undefined) return notExport('');
   const tables = ExportedLists.keyof().options;
+  given.parts = given.parts.map(withoutAdjustments);
   for (const table of tables) {
     const position = given[table].findIndex((record) => !isPlausible(record));
     if (position >= 0) return notExport(formatPath([table, position]));

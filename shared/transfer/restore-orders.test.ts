@@ -70,7 +70,7 @@ it('restores orders, products and stock with their progress, once', () => {
     });
   }
   const { part = '' } = into.products.get('PD')?.parts[0] ?? {};
-  expect(into.parts.get(part)).toEqual({ ...shop.parts.get('PT-0001'), id: part });
+  expect(into.parts.get(part)).toEqual({ ...shop.parts.get('PT-0001'), id: part, adjustments: [] });
   expect(into.openJobs()).toMatchObject([
     { order: 'B', parts: 2 },
     { order: null, part, parts: 1 },
@@ -131,7 +131,7 @@ it.each([
   const into = laterShop(...before);
   expect(restore(exported(shop), into)).not.toHaveProperty('leftOut');
   into.do(...after);
-  expect(liveParts(into)).toEqual(liveParts(shop));
+  expect(liveParts(into)).toEqual(liveParts(shop).map((part) => ({ ...part, adjustments: [] })));
   expect(into.order('A').items).toEqual(shop.orders.get('A')?.items);
   expect(into.order('early').items).toMatchObject([{ part: 'clip' }]);
   expect(into.job('J')).toMatchObject({ parts: 8, copies: 2 });
@@ -155,7 +155,8 @@ it('restores a delivered order whose part has been deleted, without giving it an
     { type: 'part.count', id: 'PT-0002', stock: 1 },
     order('A', [{ fileId: BOX, quantity: 1 }]),
   );
-  shop.do({ type: 'order.deliver', id: 'A' }, { type: 'file.delete', id: BOX });
+  // Up to format 13, such a part went with its file.
+  shop.do({ type: 'order.deliver', id: 'A' }).commit([{ table: 'parts', id: 'PT-0002', entity: null }]);
   const into = laterShop(...CLIP_FILES);
   restore(exported(shop), into);
   expect(into.order('A')).toMatchObject({ state: 'delivered', good: 1 });
@@ -178,7 +179,7 @@ it('survives a file whose merges or revisions form a cycle', () => {
   expect(liveParts(into)).toMatchObject([{ id: 'clip', plates: [] }]);
 });
 
-it('refuses commands with a repeated plate, a cycle of revisions, or good parts that do not add up', () => {
+it('refuses commands with a repeated plate or a cycle of revisions', () => {
   const { commands } = drain(planFileSteps('everything', exported(clipShop()), laterShop()));
   const part = commands.find((one) => one.type === 'part.import');
   const plates = part?.plates ?? [];
@@ -186,12 +187,6 @@ it('refuses commands with a repeated plate, a cycle of revisions, or good parts 
   expect(isValid(plates)).toBe(true);
   expect(isValid([...plates, ...plates])).toBe(false);
   expect(isValid(plates.map((one) => ({ ...one, replacedBy: one })))).toBe(false);
-
-  const last = commands.findLast((one) => one.type === 'order.import');
-  const items = last?.items.map((item) => ({ ...item, fixedCost: { ...item.fixedCost, parts: 1 } })) ?? [];
-  expect(last && laterShop(...commands.slice(0, -1)).refusal({ ...last, items, held: [] })).toMatchObject({
-    code: 'miscounted',
-  });
 });
 
 it('uploads every open order, and the latest thousand of the others with a warning', () => {

@@ -6,6 +6,7 @@ import { leadsToCurrent } from '../domain/orders/imports.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
 import { isClosed } from '../domain/orders/schema.ts';
+import type { DealtLots } from './restore-lots.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
 export type OrderRecord = Readonly<{
@@ -43,7 +44,7 @@ function ownId(part: Part | undefined, exported: Id, shop: State): Id {
 }
 
 /** Restore these before the jobs, which take their quantities from them. */
-export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
+export function* partRecords(file: State, shop: State, lots: DealtLots): Generator<OrderRecord> {
   const uses = [...file.parts.values()].flatMap((part) =>
     fileIdsIn(part).map((fileId) => ({ fileId, part })),
   );
@@ -68,6 +69,7 @@ export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
       supersededBy: part.supersededBy && partId(part.supersededBy, file, shop),
       ...(part.mergedInto !== null && { mergedInto: null }),
       plates: part.plates.filter(leadsToCurrent),
+      lots: [...(lots.get(part) ?? [])],
       personal: part.personal && {
         ...part.personal,
         of: part.personal.of && partId(part.personal.of, file, shop),
@@ -79,7 +81,7 @@ export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
 }
 
 /** Restore these after the jobs, so that the orders find them. */
-export function* orderRecords(file: State, shop: State): Generator<OrderRecord> {
+export function* orderRecords(file: State, shop: State, lots: DealtLots): Generator<OrderRecord> {
   const inShop = <T extends Readonly<{ part: Id | null }>>(choice: T): T => ({
     ...choice,
     part: choice.part && partId(choice.part, file, shop),
@@ -104,7 +106,28 @@ export function* orderRecords(file: State, shop: State): Generator<OrderRecord> 
       })),
       items: order.items.map(inShop),
     };
-    yield { table: 'orders', record, command: (restored) => orderCommand(record, file, restored) };
+    const { items, shipments, returns } = order;
+    const ledger = () => ({
+      allocated: items.flatMap((owner, item) =>
+        owner.allocated.length > 0 ? { item, parts: owner.allocated, lots: lots.get(owner) } : [],
+      ),
+      shipments: shipments.map(({ lines: _lines, items: _items, ...shipment }) => ({
+        ...shipment,
+        packaging: shipment.packaging.map(inShop),
+      })),
+      returns: returns.map(({ items: _items, ...returned }) => returned),
+      shippedLines: shipments.flatMap(({ number, lines }) =>
+        lines.map((line) => ({ ...line, number, boughtParts: line.boughtParts.map(inShop) })),
+      ),
+      movedParts: [...shipments, ...returns].flatMap(({ number, items: rows }) =>
+        rows.map((row) => ({ ...inShop(row), number })),
+      ),
+    });
+    yield {
+      table: 'orders',
+      record,
+      command: (restored) => ({ ...orderCommand(record, file, restored), ...ledger() }),
+    };
   }
 }
 
@@ -118,6 +141,5 @@ function orderCommand(order: Order, file: State, shop: State): UnvalidatedComman
     );
   };
   const items = order.items.map((item) => ({ ...item, jobs: item.jobs.filter(isRestored) }));
-  const held = order.items.flatMap((one, item) => one.allocated.map((entry) => ({ ...entry, item })));
-  return { ...order, items, held, type: 'order.import' };
+  return { ...order, items, type: 'order.import' };
 }

@@ -18,6 +18,7 @@ import { viewRecord } from '../domain/jobs/figures.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
+import { dealLots } from './restore-lots.ts';
 import { mayLackOldOrders, type OrderRecord, orderRecords, partRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
@@ -49,8 +50,9 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   const file = yield* readExport(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
   const planner = new RestorePlanner(shop);
+  const lots = dealLots(file);
   planner.restoreSettings(file);
-  for (const record of partRecords(file, shop)) {
+  for (const record of partRecords(file, shop, lots)) {
     planner.restoreOrderRecord(record);
     yield;
   }
@@ -65,7 +67,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
     planner.restoreTask(task, file);
     yield;
   }
-  for (const record of orderRecords(file, shop)) {
+  for (const record of orderRecords(file, shop, lots)) {
     planner.restoreOrderRecord(record);
     yield;
   }

@@ -29,7 +29,7 @@ export const addCost = (cost: PrintCost, other: PrintCost, times = 1): PrintCost
 });
 
 /** One of `count` equal shares, rounded down. 3.00 for 4 parts is 0.75 each. */
-const dividedBy = (cost: PrintCost, count: number): PrintCost => ({
+export const dividedBy = (cost: PrintCost, count: number): PrintCost => ({
   filament: Math.floor(cost.filament / count),
   machine: Math.floor(cost.machine / count),
   energy: Math.floor(cost.energy / count),

@@ -10,7 +10,7 @@ import { MaterialName } from '../filaments/schema.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, command, duplicateId, edit, forbidden, notFound, refuse } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
-import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
+import { Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
@@ -18,6 +18,8 @@ import { NewBought } from '../parts/bought-schema.ts';
 import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, libraryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import {
+  canBeStocked,
+  isCondemned,
   isSamePlate,
   Name,
   type Part,
@@ -29,7 +31,7 @@ import {
   Slice,
   TemplateSource,
 } from '../parts/schema.ts';
-import { withEntries } from '../parts/stock.ts';
+import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from '../catalogue/bought-parts.ts';
 import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
 import { withFixedColours } from '../catalogue/colours.ts';
@@ -42,15 +44,21 @@ import { LineValue, MAX_OPTIONS, ValueInput } from '../catalogue/option-schema.t
 import { saveProduct } from '../catalogue/handlers.ts';
 import { Colour, MAX_PRODUCT_PARTS, productFields, Sku } from '../catalogue/schema.ts';
 import { Discount, isActive, MAX_ORDER_LINES, ORDER_STATES, orderFields, type OrderItem } from './schema.ts';
-import { MadeOfInput } from '../inventory/stock.ts';
+import { setLots } from '../inventory/adjustments.ts';
+import { joinLots } from '../inventory/lots.ts';
+import {
+  Amount,
+  Entry,
+  ImportedLedger,
+  ImportedLots,
+  lotsFor,
+  MAX_IN_ROW,
+  withLedger,
+} from './imported-ledger.ts';
 
 /** The longest lists that a command can have. */
 const MAX_ITEMS = MAX_ORDER_LINES;
-/** The bundled SKUs, or the bought parts, of one line. */
-const MAX_IN_LINE = 100;
 const MAX_JOBS = 32;
-/** Far enough below the largest exact integer for sums and products to stay exact. */
-const Amount = Count.max(1e9);
 
 const Plate = z.object({ fileId: Sha256, plateIndex: PlateIndex });
 const Choice = z.object({
@@ -61,7 +69,6 @@ const Choice = z.object({
   colours: ChoiceInput.shape.colours,
   material: MaterialName.nullable(),
 });
-const Entry = MadeOfInput.extend({ quantity: Amount.min(1) });
 const origin = { id: Id, createdAt: Timestamp };
 const options = (summary: string) =>
   ({ permission: 'data.import', summary, route: { creates: true } }) as const;
@@ -118,6 +125,9 @@ export const importPart = command(
     template: TemplateSource.nullable().default(null),
     personal: Personal.extend({ of: Id.nullable() }).nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
+    lots: ImportedLots,
+    scrapped: z.array(Entry).max(MAX_ITEMS).default([]),
+    hasHistory: z.boolean().default(false),
     bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
       .nullable()
       .default(null),
@@ -139,7 +149,15 @@ export const importPart = command(
       ...part.plates.map((one) => reconcile(partsWith(draft, one).find(isOfSameSender), one)),
       ...owners.flatMap((one) => one.plates),
     ];
-    draft.put('parts', newRecord(partFields, { ...part, plates: [], stock: withEntries([], part.stock) }));
+    const record = newRecord(partFields, { ...part, plates: [], lots: [] });
+    const [stock, unusable] = canBeStocked(record) ? [part.stock, []] : [[], part.stock];
+    draft.put('parts', {
+      ...record,
+      stock: withEntries([], stock),
+      lots: [...lotsFor(countOf(stock), part.lots)],
+      scrapped: withEntries(part.scrapped, unusable),
+      hasHistory: part.hasHistory || part.stock.length > 0,
+    });
     for (const owner of new Set(owners)) mergeInto(draft, owner.id, id);
     return edit(draft, 'parts', id, { plates: distinctBy(plates, formatPlateRef) });
   },
@@ -179,12 +197,12 @@ const Line = Choice.extend({
     .array(ValueInput.extend({ isText: LineValue.shape.isText }))
     .max(MAX_OPTIONS)
     .default([]),
-  contains: z.array(Sku).max(MAX_IN_LINE).optional(),
+  contains: z.array(Sku).max(MAX_IN_ROW).optional(),
   byHand: z.literal(true).optional(),
   part: Id.nullable(),
   boughtParts: z
     .array(z.object({ part: Id, quantity: Amount }))
-    .max(MAX_IN_LINE)
+    .max(MAX_IN_ROW)
     .optional(),
 });
 
@@ -209,25 +227,13 @@ function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'job
   });
 }
 
-const heldBy = (position: number, held: readonly (z.output<typeof Entry> & { item: number })[]) =>
-  withEntries(
-    [],
-    held.flatMap(({ item, ...entry }) => (item === position ? entry : [])),
-  );
-
 export const importOrder = command(
-  options('Add an order from a full export, with its good parts and its cost so far.'),
+  options('Add an order from a full export, with its parts, shipments, returns and refunds.'),
   createSchema(orderFields).extend({
     ...origin,
     lines: z.array(Line).min(1).max(MAX_ORDER_LINES),
     items: z.array(Item).max(MAX_ITEMS),
-    held: z
-      .array(Entry.extend({ item: Amount }))
-      .max(MAX_ITEMS)
-      .default([])
-      .meta({
-        description: 'What the good parts are made of. `item` is a position in `items`.',
-      }),
+    ...ImportedLedger.shape,
     state: z.enum(ORDER_STATES),
     needsApproval: z.boolean().default(false),
     readyAt: Timestamp.nullable().default(null),
@@ -235,24 +241,32 @@ export const importOrder = command(
     cancelledAt: Timestamp.nullable().default(null),
     declineReason: Note.nullable().default(null),
   }),
-  (draft, { held, ...body }, meta) => {
+  (draft, { allocated: given, shipments, returns, shippedLines, movedParts, refunds, ...body }, meta) => {
     const { id, externalId } = body;
     if (draft.isTaken('orders', id)) return duplicateId('orders', id);
     const other = findByExternalId(draft, externalId);
     if (other !== undefined) return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
     const items = body.items
       .map((item) => withCurrentPart(draft, item))
-      .map((item, position) => ({
+      .map((item) => ({
         ...item,
         wanted: 0,
-        allocated: heldBy(position, held),
+        allocated: [],
         shipped: [],
         replacements: 0,
         jobs: adoptJobs(draft, id, item),
       }))
       .map((item) => withFixedColours(libraryOf(draft), item, draft.settings.anyColour));
     const lines = body.lines.map((line) => withCurrentPart(draft, line));
-    const order = newRecord(orderFields, { ...body, ...withLines(items, lines) });
+    const partOf = (item: number) => draft.get('parts', items[item]?.part);
+    // A condemned version's parts are scrap, which an import does not write off again.
+    const allocated = given.filter(({ item }) => {
+      const owner = partOf(item);
+      return owner === undefined || !isCondemned(owner);
+    });
+    const ledger = { allocated, shipments, returns, shippedLines, movedParts, refunds };
+    const order = withLedger(newRecord(orderFields, { ...body, ...withLines(items, lines) }), ledger);
+    if (order === null) return refuse({ code: 'miscounted', params: { order: id } });
     // A part that nothing needs any more may have been deleted.
     const part = unknownPart(
       draft,
@@ -260,6 +274,10 @@ export const importOrder = command(
     );
     if (part !== null) return notFound('parts', part);
     draft.put('orders', order);
+    for (const { item, parts, lots } of allocated) {
+      const owner = partOf(item);
+      if (owner) setLots(draft, owner, joinLots(owner.lots, lotsFor(countOf(parts), lots)));
+    }
     for (const item of items) if (item.jobs.length > 0) keepApart(draft, item.part);
     if (isActive(order)) resolveSkusOf(draft, order, meta);
     return accept(id);

@@ -55,7 +55,7 @@ function returnedRows(order: Order, item: number, count: number): ShippedParts[]
   });
 }
 
-const withReplacements = ({ items }: Order, { items: rows, replace }: Return, sign: 1 | -1) =>
+export const withReplacements = ({ items }: Order, { items: rows, replace }: Return, sign: 1 | -1) =>
   items.map((item, position) => {
     const count = sumBy(rows, (row) => (replace && row.item === position ? countOf(row.parts) : 0));
     return count === 0 ? item : { ...item, replacements: item.replacements + sign * count };

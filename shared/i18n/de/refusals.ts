@@ -142,6 +142,8 @@ export const refusals: Translation<typeof english> = {
   noSuchShipment: '{{order}} hat keine solche Sendung.',
   nothingToShip: 'Für {{order}} ist nichts versandfertig.',
   tooManyToShip: '{{asked}} × {{name}} lassen sich nicht versenden. Versandfertig: {{most}}.',
+  miscounted:
+    'Die Teile, Sendungen und Rückgaben der Bestellung {{order}} passen nicht zu ihren Positionen oder ihrem Status.',
   tooManyToReturn: '{{asked}} × {{name}} lassen sich nicht zurücknehmen. Beim Kunden: {{most}}.',
   tooManyToCancel: '{{asked}} × {{name}} lassen sich nicht stornieren. Noch zu versenden: {{most}}.',
   refundTooHigh: '{{asked}} lassen sich nicht erstatten. Vom bezahlten Betrag sind noch {{most}} übrig.',

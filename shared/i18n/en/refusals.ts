@@ -127,6 +127,7 @@ export const refusals = {
   noSuchShipment: '{{order}} has no such shipment.',
   nothingToShip: 'Nothing is ready to ship for {{order}}.',
   tooManyToShip: 'You cannot ship {{asked}} × {{name}}. Ready to ship: {{most}}.',
+  miscounted: 'The parts, shipments and returns of order {{order}} do not match its lines or its status.',
   tooManyToReturn: 'You cannot take back {{asked}} × {{name}}. The customer has {{most}}.',
   tooManyToCancel: 'You cannot cancel {{asked}} × {{name}}. Still to ship: {{most}}.',
   refundTooHigh: 'You cannot refund {{asked}}. Of what was paid, {{most}} is left.',
