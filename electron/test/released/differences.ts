@@ -1,4 +1,5 @@
 /** Every intended difference between what a release had and what today's build makes of it. */
+import { isDeepStrictEqual } from 'node:util';
 import { FIGURES } from '#shared/domain/jobs/schema.ts';
 import { isScaled, type Part } from '#shared/domain/parts/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
@@ -268,7 +269,6 @@ const AFTER_12: Differences = {
     renamed('earlier', 'preexistingOrderRefs'),
     renamed('chosen', 'orderRefsToImport'),
   ],
-  // `/orders` shows that they keep their cost, and `invariants.ts` checks the rest.
   orders: [
     renamed('source.told', 'readyWrittenBack'),
     ...['fromStock', 'printed', 'spare', 'coming', 'printCost', 'stockCost'].map((field) =>
@@ -294,10 +294,93 @@ const AFTER_12: Differences = {
   jobs: [COMPUTED_FIGURES, unchecked('figures'), set('coveredParts', 0), set('coveredBy', [])],
 };
 
+const countOf = (stock: unknown) => sumBy(stock as Record<string, number>[], 'quantity');
+const isCondemned = ({ supersededBy, mergedInto }: Fields) => supersededBy !== null && mergedInto === null;
+const wasDelivered = ({ deliveredAt }: Fields) => deliveredAt !== null;
+const isCancelledSale = (order: Fields) => wasDelivered(order) && order['state'] === 'cancelled';
+const priceOf = ({ price }: Fields) => (price as Fields)['cents'];
+
+/** An item's parts are set aside until its order is delivered. `goodParts` in `/orders` shows how many it has after that. */
+const itemsOf = (order: Fields) =>
+  (order['items'] as Fields[]).map(({ held, fixedCost: _cost, ...item }) => {
+    if (order['state'] === 'delivered') return { ...item, allocated: [], shipped: held, replacements: 0 };
+    if (!wasDelivered(order)) return { ...item, allocated: held, shipped: [], replacements: 0 };
+    const shipped = (stock: unknown) => countOf(stock) === item['wanted'];
+    return { ...item, allocated: ANY, shipped, replacements: ANY };
+  });
+
+/**
+ * Deliveries became shipments, and prints lots. The ledger's invariants and each order's income are checked on every
+ * fixture, and `format-14/migration.test.ts` checks the rest.
+ */
+const AFTER_13: Differences = {
+  settings: [set('postageCents', null), set('packaging', [])],
+  jobs: [set('handedOverAt', null)],
+  prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs')],
+  parts: [
+    ...['printed', 'printCost'].map(dropped),
+    ...['lots', 'hasHistory'].map(unchecked),
+    set('missing', []),
+    set('adjustments', []),
+    derived('scrapped', (part) => (isCondemned(part) ? part['stock'] : [])),
+    derived('stock', (part) => (isCondemned(part) ? [] : part['stock'])),
+  ],
+  orders: [
+    {
+      ...derived('items', itemsOf),
+      paths: ['items.held', 'items.fixedCost', 'items.allocated', 'items.shipped', 'items.replacements'],
+    },
+    set('lines.discountCents', 0),
+    set('lines.cancelled', 0),
+    set('shippingCents', 0),
+    derived('needsCheck', (order) => wasDelivered(order) && order['state'] !== 'delivered'),
+    derived(
+      'shipments',
+      (order) => (shipments: Fields[]) =>
+        isDeepStrictEqual(
+          shipments.map(({ at }) => at),
+          wasDelivered(order) ? [order['deliveredAt']] : [],
+        ),
+    ),
+    derived('returns', (order) => (order['needsCheck'] && !isCancelledSale(order) ? ANY : [])),
+    derived(
+      'refunds',
+      (order) => (refunds: Record<string, number>[]) =>
+        isCancelledSale(order) || sumBy(refunds, 'cents') === order['refundedCents'],
+    ),
+    ...['refundedCents', 'deliveredParts', 'fixedCharges'].map(dropped),
+  ],
+  '/orders': [
+    // An order that was cancelled after its delivery has shipped all its parts, and is refunded in full.
+    derived('goodParts', (order) => order[isCancelledSale(order) ? 'wantedParts' : 'goodParts']),
+    derived('refundedCents', (order) => (isCancelledSale(order) ? priceOf(order) : ANY)),
+    derived('price', (order) =>
+      isCancelledSale(order) ? { ...(order['price'] as Fields), cents: 0 } : order['price'],
+    ),
+    // Costs follow from lots instead of averages.
+    ...['cost', 'expectedCost', 'margin', 'suggestedPrice'].map(unchecked),
+  ],
+  // The log of orders has their new fields, and a delivery is logged as its shipment.
+  activity: [
+    derived('changes', ({ changes }) =>
+      (changes as Fields[]).map((change) =>
+        change['table'] === 'orders' ? { ...change, before: ANY, after: ANY } : change,
+      ),
+    ),
+    ...['missing', 'handedOverAt'].map((field) => unchecked(`changes.after.${field}`)),
+    derived(
+      'converted',
+      ({ converted, changes }) =>
+        converted ?? ((changes as Fields[]).some(({ table }) => table === 'orders') ? ANY : undefined),
+    ),
+  ],
+};
+
 /** By released format, what the next one has changed. Add to the last one whenever you extend the migration. */
 const AFTER = new Map<number, (fixture: Fixture) => Differences>([
   [8, after8],
   [12, () => AFTER_12],
+  [13, () => AFTER_13],
 ]);
 
 /** A restored shop runs on a new computer, and must not take over printers from the old one. */

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { SESSION_PATH } from '#shared/contract/access.ts';
 import type { Job, LibraryFile, Part } from '#shared/domain/model.ts';
 import { SHAPES } from '#shared/domain/entities.ts';
+import { ledgerViolations, readLedger } from '#shared/domain/testing/ledger-invariants.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { shopKeysDir } from '../../node/data-dir/access.ts';
@@ -16,7 +17,7 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { compare, idOf } from './compare.ts';
 import { expectedOf, isIntended } from './differences.ts';
 import { type Fields, KEYS, readFixture, readFixtures, unzip } from './fixtures.ts';
-import { brokenInvariants, type Records } from './invariants.ts';
+import { answeredIncome, ledgerIncome } from './income.ts';
 import { type OpenFixture, openFixture } from './open-fixture.ts';
 import { ShopApi } from './shop-api.ts';
 import { brokenFields, storedForm } from './stored-form.ts';
@@ -84,8 +85,14 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
     expect(compare(Object.fromEntries(expected), after)).toEqual([]);
   });
 
-  it.runIf(stored)('has stock, cost and bookings that add up', () => {
-    expect(brokenInvariants(withArchives(shop.records) as Records)).toEqual({});
+  it('has a ledger that adds up, without an adjustment', () => {
+    const state = shop.workstation.shop;
+    expect(ledgerViolations(state)).toEqual([]);
+    expect(readLedger(state).adjustments).toBe(0);
+  });
+
+  it("keeps each order's income on its day", () => {
+    expect(ledgerIncome(shop.workstation.shop)).toEqual(answeredIncome(answers));
   });
 
   it.runIf(stored)('keeps each archive in its order', () => {
