@@ -18,7 +18,7 @@ import { byId, type Id } from '../text.ts';
 import { adjustedBy, type Reason, setLots, writeBack, writeOff } from './adjustments.ts';
 import { commonLots, countOfLots, joinLots, negatedLots } from './lots.ts';
 import { findOwnedJob } from './owned-jobs.ts';
-import { takeScrapped } from './scrap.ts';
+import { takeScrapped, takeScrappedOf } from './scrap.ts';
 import { addStock, takeStock } from './stock.ts';
 
 /** Where parts go: to the item of `job`, as far as it lacks them, and otherwise to the stock of `part`. */
@@ -87,13 +87,10 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
   const cause = `print/${print.id}`;
   const discarded =
     kept < booked.quantity ? Math.min(booked.quantity - kept, discardedOf(draft, output, cause)) : 0;
-  const { lost, missing } = lose(
-    draft,
-    output,
-    booked.quantity - kept - discarded,
-    sameAs(booked),
-    isOtherKind,
-  );
+  const count = booked.quantity - kept - discarded;
+  const scrapped =
+    count > 0 ? countOf(takeScrappedOf(draft, output.part, print.id, count, sameAs(booked))) : 0;
+  const { lost, missing } = lose(draft, output, count - scrapped, sameAs(booked), isOtherKind);
   const added = (made?.booked.quantity ?? 0) - kept;
   const gone = output.gone + missing + discarded;
   const given = Math.max(0, added - gone);
@@ -149,7 +146,8 @@ export function bookArchivedRejects(draft: Draft, job: Job, rejected: number): v
   const reason = { cause: `job/${job.id}`, chargedTo: lineOf(draft, job.id) };
   if (rejected > 0) {
     const isAlike: Filter = (entry) => sameAs(made)(entry) || suiting(job.materials)(entry);
-    return writeOff(draft, part, lose(draft, place, rejected, isAlike, false).lost, reason);
+    const count = rejected - countOf(takeScrapped(draft, part, rejected, isAlike));
+    return writeOff(draft, part, lose(draft, place, count, isAlike, false).lost, reason);
   }
   // Parts that the rejection did not find, because they had been shipped, do not come back.
   const record = draft.get('parts', part);
@@ -191,12 +189,11 @@ function give(draft: Draft, { part, job }: Place, parts: StockEntry): void {
  * Takes back parts from the shelf, then from the order that they were printed for, and then from other orders. Shipped
  * parts are never reached.
  * @param isOtherKind they are something else than that order thought, so it comes first
- * @returns how many were on hand, and how many could not be found, not even among the scrapped ones
+ * @returns how many were on hand, and how many could not be found
  */
 function lose(draft: Draft, { part, job }: Place, count: number, filter: Filter, isOtherKind: boolean) {
   if (count === 0) return { lost: 0, missing: 0 };
-  const wanted = count - countOf(takeScrapped(draft, part, count, filter));
-  let left = isOtherKind ? wanted : wanted - countOf(takeStock(draft, part, wanted, filter));
+  let left = isOtherKind ? count : count - countOf(takeStock(draft, part, count, filter));
   const { order, item } = itemOf(draft, job) ?? {};
   if (order && item && left > 0) {
     const { taken, rest } = take(item.allocated, left, filter);
@@ -204,7 +201,7 @@ function lose(draft: Draft, { part, job }: Place, count: number, filter: Filter,
     setAllocated(draft, order, item, rest);
   }
   const missing = withdrawStock(draft, part, left, filter);
-  return { lost: wanted - missing, missing };
+  return { lost: count - missing, missing };
 }
 
 /** Higher priority first, then by due date and arrival, as in the queue. */

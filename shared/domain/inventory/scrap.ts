@@ -5,13 +5,14 @@
 import { edit } from '../handler.ts';
 import type { Order } from '../model.ts';
 import type { OrderItem } from '../orders/schema.ts';
-import type { ChargedTo } from '../parts/lot-schema.ts';
+import type { ChargedTo, Lots } from '../parts/lot-schema.ts';
 import { getPart } from '../parts/plates.ts';
 import { canBeStocked, isCondemned } from '../parts/schema.ts';
 import { countOf, type Filter, type Stock, take, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { type Reason, writeBack, writeOff } from './adjustments.ts';
+import { adjustedBy, type Reason, writeBack, writeOff } from './adjustments.ts';
+import { countOfLots } from './lots.ts';
 
 const reasonFor = (part: Id, chargedTo: ChargedTo): Reason => ({ cause: `scrap/${part}`, chargedTo });
 
@@ -54,6 +55,15 @@ export function takeScrapped(draft: Draft, id: Id | null, count: number, filter?
   const { taken, rest } = take(part?.scrapped ?? [], count, filter);
   if (part !== undefined && taken.length > 0) edit(draft, 'parts', part.id, { scrapped: rest });
   return taken;
+}
+
+/** Like `takeScrapped`, for parts of one print. Those that it has on hand are not swapped for another print's scrap. */
+export function takeScrappedOf(draft: Draft, id: Id | null, print: Id, count: number, filter: Filter): Stock {
+  const part = getPart(draft, id);
+  if (part === undefined || part.scrapped.length === 0) return [];
+  const countIn = (lots: Lots) => countOfLots(lots.filter((lot) => lot.print === print));
+  const own = -countIn(adjustedBy(draft, part, reasonFor(part.id, null).cause));
+  return takeScrapped(draft, id, Math.max(Math.min(count, own), count - countIn(part.lots)), filter);
 }
 
 /** Gives an item back up to `count` of its personalised parts, now that it wants them again. */

@@ -194,3 +194,14 @@ describe('the discarded spares of a personalised plate', () => {
     expect(shop.do({ type: 'job.reject', id: 'J-0001', reason: 'Warped' }).order('O').allocated).toBe(0);
   });
 });
+
+it('is not Ready with a scrapped part when the clearing of its replacement is undone', () => {
+  const resize = (quantity: number): CommandInput => ({
+    type: 'order.edit',
+    id: 'O',
+    lines: [{ id: 1, quantity }],
+  });
+  shop.do(resize(2), plateFile('Emma'), fill('Emma')).printPlates('J-0001', 2);
+  shop.do(resize(1), { type: 'order.reject', id: 'O', parts: 1, reason: 'Warped' }).printPlates('J-0001');
+  expect([shop.order('O').state, shop.undo().order('O').state]).toEqual(['ready', 'open']);
+});
