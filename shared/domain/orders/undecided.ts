@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { dueUnits, type Order, type OrderLine, soldUnits } from './schema.ts';
 
 /** How many `units` of the `lines` have to be cancelled. */
-export type Undecided = Readonly<{ key: string; units: number; lines: readonly OrderLine[] }>;
+type Undecided = Readonly<{ key: string; units: number; lines: readonly OrderLine[] }>;
 
 export const undecidedOf = (order: Order): Undecided[] =>
   (order.source?.undecided ?? []).flatMap(({ key, keptUnits }) => {

@@ -23,6 +23,7 @@ const WITHOUT_OWN_COLUMN = [
   'taxPercent',
   'leadDays',
   'expiresAt',
+  'needsCheck',
   'lines',
   'items',
   'rejects',
