@@ -6,6 +6,7 @@ import { distinct } from '../../lib/arrays.ts';
 import { actorCan } from '../access/actor.ts';
 import { isSameValue } from '../canonical.ts';
 import { edit, forbidden, refuse } from '../handler.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
 import { isOwned, type JobMaterial } from '../jobs/schema.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
 import { jobPlateWithFile } from '../jobs/plates.ts';
@@ -95,10 +96,11 @@ function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Pri
   return { ...print, madeOf: made, substitute: canBeSubstitute && !isWanted(draft, job, made) };
 }
 
-/** An outside print may learn its plate late, and a plate may move to another part while it prints. */
+/** An outside print may learn its plate late, and a plate may move to another part while it prints, or counts as failed. */
 function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
-  if (!isIdentified && before.outcome !== 'running') return print;
+  const isFoundGood = goodPartsOn(before) === 0 && goodPartsOn(print) > 0;
+  if (!isIdentified && !isFoundGood && before.outcome !== 'running') return print;
   const other = otherPartOf(draft, print, job);
   const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part), print) : undefined;
   return { ...print, parts: entry?.quantity ?? print.parts, substitute: print.substitute || Boolean(other) };

@@ -336,3 +336,11 @@ describe('printing a finished job of a condemned version again', () => {
     expect(shop.try(start)).toMatchObject({ refusal: { code: 'notSlicedYet' } });
   });
 });
+
+it('does not count a print of an undone version for the old one, if it turns out good after all', () => {
+  const shop = lidShop().do(lids('O', 4), revise(false));
+  const revised = shop.lastActivity();
+  shop.start('J-0001').do({ type: 'job.fail', id: 'J-0001', usedMg: 1_000 }).clear().undo(revised);
+  shop.do({ type: 'print.correct', id: 'P-0001', outcome: 'done' });
+  expect([shop.order('O').state, shop.stock(OLD), shop.stock(NEW)]).toEqual(['open', 0, 4]);
+});
