@@ -35,8 +35,7 @@ export const BUSINESS_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /ready without parts/,
     file: '../shared/domain/orders/versions.ts',
     find: '      allocated: [],\n',
-    replace:
-      '      allocated: item.replacements > 0 && neededParts(order, item) === 0 ? item.allocated : [],\n',
+    replace: '      allocated: item.shipped.length > 0 ? item.allocated : [],\n',
   },
   {
     name: 'failure-charged-again',
