@@ -1,4 +1,5 @@
 /** Customers order, change their minds and cancel. */
+import { missingParts } from '#shared/domain/orders/schema.ts';
 import { fetchFromBin, reinstate } from './bin.ts';
 import { drawDesign, PRODUCTS } from './catalogue.ts';
 import { type Action, pickFrom, type Scene } from './deed.ts';
@@ -208,6 +209,19 @@ const cancel: Action = (scene) => {
     command: { type: 'order.cancel', id },
     happen: () => (order.isCancelled = true),
     reverse: (world) => reinstate(world, orderOf(world, id)),
+  };
+};
+
+/** An undo may leave an order without a job for its parts. Today then offers to queue them. */
+export const requeue: Action = ({ shop }) => {
+  const order = shop.orders
+    .values()
+    .find((shown) => shown.items.some((item) => missingParts(shop, shown, item) > 0));
+  if (!order) return null;
+  return {
+    events: ['parts queued again'],
+    command: { type: 'order.requeue', id: order.id },
+    happen: () => undefined,
   };
 };
 

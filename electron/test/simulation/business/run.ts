@@ -8,7 +8,7 @@ import { Business } from './business.ts';
 import { COMPLAINT_ACTIONS } from './complaints.ts';
 import type { Action } from './deed.ts';
 import { LIBRARY_ACTIONS } from './library.ts';
-import { ORDER_ACTIONS, personalise } from './ordering.ts';
+import { ORDER_ACTIONS, personalise, requeue } from './ordering.ts';
 import { PRICE_ACTIONS, setPrice } from './prices.ts';
 import { clear, finish, PRINT_ACTIONS, start } from './printing.ts';
 import { deliver, SHIPPING_ACTIONS } from './shipping.ts';
@@ -17,6 +17,7 @@ import { isOwed, PRICE_NAMES } from './world.ts';
 
 export const BUSINESS_STEPS = 400;
 const REPORT_STEPS = 25;
+const MAX_CATCH_UP_STEPS = 5_000;
 
 const ACTIONS = [
   ORDER_ACTIONS,
@@ -45,7 +46,12 @@ function rush({ shop, counts }: Business): void {
 function catchUp(business: Business, random: Random, from: number): void {
   for (let step = from; business.world.orders.some(isOwed); step += 1) {
     business.now += 30 * MINUTE_MS;
-    if (![deliver, personalise, clear, finish, start].some((action) => business.act(action, random, step)))
+    if (
+      step > from + MAX_CATCH_UP_STEPS ||
+      ![deliver, personalise, clear, finish, start, requeue].some((action) =>
+        business.act(action, random, step),
+      )
+    )
       throw new Error(`stuck: nothing is queued for ${business.world.orders.find(isOwed)?.id}`);
   }
 }

@@ -189,7 +189,15 @@ export function sendCompleted(world: World, shop: ShopFixture): boolean {
       order.lines.some((line) => dueUnits(order, line) > 0) &&
       shownOrder(shop, order).shipments.length > order.parcels.length,
   );
-  for (const order of gone)
+  // Of two parcels that leave at once, either may get the older parts, so their slips say which was packed first.
+  const slipOf = (order: Order) => shownOrder(shop, order).shipments.at(-1)?.items ?? [];
+  const isOlder = (own: Order, other: Order) =>
+    slipOf(own).some(({ part, lots }) =>
+      slipOf(other).some(
+        (row) => row.part === part && (lots[0]?.print ?? '') < (row.lots.at(-1)?.print ?? ''),
+      ),
+    );
+  for (const order of gone.sort((a, b) => Number(isOlder(b, a)) - Number(isOlder(a, b))))
     send(world, order, { units: (line) => dueUnits(order, line), replacements: () => 0 });
   return gone.length > 0;
 }
