@@ -73,24 +73,31 @@ async function newestSegment(directory: string): Promise<string> {
   return join(log, (await readdir(log)).sort().at(-1)!);
 }
 
-it('keeps the term, vote, position and every other file, and reports its steps', async () => {
-  const directory = await oldFolder(12, []);
-  const others = () => filesIn(directory, /^(shop\.json|records\/(log|snapshots|reserve))/);
-  const before = await others();
-  const stored = await readAsRelease(12, directory);
-  const steps: string[] = [];
+it.each([12, 13])(
+  'keeps the term, vote, position and every other file of format %i, and reports its steps',
+  async (format) => {
+    const directory = await oldFolder(format, []);
+    const others = () => filesIn(directory, /^(shop\.json|records\/(log|snapshots|reserve))/);
+    const before = await others();
+    const stored = await readAsRelease(format, directory);
+    const steps: string[] = [];
 
-  await upgradeFolder({ directory, log: testLogger(), onUpgradeStep: (step) => steps.push(step) });
+    await upgradeFolder({ directory, log: testLogger(), onUpgradeStep: (step) => steps.push(step) });
 
-  const { hardState, snapshots, entries, marked } = await inspect(recordsDir(directory));
-  expect(hardState).toMatchObject({ term: stored.hardState.term, vote: stored.hardState.vote });
-  expect(snapshots.newest?.meta).toMatchObject(stored.meta);
-  expect([entries, marked, formatOf(directory)]).toEqual([[], null, FORMAT]);
-  expect(await others()).toEqual(before);
-  expect(steps).toEqual(['reading', 'converting', 'saving', 'checking']);
-  // The next release freezes this reader.
-  expect(await reader.readFolder(directory)).toMatchObject({ meta: stored.meta, hardState, damaged: false });
-});
+    const { hardState, snapshots, entries, marked } = await inspect(recordsDir(directory));
+    expect(hardState).toMatchObject({ term: stored.hardState.term, vote: stored.hardState.vote });
+    expect(snapshots.newest?.meta).toMatchObject(stored.meta);
+    expect([entries, marked, formatOf(directory)]).toEqual([[], null, FORMAT]);
+    expect(await others()).toEqual(before);
+    expect(steps).toEqual(['reading', 'converting', 'saving', 'checking']);
+    // The next release freezes this reader.
+    expect(await reader.readFolder(directory)).toMatchObject({
+      meta: stored.meta,
+      hardState,
+      damaged: false,
+    });
+  },
+);
 
 it('is untouched, or converted and refused by the old build, after a crash at any point', async () => {
   const directory = await oldFolder(8);

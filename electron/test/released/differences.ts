@@ -6,6 +6,7 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import {
   andMore,
   ANY,
+  compare,
   derived,
   type Difference,
   dropped,
@@ -241,7 +242,6 @@ const AFTER_12: Differences = {
   ],
   '/prints': [unchecked('span')],
   '/stores': [dropped('ignoredSkus')],
-  // An open order is expected to cost its parts at their average.
   '/orders': [
     dropped('partsFromStock'),
     derived('unknownSkus', ({ unknownSkus }) =>
@@ -259,9 +259,6 @@ const AFTER_12: Differences = {
           ? { cents: amount['cents'] === 0 ? null : amount['cents'], complete: false }
           : amount;
       }),
-    ),
-    ...['expectedCost', 'margin'].map((field) =>
-      derived(field, (order) => (order['state'] === 'open' ? ANY : order[field])),
     ),
   ],
   stores: [
@@ -309,11 +306,25 @@ const itemsOf = (order: Fields) =>
     return { ...item, allocated: ANY, shipped, replacements: ANY };
   });
 
+/** The log of an order gains its new fields, and a delivery may be logged as its shipment. */
+function loggedOrder(change: Fields): Fields {
+  const isDelivery = 'deliveredAt' in ((change['before'] ?? {}) as Fields);
+  const changed = [
+    ...(isDelivery ? ['state', 'deliveredAt'] : []),
+    ...(change['before'] ? [] : ['refundedCents', 'deliveredAt']),
+  ];
+  const keeping = (values: unknown) => {
+    const kept = values && { ...values, ...Object.fromEntries(changed.map((field) => [field, ANY])) };
+    return (actual: unknown) => compare(kept, actual, { mayAdd: true }).length === 0;
+  };
+  return { ...change, before: keeping(change['before']), after: keeping(change['after']) };
+}
+
 /**
  * Deliveries became shipments, and prints lots. The ledger's invariants and each order's income are checked on every
  * fixture, and `format-14/migration.test.ts` checks the rest.
  */
-const AFTER_13: Differences = {
+const after13 = ({ name }: Fixture): Differences => ({
   settings: [set('postageCents', null), set('packaging', [])],
   jobs: [set('handedOverAt', null)],
   prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs')],
@@ -348,24 +359,27 @@ const AFTER_13: Differences = {
       (order) => (refunds: Record<string, number>[]) =>
         isCancelledSale(order) || sumBy(refunds, 'cents') === order['refundedCents'],
     ),
-    ...['refundedCents', 'deliveredParts', 'fixedCharges'].map(dropped),
+    ...['deliveredParts', 'fixedCharges'].map(dropped),
+    // Only an answer still has it, and only an answer has a price.
+    derived('refundedCents', (order) => order['price'] && order['refundedCents']),
   ],
   '/orders': [
     // An order that was cancelled after its delivery has shipped all its parts, and is refunded in full.
     derived('goodParts', (order) => order[isCancelledSale(order) ? 'wantedParts' : 'goodParts']),
-    derived('refundedCents', (order) => (isCancelledSale(order) ? priceOf(order) : ANY)),
+    derived(
+      'refundedCents',
+      (order) => Number(order['refundedCents']) + (isCancelledSale(order) ? Number(priceOf(order)) : 0),
+    ),
     derived('price', (order) =>
       isCancelledSale(order) ? { ...(order['price'] as Fields), cents: 0 } : order['price'],
     ),
-    // Costs follow from lots instead of averages.
-    ...['cost', 'expectedCost', 'margin', 'suggestedPrice'].map(unchecked),
+    // Costs follow from lots instead of averages. An export has no prints, so its delivered orders keep theirs.
+    derived('cost', ({ state, cost }) => (name === 'exports-json' && state === 'delivered' ? cost : ANY)),
+    ...['expectedCost', 'margin', 'suggestedPrice'].map(unchecked),
   ],
-  // The log of orders has their new fields, and a delivery is logged as its shipment.
   activity: [
     derived('changes', ({ changes }) =>
-      (changes as Fields[]).map((change) =>
-        change['table'] === 'orders' ? { ...change, before: ANY, after: ANY } : change,
-      ),
+      (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
     ),
     ...['missing', 'handedOverAt'].map((field) => unchecked(`changes.after.${field}`)),
     derived(
@@ -374,13 +388,13 @@ const AFTER_13: Differences = {
         converted ?? ((changes as Fields[]).some(({ table }) => table === 'orders') ? ANY : undefined),
     ),
   ],
-};
+});
 
 /** By released format, what the next one has changed. Add to the last one whenever you extend the migration. */
 const AFTER = new Map<number, (fixture: Fixture) => Differences>([
   [8, after8],
   [12, () => AFTER_12],
-  [13, () => AFTER_13],
+  [13, after13],
 ]);
 
 /** A restored shop runs on a new computer, and must not take over printers from the old one. */

@@ -130,8 +130,15 @@ it('finishes an open order, and then the minimum stock, in the colour that they 
 it('fills a new order from the restored stock, and takes back a part of an old print', async () => {
   await run({ type: 'order.create', id: 'new', customer: 'Ada', lines: [{ sku: 'CLIPS', quantity: 2 }] });
   expect(await get('/orders/new')).toMatchObject({ state: 'ready', goodParts: 4 });
-  await run({ type: 'job.reject', id: 'J-0205', parts: 1, reason: 'Warped' });
-  expect(await get('/parts/PT-0001')).toMatchObject({ stock: [], printed: 6 });
+  await run({ type: 'order.return', id: 'O-0001', items: [{ item: 0, parts: 1 }], restock: true });
+  expect(countOf(shop.workstation.shop.parts.get('PT-0001')?.stock ?? [])).toBe(2);
+  expect(await get('/parts/PT-0001')).toMatchObject({
+    lots: [
+      { print: null, quantity: 14 },
+      { print: 'P-0202', quantity: 1 },
+      { print: 'P-0203', quantity: 1 },
+    ],
+  });
 });
 
 it('imports the same shop from a JSON export, with its stock and its orders', () => {
