@@ -32,22 +32,20 @@ function sellingShop(): OrderShop {
     order('A', [{ sku: 'LID', quantity: 10 }], { shippingCents: 490 }),
   );
   const back = { type: 'order.return', id: 'A', items: [{ item: 0, parts: 1 }] } as const;
-  return shop
-    .printPlates('J-0001', 3)
-    .do(
-      {
-        type: 'order.ship',
-        id: 'A',
-        lines: [{ line: 1, units: 6 }],
-        postageCents: 300,
-        trackingNumber: 'T1',
-      },
-      { ...back, items: [...back.items], replace: true, reason: 'Cracked' },
-      { ...back, items: [...back.items], restock: true, refundCents: 500 },
-      order('B', [{ sku: 'LID', quantity: 1 }]),
-      order('C', [{ sku: 'LID', quantity: 3 }]),
-      { type: 'order.refund', id: 'C', line: 1, units: 3 },
-    );
+  return shop.printPlates('J-0001', 3).do(
+    {
+      type: 'order.ship',
+      id: 'A',
+      lines: [{ line: 1, units: 6 }],
+      postageCents: 300,
+      trackingNumber: 'T1',
+    },
+    { ...back, items: [...back.items], replace: true, reason: 'Cracked' },
+    { ...back, items: [...back.items], restock: true, refundCents: 500 },
+    order('B', [{ sku: 'LID', quantity: 1 }]),
+    order('C', [{ sku: 'LID', quantity: 3 }]),
+    { type: 'order.refund', id: 'C', line: 1, units: 3 },
+  );
 }
 
 const stockValue = (shop: ShopFixture, part = 'PT-0001') =>

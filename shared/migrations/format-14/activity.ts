@@ -8,9 +8,9 @@ type Logged = Readonly<{ table: string; id: string; before: Fields | null; after
 function migrateValues(values: Fields): Fields {
   const lines = values['lines'] as object[] | undefined;
   const next: Fields = { ...values, ...(lines && { lines: lines.map(withLedgerFields) }) };
+  const { refundedCents: _refunded, deliveredAt: _delivered, ...stillLogged } = next;
   // A new order is logged whole, and its undo compares every field.
-  if ('createdAt' in values) for (const name of ['refundedCents', 'deliveredAt']) delete next[name];
-  return next;
+  return 'createdAt' in values ? stillLogged : next;
 }
 
 /**
