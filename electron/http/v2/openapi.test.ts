@@ -100,6 +100,7 @@ describe('OpenAPI document', () => {
       'JournalRow',
       'Order',
       'Part',
+      'PartStock',
       'PickList',
       'Print',
       'Printer',

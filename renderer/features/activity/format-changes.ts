@@ -47,7 +47,9 @@ export function formatFieldChanges(translator: Translator, change: ActivityChang
       const nothing = translator.t('fields.nothing');
       const isSet = was === nothing || was === is || typeof after?.[field] === 'boolean';
       const key = is === nothing ? 'cleared' : isSet ? 'set' : 'change';
-      return translator.t(`activity.${key}`, { field: fieldName(translator, field), was, is });
+      // A printed part's `stock` leaves out what is set aside, and a bought part's does not.
+      const name = field === 'stock' && Array.isArray(after?.stock) ? 'freeStock' : field;
+      return translator.t(`activity.${key}`, { field: fieldName(translator, name), was, is });
     })
     .join(', ');
 }

@@ -30,7 +30,7 @@ it('describes orders, products and parts by name, and offers to undo what can be
   ];
   expect(commands.map(describe)).toEqual([
     ['added product “Lid”', true],
-    ['counted part “lid”: in stock set to 3 × PLA Black', true],
+    ['counted part “lid”: free stock set to 3 × PLA Black', true],
     ['added an order for Ada', true],
     ['edited the order for Ada: items changed from 1 × Lid to 2 × Lid + 1 × box', true],
   ]);

@@ -129,6 +129,7 @@ export const fields: Translation<typeof english> = {
     template: 'Vorlage',
     personal: 'Personalisierung',
     stock: 'Bestand',
+    freeStock: 'freier Bestand',
     missing: 'zurückgelegt, aber nicht gefunden',
     order: 'Bestellung',
     part: 'Teil',

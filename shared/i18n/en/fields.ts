@@ -128,6 +128,7 @@ export const fields = {
     template: 'template',
     personal: 'personalisation',
     stock: 'in stock',
+    freeStock: 'free stock',
     missing: 'set aside but not found',
     order: 'order',
     part: 'part',
