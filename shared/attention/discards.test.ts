@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Part } from '../domain/model.ts';
+import { clearPlate, connect, reportsOf } from '../domain/testing/connected.ts';
 import { fileId } from '../domain/testing/files.ts';
 import { LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { plateFile } from '../domain/testing/parts.ts';
@@ -46,6 +47,19 @@ it.each([
 it('offers to stop an old version that prints for no order', () => {
   const shop = lidShop().do({ type: 'job.create', fileId: LID }).start('J-0001').do(revise(false));
   expect(rowsOf(shop, 'oldVersion')).toEqual(['The part has a new version.']);
+});
+
+it('stops such a print on a connected printer, and then asks no more', () => {
+  const shop = lidShop().do({ type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 }, connect('P1'));
+  shop.do(clearPlate(shop, 'P1'), { type: 'job.create', fileId: LID });
+  shop.do({ type: 'job.start', id: 'J-0001', printer: 'P1' });
+  shop.do(reportsOf(shop, 'P1').advance('starting'));
+  shop.do(revise(false));
+  const items = attentionItems({ shop, statuses: new Map(), health: null, now: shop.now });
+  expect(items.find(({ kind }) => kind === 'oldVersion')).toMatchObject({ action: 'stop' });
+  expect(rowsOf(shop.do({ type: 'job.stop', id: 'J-0001' }), 'oldVersion')).toEqual([]);
+  shop.do(reportsOf(shop, 'P1').end('cancelled'));
+  expect(shop.openJobs()).toMatchObject([{ status: 'Queued', fileId: fileId('fixed') }]);
 });
 
 it('counts the old parts of an order that has been shipped in part, or reopened by a return', () => {
