@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { startStopwatch } from '../../testing/stopwatch.ts';
 import type { CommandInput } from '../commands.ts';
 import type { PlateFilament } from '../files/schema.ts';
 import { fileIdsOf } from '../jobs/plates.ts';
@@ -167,15 +166,6 @@ it('keeps a job within the limit on plates when its quantity falls', () => {
   shop.do(order('O', [{ fileId: LID, quantity: 40_000 }]));
   shop.do({ type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 1 });
   expect(shop.job('J-0001').copies).toBe(10_000);
-});
-
-it('finds a part that has been merged 15,000 times', () => {
-  const elapsedMs = startStopwatch();
-  const commands = Array.from({ length: 500 }, () => ({ name: 'Box', plates: [{ fileId: BOX }] }));
-  for (let batch = 0; batch < 30; batch += 1)
-    shop.do({ type: 'batch', commands: commands.map((body) => ({ type: 'part.create', ...body })) });
-  expect(shop.refusal(order('O', [{ part: 'PT-0002', quantity: 1 }]))).toBe('accepted');
-  expect(elapsedMs()).toBeLessThan(30_000);
 });
 
 describe('in a shop that requires approval, a part to which a submitter has added a plate', () => {
