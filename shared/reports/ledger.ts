@@ -7,7 +7,7 @@ import { allOrders, allParts } from './history.ts';
 import type { Span } from './period.ts';
 
 /** Entries that one order bears, or without an order the stock. */
-export type Charges = Readonly<{ order: Order | undefined; entries: readonly Entry[] }>;
+type Charges = Readonly<{ order: Order | undefined; entries: readonly Entry[] }>;
 
 const NO_CHARGES: Charges = { order: undefined, entries: [] };
 const ENTRIES_PER_STEP = 100;

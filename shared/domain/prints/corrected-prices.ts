@@ -2,12 +2,12 @@
 import type { Shop } from '../model.ts';
 import type { PriceCorrection } from './schema.ts';
 
-export type Corrections = Readonly<{ priceCorrections: Pick<Shop['priceCorrections'], 'get'> }>;
+type Corrections = Readonly<{ priceCorrections: Pick<Shop['priceCorrections'], 'get'> }>;
 
 /** A price per kg has been through a division. */
 const TOLERANCE = 1e-6;
 
-export type Charge = Readonly<{
+type Charge = Readonly<{
   /** Names the price, as in `firstPrices`. */
   key: string;
   /** When it was charged, in epoch milliseconds. */
