@@ -12,6 +12,8 @@ export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":`;
 export const isExport = (bytes: Uint8Array): boolean =>
   new TextDecoder().decode(bytes.subarray(0, EXPORT_START.length)) === EXPORT_START;
 
+const PARTS = '],\n"parts":[';
+const PRODUCTS = '],\n"products":[';
 const ORDERS = '],\n"orders":[';
 const JOBS = '],\n"jobs":[';
 const PRINTS = '],\n"prints":[';
@@ -37,9 +39,30 @@ function withoutOldOrders(head: string): string {
   return `${head.slice(0, from)}${ORDERS}\n${orders.filter((order) => !old.has(order)).join(',\n')}`;
 }
 
+/** Leaves out the personalised parts that no order or job in the text names. */
+function* withoutOldParts(text: string): Generator<undefined, string> {
+  const from = text.indexOf(PARTS);
+  const end = from === -1 ? -1 : text.indexOf(PRODUCTS, from);
+  if (end === -1) return text;
+  const rest = text.slice(end);
+  const named = new Set(Array.from(rest.matchAll(/"part":("(?:[^"\\]|\\.)*")/g), ([, id]) => id));
+  const kept: string[] = [];
+  // Each line keeps the line break before it.
+  for (const [n, part] of text
+    .slice(from + PARTS.length, end)
+    .split(/,(?=\n)/)
+    .entries()) {
+    if (!part.includes('"personal":{') || named.has(/"id":("(?:[^"\\]|\\.)*")/.exec(part)?.[1]))
+      kept.push(part);
+    if (n % LINES_PER_STEP === LINES_PER_STEP - 1) yield;
+  }
+  return `${text.slice(0, from)}${PARTS}${kept.join(',')}${rest}`;
+}
+
 /**
  * Strips finished jobs, prints, files and activity, which an import ignores, and old orders that are delivered or
- * cancelled. After a year these make up most of the file, which is then too large to upload or parse. A reformatted export is returned unchanged.
+ * cancelled, with their personalised parts. After a year these make up most of the file, which is then too large to upload
+ * or parse. A reformatted export is returned unchanged.
  */
 export function* withoutHistory(text: string): Generator<undefined, string> {
   const jobs = text.startsWith(EXPORT_START) ? text.indexOf(JOBS) : -1;
@@ -54,5 +77,6 @@ export function* withoutHistory(text: string): Generator<undefined, string> {
     from = next;
     if (n % LINES_PER_STEP === 0) yield;
   }
-  return `${withoutOldOrders(text.slice(0, jobs))}${JOBS}${open.map((job) => `\n${job}`).join(',')}]}\n`;
+  const head = withoutOldOrders(text.slice(0, jobs));
+  return yield* withoutOldParts(`${head}${JOBS}${open.map((job) => `\n${job}`).join(',')}]}\n`);
 }

@@ -13,6 +13,7 @@ import {
 import { resumeSlicing } from './slicing/attempts.ts';
 import { Draft } from './state/draft.ts';
 import { archiveFinished } from './state/archive-append.ts';
+import { archiveParts } from './state/archive-parts.ts';
 import { logActivity } from './activity/log.ts';
 import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State, TableName } from './model.ts';
@@ -169,6 +170,7 @@ export function* applySteps(state: State, command: Command | InternalCommand, me
   // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
   if (answer.ok && command.type !== 'activity.undo')
     yield* followUp(state, draft, meta, isBatch ? command.commands.length : 1);
+  if (answer.ok) yield* archiveParts(draft);
   return finalise(draft, answer);
 }
 

@@ -58,6 +58,8 @@ const PRIVATE = {
   seenFiles: { fields: seenFileFields },
   journals: { fields: journalFields },
   ledgers: { fields: ledgerFields },
+  archivedParts: { fields: partFields },
+  archivedFiles: { fields: fileFields },
 };
 
 /** Adds the tables whose changes the activity log does not list. */

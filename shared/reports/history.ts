@@ -1,5 +1,5 @@
 /** Reads live and archived records, each once. */
-import type { Order, Part, Print, State } from '../domain/model.ts';
+import type { Order, Print, State } from '../domain/model.ts';
 import { archivedRecords } from '../domain/state/archived-records.ts';
 
 /** A corrected print is archived again, so the archive is read newest first. */
@@ -19,6 +19,3 @@ export function* allOrders({ archive, orders }: State): Generator<Order> {
   for (const order of archivedRecords(archive.orders)) if (!orders.has(order.id)) yield order;
   yield* [...orders.values()];
 }
-
-/** The parts that hold the lots on hand and the adjustments. */
-export const allParts = ({ parts }: State): Part[] => [...parts.values()];

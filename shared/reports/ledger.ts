@@ -3,7 +3,8 @@ import { addCost, costOfPrint, Costs, NO_COST, totalOf } from '../domain/costing
 import { entriesOfOrder, entriesOfPrint, type Entry, entryOfAdjustment } from '../domain/costing/entries.ts';
 import type { Order, Print, State } from '../domain/model.ts';
 import { getOrAdd } from '../lib/maps.ts';
-import { allOrders, allParts } from './history.ts';
+import { allParts } from '../domain/state/archives.ts';
+import { allOrders } from './history.ts';
 import type { Span } from './period.ts';
 
 /** Entries that one order bears, or without an order the stock. */

@@ -6,6 +6,7 @@ import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
 import { hasArchive, type Order, type Part, type State } from '../domain/model.ts';
 import { viewRecord } from '../domain/jobs/figures.ts';
 import type { Id } from '../domain/text.ts';
+import { archiveTableOf } from '../domain/state/archives.ts';
 import { archivedRecords } from '../domain/state/archived-records.ts';
 import { pricedOrder, pricedPart } from './export-costs.ts';
 
@@ -48,6 +49,8 @@ function* sections(state: State): Generator<readonly [name: string, records: Ite
 }
 
 function* recordsOf(state: State, table: EntityTable): Generator<object> {
+  const archiveTable = archiveTableOf(table);
+  if (archiveTable) yield* state[archiveTable].values();
   const archived = hasArchive(table) ? archivedRecords<Readonly<{ id: Id }>>(state.archive[table]) : [];
   for (const record of archived) if (!state[table].has(record.id)) yield viewRecord(state, table, record);
   for (const record of state[table].values()) yield viewRecord(state, table, record);

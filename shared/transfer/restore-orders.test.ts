@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withoutHistory } from '../contract/full-export.ts';
+import { MAX_CLOSED_ORDERS, withoutHistory } from '../contract/full-export.ts';
 import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { type CommandInput, type InternalCommand, SingleSchema } from '../domain/commands.ts';
 import type { Tables } from '../domain/state/tables.ts';
@@ -7,6 +7,7 @@ import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
+import { fillWith, tagOrder, TagShop } from '../domain/testing/personalised.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { DAY_MS } from '../lib/time.ts';
@@ -312,4 +313,33 @@ it('restores the usual packaging, after the parts that it names', () => {
   const restored = laterShop();
   restore(exported(shop), restored);
   expect(restored.settings.get('shop')).toMatchObject({ postageCents: 490, packaging });
+});
+
+it('restores an archived order with its personalised part, and only once', () => {
+  const from = new TagShop().sell('O', 'Emma').archiveAll();
+  const text = exported(from);
+  const shop = laterShop();
+  expect(restore(text, shop).errors).toEqual([]);
+  expect(shop.order('O')).toMatchObject({ state: 'delivered', items: [{ part: from.partOf('O') }] });
+  expect(shop.archivedParts.get(from.partOf('O'))?.plates).toMatchObject([{ fileId: fileId('Emma') }]);
+  expect(restore(text, shop).commands).toEqual([]);
+});
+
+it('leaves out the personalised parts of the orders that it leaves out, even after three years', () => {
+  const from = new TagShop().sell('O', 'Emma').do(tagOrder('open', 'Ida'), ...fillWith('open', 'Ida'));
+  const [sold, part] = [from.orders.get('O'), from.parts.get(from.partOf('O'))];
+  if (!sold || !part) throw new Error('nothing was sold');
+  const copy = (record: object, n: number) =>
+    JSON.stringify({ ...record, createdAt: n })
+      .replaceAll(part.id, `PT-old${n}`)
+      .replaceAll('"O"', `"O${n}"`);
+  const copies = (record: object, count: number) =>
+    Array.from({ length: count }, (_, n) => `\n${copy(record, n)},`).join('');
+  const text = [...exportShop(from)]
+    .join('')
+    .replace('"parts":[', `$&${copies(part, 54_750)}`)
+    .replace('"orders":[', `$&${copies(sold, 2 * MAX_CLOSED_ORDERS)}`);
+  const { parts, orders } = JSON.parse(drain(withoutHistory(text))) as Record<string, unknown[]>;
+  // Besides those of the closed orders, there are the lid, the box and the open order's part.
+  expect([orders?.length, parts?.length]).toEqual([MAX_CLOSED_ORDERS + 1, MAX_CLOSED_ORDERS + 3]);
 });

@@ -4,6 +4,7 @@ import { fileIdsIn } from '../domain/parts/schema.ts';
 import type { Order, Part, Product, State } from '../domain/model.ts';
 import { leadsToCurrent } from '../domain/orders/imports.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
+import { liveOrArchived } from '../domain/state/archives.ts';
 import type { Id } from '../domain/text.ts';
 import { isClosed } from '../domain/orders/schema.ts';
 import type { DealtLots } from './restore-lots.ts';
@@ -39,8 +40,9 @@ function partId(exported: Id, file: State, shop: State): Id {
 function ownId(part: Part | undefined, exported: Id, shop: State): Id {
   const { id, createdAt } = part ?? { id: exported, createdAt: 0 };
   const suffixed = `${id.slice(0, MAX_STEM)}-${createdAt.toString(36)}`;
-  const isFree = part !== undefined && (shop.parts.get(id)?.createdAt ?? createdAt) === createdAt;
-  return isFree && !shop.parts.has(suffixed) ? id : suffixed;
+  const isFree =
+    part !== undefined && (liveOrArchived(shop, 'parts', id)?.createdAt ?? createdAt) === createdAt;
+  return isFree && !liveOrArchived(shop, 'parts', suffixed) ? id : suffixed;
 }
 
 /** Restore these before the jobs, which take their quantities from them. */

@@ -1,4 +1,5 @@
-/** Handles clients' import preview and export requests. */
+/** Handles clients' import { liveOrArchived } from '#shared/domain/state/archives.ts';
+import preview and export requests. */
 import { Buffer } from 'node:buffer';
 import type { z } from 'zod';
 import type { FileMessage } from '#shared/contract/file-issues.ts';
@@ -82,7 +83,7 @@ export function fileToSave(
   params: Exclude<z.output<typeof SaveParams>, { kind: 'recording' }>,
 ): FileToSave {
   if (params.kind === 'file') {
-    const file = shop.files.get(params.id);
+    const file = liveOrArchived(shop, 'files', params.id);
     if (file === undefined) throw new LibraryError('fileNotFound');
     const { placement } = params;
     return {

@@ -147,7 +147,7 @@ function* buildPrefilter(
 ): Generator<undefined, (text: string) => boolean> {
   const state = status === null ? '' : `"status":"${status}"`;
   const partIds =
-    part === undefined ? [''] : [...shop.parts.keys()].filter((id) => isSamePart(shop, id, part));
+    part === undefined ? [''] : [part, ...shop.parts.keys().filter((id) => isSamePart(shop, id, part))];
   const terms: Readonly<{ mention: string; otherwise: (text: string) => boolean }>[] = [];
   for (const word of words) {
     terms.push({ mention: JSON.stringify(word).slice(1, -1), otherwise: buildIndirectFilter(shop, word) });

@@ -22,8 +22,9 @@ export const profileName = (id: string, plateIndex: number): string => `${id}.${
 export const fileIdOf = (name: string): string => name.slice(0, HASH_LENGTH);
 export const hashOf = (name: string): string => name.slice(-HASH_LENGTH);
 
-/** Whether a stored name belongs to a file without a record, or to a thumbnail that the record does not list. */
-export function isOrphan(name: string, files: ReadonlyMap<string, LibraryFile>): boolean {
-  const file = files.get(fileIdOf(name));
-  return !file || (name.includes('-') && !file.thumbnails.some(({ hash }) => name.includes(hash)));
-}
+/**
+ * Whether a stored name belongs to a file without a record, or to a thumbnail that the record does not list.
+ * @param file the record of `fileIdOf(name)`, live or archived
+ */
+export const isOrphan = (name: string, file: LibraryFile | undefined): boolean =>
+  !file || (name.includes('-') && !file.thumbnails.some(({ hash }) => name.includes(hash)));

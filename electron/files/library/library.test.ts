@@ -5,6 +5,8 @@ import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
+import { RECENT_ORDERS } from '#shared/domain/state/archive-append.ts';
+import { order } from '#shared/domain/testing/orders.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { binaryStlOf, box, meshXml, modelXml, threeMfOf } from '../models/testing/models.ts';
@@ -69,6 +71,22 @@ describe('a model', () => {
       code: 'notSliced',
     });
   });
+});
+
+it('the file of an archived order is kept, served and copied to a new workstation', async () => {
+  const { id } = await a.add(binaryStlOf(box(30, 20, 10)));
+  const oneOff = (name: string) => order(name, [{ sku: 'NONE', quantity: 1 }]);
+  shop.do(oneOff('O'), { type: 'order.fill', id: 'O', line: 1, fileId: id, material: 'PLA' });
+  shop.do({ type: 'order.cancel', id: 'O' });
+  for (let n = 0; n < RECENT_ORDERS; n += 1) shop.do(oneOff(`x${n}`), { type: 'order.cancel', id: `x${n}` });
+  expect([shop.files.size, shop.archivedFiles.size]).toEqual([0, 1]);
+  const names = await a.names();
+  await a.replicator.reconcile();
+  await a.library.collect(id);
+  const b = await shop.start('b');
+  await b.replicator.reconcile();
+  expect([(await a.names()).sort(), (await b.names()).sort()]).toEqual([names.sort(), names]);
+  expect([await b.served(id), shop.holdersOf(id), shop.files.size]).toEqual([id, ['a', 'b'], 0]);
 });
 
 describe('adding', () => {

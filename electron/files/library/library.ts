@@ -21,6 +21,7 @@ import {
 import { findPlate } from '#shared/domain/parts/plates.ts';
 import { AS_DRAWN, type Placement } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {
   type AddedFile,
@@ -347,12 +348,12 @@ export class FileLibrary implements Library {
 
   /** Deletes the blobs of a file that no record lists. */
   collect(id: string): Promise<void> {
-    const { submit, shop } = this.#ports;
+    const { submit } = this.#ports;
     const collect = async () => {
       // A read barrier would not do: only a write settles a command that timed out or was sent before a crash.
       await submit({ type: 'file.scan', id, plates: [] });
       for (const name of await this.#store.list())
-        if (fileIdOf(name) === id && isOrphan(name, shop().files)) await this.#store.remove(name);
+        if (fileIdOf(name) === id && isOrphan(name, this.#recordOf(id))) await this.#store.remove(name);
     };
     // A scan, like an upload, stores blobs before it commits them.
     return this.#locked(`scan ${id}`, () => this.#locked(id, collect));
@@ -414,10 +415,10 @@ export class FileLibrary implements Library {
     sliced: SlicedFile,
     { tags = [], operator, principal, register }: LocalAddOptions,
   ) {
-    const { self: holder, submit, shop } = this.#ports;
+    const { self: holder, submit } = this.#ports;
     const { hash: id, sizeBytes } = upload;
     const { metadata } = sliced;
-    const created = !shop().files.has(id);
+    const created = this.#recordOf(id) === undefined;
     // An existing copy may belong to an earlier attempt whose outcome is unknown.
     const wasStored = await this.#store.has(id);
     try {
@@ -465,14 +466,14 @@ export class FileLibrary implements Library {
   }
 
   async #verify(name: string): Promise<boolean> {
-    const { self, shop, log, onStoreChanged } = this.#ports;
+    const { self, log, onStoreChanged } = this.#ports;
     const state = await this.#store.verify(name, this.#signal);
     if (state === 'intact') return true;
     if (state === 'damaged') {
       log.warn(`The stored copy of ${name} is damaged and will be fetched again.`);
       await this.#store.remove(name);
     }
-    if (state === 'damaged' || shop().files.get(name)?.holders.includes(self)) onStoreChanged();
+    if (state === 'damaged' || this.#recordOf(name)?.holders.includes(self)) onStoreChanged();
     return false;
   }
 
@@ -511,11 +512,14 @@ export class FileLibrary implements Library {
 
   /** Returns a file's record, which may have been added on another workstation a moment ago. */
   async #find(id: string): Promise<LibraryFile> {
-    const { shop, barrier } = this.#ports;
-    if (!shop().files.has(id)) await barrier();
-    const file = shop().files.get(id);
+    if (this.#recordOf(id) === undefined) await this.#ports.barrier();
+    const file = this.#recordOf(id);
     if (file === undefined) throw new LibraryError('fileNotFound');
     return file;
+  }
+
+  #recordOf(id: string): LibraryFile | undefined {
+    return liveOrArchived(this.#ports.shop(), 'files', id);
   }
 
   /** Catches up with the log if possible. Contents never change, so they stay readable without a majority. */

@@ -10,6 +10,7 @@ export type Situation = Readonly<{
   members: ReadonlySet<string>;
   /** The connected peers. */
   reachable: ReadonlySet<string>;
+  /** Live and archived. Whatever else is stored gets deleted. */
   files: ReadonlyMap<string, LibraryFile>;
   /** The files of open jobs. */
   needed: ReadonlySet<string>;
@@ -36,7 +37,7 @@ export function plan(situation: Situation): readonly Step[] {
   const { self, members, reachable, needed, stored } = situation;
   const files = [...situation.files.values()];
   const steps: Step[] = [];
-  const orphans = [...stored].filter((name) => isOrphan(name, situation.files));
+  const orphans = [...stored].filter((name) => isOrphan(name, situation.files.get(fileIdOf(name))));
   for (const id of new Set(orphans.map(fileIdOf))) steps.push({ type: 'collect', id });
   for (const holder of new Set(files.flatMap(({ holders }) => holders))) {
     if (members.has(holder)) continue;

@@ -3,6 +3,7 @@ import { dependsOnPlaces } from '#shared/domain/ejection/reach.ts';
 import { MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
 import { fileIdsOf } from '#shared/domain/jobs/plates.ts';
 import type { Change, LibraryFile } from '#shared/domain/model.ts';
+import { allFiles } from '#shared/domain/state/archives.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { FileLibrary, LibraryPorts } from './library.ts';
@@ -28,7 +29,7 @@ export type ReplicatorPorts = LibraryPorts &
 
 /** Whether a change can affect the plan. */
 const affectsFiles = ({ table, entity }: Change): boolean =>
-  table === 'files' || table === 'parts' || (table === 'jobs' && Boolean(entity?.part));
+  ['files', 'archivedFiles', 'parts'].includes(table) || (table === 'jobs' && Boolean(entity?.part));
 
 const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
   holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < sizeBytes / HEAD_START_BYTES_PER_MS;
@@ -85,7 +86,7 @@ export class Replicator {
   /** Verifies a random copy, so that damage to a file that nobody opens is found while other copies exist. */
   async scrub(): Promise<void> {
     const { self, shop } = this.#ports;
-    const held = [...shop().files.values()].filter(({ holders }) => holders.includes(self));
+    const held = [...allFiles(shop()).values()].filter(({ holders }) => holders.includes(self));
     const file = held[Math.floor(Math.random() * held.length)];
     this.#nextScrubAt = performance.now() + Math.max(IDLE_MS, (file?.sizeBytes ?? 0) / SCRUB_BYTES_PER_MS);
     if (file !== undefined) await this.#library.verify(file.id).catch(this.#onError);
@@ -133,11 +134,11 @@ export class Replicator {
   async #plan(): Promise<readonly Step[]> {
     const { self, store, shop, channel, members, quotaBytes } = this.#ports;
     const stored = new Set(await store.list());
-    if (stored.size === 0 && shop().files.size === 0) return [];
+    if (stored.size === 0 && shop().files.size + shop().archivedFiles.size === 0) return [];
     const { freeBytes, floorBytes } = await store.space();
     // Stay well above the floor, to leave room for uploads.
     const spareBytes = freeBytes - 2 * floorBytes;
-    const { files, jobs, index } = shop();
+    const { jobs, index } = shop();
     const needed = new Set(
       [...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap((job) => fileIdsOf(shop(), job)),
     );
@@ -146,7 +147,7 @@ export class Replicator {
       self,
       members: members(),
       reachable: channel.connected(),
-      files,
+      files: allFiles(shop()),
       needed,
       stored,
       quotaBytes,

@@ -9,6 +9,7 @@ import type { Activity, Entities, State } from '#shared/domain/model.ts';
 import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { refundedCentsOf } from '#shared/domain/orders/schema.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
+import { Draft } from '#shared/domain/state/draft.ts';
 import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
@@ -46,16 +47,16 @@ export function printerDisplayState(printer: Records['printers']) {
 }
 
 /** Adds the `part` of each plate. If submitters have sent the same contents as the shop, that is the shop's. */
-export function presentFile({ index, parts }: State, file: Records['files']) {
+export function presentFile(shop: State, file: Records['files']) {
   // A model's file means the part as drawn.
-  const isOtherScale = (part?: Part) => part !== undefined && isModel(file) && isScaled(part);
-  const all = [...index.find('parts', byFile(file.id))].filter((id) => !isOtherScale(parts.get(id)));
-  const shops = all.filter((id) => parts.get(id)?.submittedBy === null);
-  const ids = shops.length > 0 ? shops : all;
+  const isOtherScale = (part: Part) => isModel(file) && isScaled(part);
+  const all = new Draft(shop).find('parts', byFile(file.id)).filter((part) => !isOtherScale(part));
+  const shops = all.filter(({ submittedBy }) => submittedBy === null);
+  const parts = shops.length > 0 ? shops : all;
   const partOf = (plateIndex: number) =>
-    ids.find((id) => entryOf(parts.get(id), { fileId: file.id, plateIndex })) ?? null;
+    parts.find((part) => entryOf(part, { fileId: file.id, plateIndex }))?.id ?? null;
   const plates = file.plates.map((plate) => ({ ...plate, part: partOf(plate.index) }));
-  return { ...file, plates, part: ids.length === 1 ? (ids[0] ?? null) : null };
+  return { ...file, plates, part: parts.length === 1 ? (parts[0]?.id ?? null) : null };
 }
 
 export const presentOrder = (order: Records['orders']) => ({

@@ -13,8 +13,9 @@ async function setUp() {
   const directory = await createTempDir();
   const outside = await createTempDir();
   const files = new Map<string, object>();
+  const archivedFiles = new Map<string, object>();
   const bootstrap = { shop: 'North/side', clusterId: 'first' };
-  const shop = { files, jobs: new Map(), secrets: new Map(), archive: { jobs: [] } };
+  const shop = { files, archivedFiles, jobs: new Map(), secrets: new Map(), archive: { jobs: [] } };
   const state = { shop, bootstrap, freeze: () => ({ records: [] }) };
   const source: BackupSource = {
     state: () => state as unknown as ReturnType<BackupSource['state']>,
@@ -37,10 +38,10 @@ async function setUp() {
     await backups.start();
     return backups;
   };
-  const addFile = async (name: string) => {
+  const addFile = async (name: string, table = files) => {
     const id = createHash('sha256').update(name).digest('hex');
     await writeFile(join(outside, id), name);
-    files.set(id, { id, name, sizeBytes: name.length, thumbnails: [] });
+    table.set(id, { id, name, sizeBytes: name.length, thumbnails: [] });
     return id;
   };
   /** Advances the clock and returns the latest backup's path. */
@@ -49,7 +50,7 @@ async function setUp() {
     await backups.runIfDue();
     return backups.status().lastSuccess?.path ?? '';
   };
-  return { directory, outside, files, bootstrap, disk, start, addFile, after };
+  return { directory, outside, files, archivedFiles, bootstrap, disk, start, addFile, after };
 }
 
 it('backs up soon after starting, then once a day, also on a computer that is off at night', async () => {
@@ -144,4 +145,11 @@ it('frees the files of older backups on a full disk when fewer are kept', async 
   await backups.configure({ keep: 1 });
   await after(24, backups);
   expect(await readdir(join(folder, 'files'))).toEqual([kept]);
+});
+
+it('includes the files of archived orders', async () => {
+  const { archivedFiles, start, addFile, after } = await setUp();
+  const id = await addFile('Emma', archivedFiles);
+  const { blobs, summary } = await verifyBackup(await after(1, await start()));
+  expect([blobs.map(({ name }) => name), summary.files]).toEqual([[id], 1]);
 });

@@ -3,6 +3,7 @@ import { FORMAT } from '#shared/contract/format.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
+import { allFiles } from '#shared/domain/state/archives.ts';
 import { BackupError, type PreparedBackup } from '../../api/backups-interface.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type BlobRef, contentBlob, fileIdOf, thumbnailBlob } from '../../files/library/blobs.ts';
@@ -37,7 +38,7 @@ export async function captureBackup(
   const { shop, bootstrap } = state;
   if (bootstrap === null) throw new BackupError(errorDetail('backupNoShop'));
   const { records } = state.freeze();
-  const files = new Map(shop.files);
+  const files = allFiles(shop);
   const jobs = shop.jobs.size + shop.archive.jobs.length;
   const keyId = shopKeyId(shop.secrets.values());
 

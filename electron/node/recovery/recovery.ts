@@ -1,4 +1,5 @@
 /** Lets a running member continue without a lost majority. See docs/development/cluster.md#recovery. */
+import { allFiles } from '#shared/domain/state/archives.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   DONE,
@@ -227,7 +228,7 @@ export class Recovery {
     return {
       ok: true,
       invitation: null,
-      recovery: describePlan(decision, members, shop.files.values(), Date.now()),
+      recovery: describePlan(decision, members, allFiles(shop).values(), Date.now()),
     };
   }
 

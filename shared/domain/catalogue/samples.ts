@@ -10,7 +10,9 @@ const templatesIn = (draft: Draft, { parts }: Product) =>
 /** Etsy's personalisation needs no option, so only an order may show that a product has it. */
 const isByHand = (draft: Draft, { parts, options }: Product) =>
   options.some(({ kind }) => kind === 'text') ||
-  [...draft.all('parts')].some(({ personal }) => parts.some(({ part }) => part === personal?.of));
+  [...draft.all('parts'), ...draft.all('archivedParts')].some(({ personal }) =>
+    parts.some(({ part }) => part === personal?.of),
+  );
 
 /** A product's first template replaces its only sample. With several, nothing says which, so they stay personalised. */
 export function withoutSamples(draft: Draft, old: Product, product: Product): Product {

@@ -11,7 +11,7 @@ import { findPart } from '../parts/plates.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
 import { estimateOf } from '../prints/duration.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
-import { liveOrArchived } from '../state/archives.ts';
+import { allParts, liveOrArchived } from '../state/archives.ts';
 import type { Id } from '../text.ts';
 
 export const NO_COST: PrintCost = { filament: 0, machine: 0, energy: 0, printMs: 0, isComplete: true };
@@ -97,7 +97,7 @@ export class Costs {
   /** The adjustments that an order bears. */
   adjustmentsOf(order: Id): readonly Adjustment[] {
     this.#adjustments ??= Map.groupBy(
-      this.shop.parts.values().flatMap(({ adjustments }) => adjustments),
+      allParts(this.shop).flatMap(({ adjustments }) => adjustments),
       ({ chargedTo }) => chargedTo?.order,
     );
     return this.#adjustments.get(order) ?? [];

@@ -23,8 +23,13 @@ import type { OrderItem } from '../orders/schema.ts';
 import type { Table } from '../model.ts';
 
 type Lookup<T> = Pick<Table<T>, 'get'>;
-/** A `Shop` qualifies; for a draft, use `libraryOf`. */
-export type Library = Readonly<{ parts: Lookup<Part>; files: Lookup<LibraryFile> }>;
+/** A `Shop` qualifies; for a draft, use `libraryOf`. Only a workstation has the archived records. */
+export type Library = Readonly<{
+  parts: Lookup<Part>;
+  files: Lookup<LibraryFile>;
+  archivedParts?: Lookup<Part>;
+  archivedFiles?: Lookup<LibraryFile>;
+}>;
 
 export const libraryOf = (draft: Draft): Library => ({
   parts: { get: (id) => draft.get('parts', id) },
@@ -62,8 +67,8 @@ export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): 
 export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
 
 /** Undefined if the file is not in the library. */
-export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | undefined {
-  const file = files.get(entry.fileId);
+export function withFile({ files, archivedFiles }: Library, entry: PartPlate): LibraryPlate | undefined {
+  const file = files.get(entry.fileId) ?? archivedFiles?.get(entry.fileId);
   const plate = file && findPlate(file, entry.plateIndex);
   if (file === undefined || plate === undefined) return undefined;
   const filaments = filamentsOf(plate).map((one) => ({ ...one, weightMg: one.weightMg ?? entry.weightMg }));
@@ -71,8 +76,11 @@ export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | u
 }
 
 /** The part with this id, or the one that it was merged into. */
-export function findPart(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
-  let part = library.parts.get(id);
+export function findPart(
+  library: Pick<Library, 'parts' | 'archivedParts'>,
+  id?: Id | null,
+): Part | undefined {
+  let part = library.parts.get(id) ?? library.archivedParts?.get(id);
   while (part?.mergedInto) part = library.parts.get(part.mergedInto);
   return part;
 }

@@ -3,7 +3,11 @@ import {
   ARCHIVES,
   type Entities,
   hasArchive,
+  type LibraryFile,
+  type Part,
+  type Shop,
   type State,
+  type Table,
   type TableName,
 } from '../model.ts';
 import type { Id } from '../text.ts';
@@ -12,7 +16,31 @@ import type { Id } from '../text.ts';
 export const createArchives = <T>(create: (name: ArchiveName) => T) =>
   Object.fromEntries(ARCHIVES.map((name) => [name, create(name)])) as Record<ArchiveName, T>;
 
+/**
+ * Where the personalised parts of archived orders go, and their files. These are tables that no client receives, and not
+ * append-only archives, because a file's holders go on changing. A record is in exactly one table of its pair.
+ */
+export const ARCHIVE_TABLES = { parts: 'archivedParts', files: 'archivedFiles' } as const;
+
+export const archiveTableOf = (table: TableName) =>
+  table === 'parts' || table === 'files' ? ARCHIVE_TABLES[table] : undefined;
+
+/** The parts that hold the lots on hand and the adjustments. */
+export const allParts = ({ parts, archivedParts }: Shop): Part[] => [
+  ...archivedParts.values(),
+  ...parts.values(),
+];
+
+/** Every file whose contents the shop keeps. It is a copy, so use `liveOrArchived` to look up a few. */
+export function allFiles({ files, archivedFiles }: Shop): Table<LibraryFile> {
+  const all = new Map(archivedFiles);
+  for (const [id, file] of files) all.set(id, file);
+  return all;
+}
+
 /** A record from its table, or else from that table's archive. */
-export const liveOrArchived = <T extends TableName>(state: State, table: T, id: Id) =>
-  (state[table].get(id) ?? (hasArchive(table) ? state.archive[table].get(id) : undefined)) as
-    Entities[T] | undefined;
+export function liveOrArchived<T extends TableName>(state: State, table: T, id: Id) {
+  const archiveTable = archiveTableOf(table);
+  const archive = hasArchive(table) ? state.archive[table] : archiveTable && state[archiveTable];
+  return (state[table].get(id) ?? archive?.get(id)) as Entities[T] | undefined;
+}

@@ -15,13 +15,13 @@ import {
   type TableName,
   TABLES,
 } from '../model.ts';
-import { createArchives, liveOrArchived } from './archives.ts';
+import { ARCHIVE_TABLES, archiveTableOf, createArchives, liveOrArchived } from './archives.ts';
 import { completionOf } from './indexes.ts';
 import { isSameValue } from '../canonical.ts';
 import { KeyIndex, ProductIndex } from './key-index.ts';
 import { type KeyedTable, keysOf, productKey } from './keys.ts';
 import { reservationsOf } from '../prints/schema.ts';
-import { byId, type Id, type OptionalId } from '../text.ts';
+import { byId, type Id, inIdOrder, type OptionalId } from '../text.ts';
 import type { AccessTables } from '../access/permissions.ts';
 import type { PrinterAction } from '../printers/connection-schema.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
@@ -108,19 +108,32 @@ export class Draft {
     return tables.some((table) => this.#touchedTables.has(table));
   }
 
-  /** An order is found even if it is archived, since much can still change it. Writing it makes it live again. */
+  /**
+   * An order, a part or a file is found even if it is archived, since much can still change it. Writing an order makes it
+   * live again, whereas a part or a file stays where it is.
+   */
   get<T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined {
     if (id === null || id === undefined) return undefined;
+    return this.#getFrom(this.#tableWith(table, id), id) as Entities[T] | undefined;
+  }
+
+  /** The table's archive table if that has the record, or else the table itself. */
+  #tableWith(table: TableName, id: Id): TableName {
+    const archiveTable = archiveTableOf(table);
+    return archiveTable && this.#getFrom(archiveTable, id) ? archiveTable : table;
+  }
+
+  #getFrom<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
     const changed = this.#changesFor(table)?.get(id);
-    return changed === undefined
-      ? this.original(table, id)
-      : ((changed.entity as Entities[T] | null) ?? undefined);
+    if (changed !== undefined) return (changed.entity as Entities[T] | null) ?? undefined;
+    if (table === 'orders') return liveOrArchived(this.#state, table, id);
+    return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
   }
 
   /** Returns the record without this draft's changes. */
   original<T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined {
     if (id === null || id === undefined) return undefined;
-    if (table === 'orders') return liveOrArchived(this.#state, table, id);
+    if (table === 'orders' || archiveTableOf(table)) return liveOrArchived(this.#state, table, id);
     return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
   }
 
@@ -171,8 +184,14 @@ export class Draft {
       if (productKey(filament) === product) yield filament;
   }
 
-  /** The records that have a key from `state/keys.ts`, sorted by id. Archived orders count. */
+  /** The records that have a key from `state/keys.ts`, sorted by id. Archived orders and parts count. */
   find<T extends KeyedTable>(table: T, key: string): Entities[T][] {
+    const found = this.#findIn(table, key);
+    const archived = table === 'parts' ? (this.#findIn('archivedParts', key) as Entities[T][]) : NONE;
+    return archived.length === 0 ? found : [...found, ...archived].sort(inIdOrder);
+  }
+
+  #findIn<T extends KeyedTable>(table: T, key: string): Entities[T][] {
     const ids = [...this.#state.index.find(table, key), ...(this.#keys?.idsFor(table, key) ?? NONE)];
     const archived = new Set(table === 'orders' ? this.#state.archive.orders.find(key) : NONE);
     const changed = this.#changesFor(table);
@@ -237,7 +256,7 @@ export class Draft {
 
   *#resolve<T extends TableName>(table: T, ids: Iterable<Id>): Generator<Entities[T]> {
     for (const id of ids) {
-      const entity = this.get(table, id);
+      const entity = this.#getFrom(table, id);
       if (entity !== undefined) yield entity;
     }
   }
@@ -277,8 +296,23 @@ export class Draft {
     this.#touch(table, id, before);
     if (table === 'filaments')
       (this.#products ??= new ProductIndex()).update(id, before as Entities['filaments'] | undefined, entity);
-    if (keysOf(table, entity).length > 0) (this.#keys ??= new KeyIndex()).update(change, undefined);
+    this.#write({ table: this.#tableWith(table, id), id, entity } as Change);
+  }
+
+  #write(change: Change): void {
+    if (keysOf(change.table, change.entity).length > 0)
+      (this.#keys ??= new KeyIndex()).update(change, undefined);
     this.#set(change);
+  }
+
+  /** Moves a part or a file to its archive table, or back. The record itself does not change. */
+  setArchived(table: keyof typeof ARCHIVE_TABLES, id: Id, isArchived: boolean): void {
+    const from = this.#tableWith(table, id);
+    const to = isArchived ? ARCHIVE_TABLES[table] : table;
+    const entity = this.#getFrom(from, id);
+    if (entity === undefined || from === to) return;
+    this.#write({ table: from, id, entity: null } as Change);
+    this.#write({ table: to, id, entity } as Change);
   }
 
   /** Writes a job that only follows another change, such as a move. It is left out of the activity log. */

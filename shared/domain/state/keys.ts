@@ -18,6 +18,8 @@ export const byPart = (part: Id) => `part/${part}`;
 export const bySharer = (part: Id) => `sharer/${part}`;
 /** Finds the open and ready orders that wait for a part to be sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
+/** Finds the orders that have an item of a part, in any state, unless they are archived. */
+export const byItem = (part: Id) => `item/${part}`;
 /** Finds the quotes for a part. */
 export const byQuotedPart = (part: Id) => `quoted/${part}`;
 /** Finds the parts that have a plate in a file, or have it as their model. */
@@ -54,15 +56,18 @@ export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] =
   return 'outputs' in record ? lossKeys(record as Entities['prints']) : NONE;
 };
 
-export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs' | 'prints';
+export type KeyedTable = 'orders' | 'products' | 'parts' | 'archivedParts' | 'jobs' | 'prints';
+
+const fileKeys = (part: Entities['parts']) => fileIdsIn(part).map(byFile);
 
 const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {
-  orders: orderKeys,
+  orders: (order) => [...orderKeys(order), ...order.items.map(({ part }) => byItem(part))],
   products: (product) =>
     product.retired
       ? NONE
       : [...new Set(skusOf(product).map(bySku)), ...product.parts.map(({ part }) => byPart(part))],
-  parts: (part) => fileIdsIn(part).map(byFile),
+  parts: fileKeys,
+  archivedParts: fileKeys,
   jobs: ({ part, completedAt, coveredBy, stockKey }) => {
     if (part === null) return NONE;
     const isSharer = completedAt === null && (coveredBy.length > 0 || stockKey !== null);

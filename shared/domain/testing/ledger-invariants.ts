@@ -12,7 +12,7 @@ import { neededParts, shippedUnits } from '../orders/schema.ts';
 import { countOf } from '../parts/stock.ts';
 import { MILLICENTS_PER_CENT } from '../prints/prices.ts';
 import { archivedRecords } from '../state/archived-records.ts';
-import { liveOrArchived } from '../state/archives.ts';
+import { allParts, liveOrArchived } from '../state/archives.ts';
 
 /** What a shop's records added up to at one moment. Later commands do not change it. */
 export type Ledger = Readonly<{
@@ -40,7 +40,7 @@ const withArchived = <T extends Readonly<{ id: string }>>(
   archived: Iterable<T>,
 ) => [...live.values(), ...[...archived].filter(({ id }) => !live.has(id))];
 
-const adjustmentsIn = ({ parts }: State) => [...parts.values()].flatMap(({ adjustments }) => adjustments);
+const adjustmentsIn = (shop: State) => allParts(shop).flatMap(({ adjustments }) => adjustments);
 
 export function readLedger(shop: State): Ledger {
   const costs = new Costs(shop);
@@ -61,7 +61,7 @@ const amountOf = ({ entries }: Ledger, ...kinds: readonly Entry['kind'][]) =>
 /** What the imported parts had cost, wherever they are now. Their prints stayed behind. */
 function importedCost(costs: Costs, { orders }: Ledger): number {
   const lots = [
-    ...[...costs.shop.parts.values()].flatMap((part) => part.lots),
+    ...allParts(costs.shop).flatMap((part) => part.lots),
     ...adjustmentsIn(costs.shop).flatMap((adjustment) => negatedLots(adjustment.lots)),
     ...orders.flatMap(({ shipments, returns }) => [
       ...shipments.flatMap(({ items }) => items.flatMap((row) => row.lots)),
@@ -84,7 +84,7 @@ function* checkEquation(costs: Costs, ledger: Ledger): Generator<string> {
   const spent = sumBy(prints, costOf) + importedCost(costs, ledger);
   const parts = {
     goods: amountOf(ledger, 'filament', 'machine', 'energy'),
-    stock: sumBy([...shop.parts.values()], ({ lots }) => totalOf(costs.costOfLots(lots))),
+    stock: sumBy(allParts(shop), ({ lots }) => totalOf(costs.costOfLots(lots))),
     inProgress: sumBy(prints, (print) =>
       print.collectedAt === null && !print.outputs[0] ? costOf(print) : 0,
     ),
@@ -96,11 +96,11 @@ function* checkEquation(costs: Costs, ledger: Ledger): Generator<string> {
 }
 
 function* checkLots(shop: State, { orders }: Ledger): Generator<string> {
-  const onHand = new Map([...shop.parts.values()].map(({ id, stock }) => [id, countOf(stock)]));
+  const onHand = new Map(allParts(shop).map(({ id, stock }) => [id, countOf(stock)]));
   for (const { items } of orders)
     for (const { part, allocated } of items) addTo(onHand, part, countOf(allocated));
   for (const [id, count] of onHand) {
-    const lots = shop.parts.get(id)?.lots ?? [];
+    const lots = liveOrArchived(shop, 'parts', id)?.lots ?? [];
     if (countOfLots(lots) !== count || lots.some(({ quantity }) => quantity <= 0))
       yield `invariant 2: ${count} of ${id} are on hand, but its lots are ${JSON.stringify(lots)}`;
   }

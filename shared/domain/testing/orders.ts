@@ -106,7 +106,9 @@ export class OrderShop extends ShopFixture {
 
   /** Has every finished job archived. */
   archiveJobs(): this {
-    for (let n = 0; n < RECENT_JOBS; n += 1) this.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
+    const first = this.archive.jobs.length === 0 ? 0 : this.archive.activity.length;
+    for (let n = first; n < first + RECENT_JOBS; n += 1)
+      this.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
     if (this.archive.jobs.length === 0) throw new Error('no job was archived');
     return this;
   }

@@ -2,5 +2,10 @@
 import previousDefaults from '../defaults/13.json' with { type: 'json' };
 import type { Migration } from '../types.ts';
 import { migrateLedger } from './ledger.ts';
+import { archivePersonalised } from './personalised.ts';
 
-export const TO_FORMAT_14: Migration = { format: 14, previousDefaults, steps: [migrateLedger] };
+export const TO_FORMAT_14: Migration = {
+  format: 14,
+  previousDefaults,
+  steps: [migrateLedger, archivePersonalised],
+};

@@ -10,11 +10,11 @@ import { settingsOf } from '#shared/domain/settings/schema.ts';
 export function newEpochChanges(shop: Shop, members: ReadonlySet<string>): readonly Change[] {
   const settings = { ...settingsOf(shop), printerControl: false };
   const changes: Change[] = [{ table: 'settings', id: settings.id, entity: settings }];
-  for (const [id, file] of shop.files) {
-    const holders = file.holders.filter((holder) => members.has(holder));
-    if (holders.length < file.holders.length)
-      changes.push({ table: 'files', id, entity: { ...file, holders } });
-  }
+  for (const table of ['files', 'archivedFiles'] as const)
+    for (const [id, file] of shop[table]) {
+      const holders = file.holders.filter((holder) => members.has(holder));
+      if (holders.length < file.holders.length) changes.push({ table, id, entity: { ...file, holders } });
+    }
   for (const [id, printer] of shop.printers) {
     const { connection } = printer;
     if (connection?.owner)

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ChannelNetwork } from '../../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
@@ -27,7 +28,7 @@ export class TestShop extends ShopFixture {
   }
 
   holdersOf(id: string): readonly string[] {
-    return this.files.get(id)?.holders.toSorted() ?? [];
+    return liveOrArchived(this, 'files', id)?.holders.toSorted() ?? [];
   }
 
   /** Starts a workstation. Its `ports` and `disk` can be changed afterwards. */
