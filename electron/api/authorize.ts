@@ -18,7 +18,7 @@ import {
   usesV1,
 } from '#shared/domain/access/permissions.ts';
 import { ALL_COMMANDS } from '#shared/domain/commands.ts';
-import { isPublicTable, TABLES } from '#shared/domain/entities.ts';
+import { isArchiveTable, isPublicTable, TABLES } from '#shared/domain/entities.ts';
 import type { LiveState, Shop, State } from '#shared/domain/model.ts';
 import type { Refusal } from '#shared/domain/results.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
@@ -293,6 +293,9 @@ function publicView(state: LiveState): LiveState {
 }
 
 function withoutPrivateTables(state: State): State {
-  const tables = TABLES.map((table) => [table, isPublicTable(table) ? state[table] : new Map()]);
+  const tables = TABLES.map((table) => [
+    table,
+    isPublicTable(table) || isArchiveTable(table) ? state[table] : new Map(),
+  ]);
   return { ...(Object.fromEntries(tables) as Shop), archive: state.archive, index: state.index };
 }

@@ -166,6 +166,10 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
     ...(await both('orderCosts', { ids: ['missing'] })),
     ...(await both('plateAdvice', { id: 'missing' })),
   ]);
+  check('orderFiles', 'admin', [
+    ...(await both('orderFiles', { before: 0 })),
+    await rest('GET', '/api/v2/reports/order-files?before=0'),
+  ]);
   check('estimate', 'operator', await both('estimate', { command: { type: 'order.edit', id: 'missing' } }));
   check('supplies', 'viewer', [
     ...(await both('recentUse', {})),

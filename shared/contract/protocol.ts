@@ -20,6 +20,7 @@ import {
   type TableName,
   PUBLIC_TABLES,
 } from '../domain/model.ts';
+import type { OrderFiles } from '../domain/orders/old-files.ts';
 import { FolderPath } from '../domain/folder/schema.ts';
 import { ORDER_STATES } from '../domain/orders/schema.ts';
 import { Id, line } from '../domain/text.ts';
@@ -153,6 +154,13 @@ export const CONNECTION_REQUESTS = {
     params: z.object({ ids: z.array(Id).max(MAX_COSTED_ORDERS) }),
     result: returns<readonly OrderCost[]>(),
     permission: 'shop.view',
+    isLarge: true,
+  }),
+  /** Returns what `settings.deleteOrderFiles` would delete, if it were repeated until nothing is left. */
+  orderFiles: connectionRequest({
+    params: z.object({ before: z.int().nonnegative() }),
+    result: returns<OrderFiles>(),
+    permission: 'settings.manage',
     isLarge: true,
   }),
   /** Returns the plates that would make an open order finish sooner, if any would. */

@@ -76,6 +76,7 @@ import {
 } from './stores/handlers.ts';
 import { syncOrder } from './stores/sync.ts';
 import { addTemplate, finishRender, setTemplate } from './templates/handlers.ts';
+import { deleteOrderFiles } from './orders/old-files.ts';
 import { fillOrder } from './orders/fill.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
@@ -211,6 +212,7 @@ export const COMMANDS = {
   'activity.undo': undoActivity,
   'settings.edit': editShopSettings,
   'settings.correctPrice': correctPrice,
+  'settings.deleteOrderFiles': deleteOrderFiles,
 } as const;
 
 export type CommandType = keyof typeof COMMANDS;

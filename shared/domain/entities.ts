@@ -58,9 +58,10 @@ const PRIVATE = {
   seenFiles: { fields: seenFileFields },
   journals: { fields: journalFields },
   ledgers: { fields: ledgerFields },
-  archivedParts: { fields: partFields },
-  archivedFiles: { fields: fileFields },
 };
+
+/** Tables that a client can ask about, but does not receive. See `ARCHIVE_TABLES`. */
+const ARCHIVED = { archivedParts: { fields: partFields }, archivedFiles: { fields: fileFields } };
 
 /** Adds the tables whose changes the activity log does not list. */
 const ALL_TABLES = {
@@ -81,14 +82,17 @@ const ALL_TABLES = {
   tokens: { idPrefix: 'T', fields: tokenFields },
   formerNames: { fields: formerNameFields },
   ...PRIVATE,
+  ...ARCHIVED,
 };
 
 export type TableName = keyof typeof ALL_TABLES;
 export const TABLES = Object.keys(ALL_TABLES) as readonly TableName[];
 
-export type PublicTable = Exclude<TableName, keyof typeof PRIVATE>;
-export const isPublicTable = (table: TableName): table is PublicTable => !Object.hasOwn(PRIVATE, table);
-/** The tables that clients can read. */
+export type PublicTable = Exclude<TableName, keyof typeof PRIVATE | keyof typeof ARCHIVED>;
+export const isArchiveTable = (table: TableName): boolean => Object.hasOwn(ARCHIVED, table);
+export const isPublicTable = (table: TableName): table is PublicTable =>
+  !Object.hasOwn(PRIVATE, table) && !isArchiveTable(table);
+/** The tables that clients receive. */
 export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable);
 
 export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);

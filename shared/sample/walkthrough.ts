@@ -223,6 +223,11 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     type: 'settings.correctPrice',
     body: { price: 'postageCents', wrong: 4_900, right: 490 },
   },
+  {
+    summary: 'Delete the files of personalised orders from before 2026. This shop has none.',
+    type: 'settings.deleteOrderFiles',
+    body: { before: Date.UTC(2026, 0, 1) },
+  },
   { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),

@@ -327,7 +327,8 @@ it('restores an archived order with its personalised part, and only once', () =>
 
 it('leaves out the personalised parts of the orders that it leaves out, even after three years', () => {
   const from = new TagShop().sell('O', 'Emma').do(tagOrder('open', 'Ida'), ...fillWith('open', 'Ida'));
-  const [sold, part] = [from.orders.get('O'), from.parts.get(from.partOf('O'))];
+  const sold = from.orders.get('O');
+  const part = from.parts.get(from.partOf('O'));
   if (!sold || !part) throw new Error('nothing was sold');
   const copy = (record: object, n: number) =>
     JSON.stringify({ ...record, createdAt: n })

@@ -34,6 +34,7 @@ import { toFailure } from './failures.ts';
 import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
 import { chooseWatchedFolder } from './folder.ts';
 import { readOrderCosts } from './order-costs.ts';
+import { readOrderFiles } from './order-files.ts';
 import { readPage } from './pages.ts';
 import { readProfit, readReport } from './reports.ts';
 import { readRecentUse } from './recent-use.ts';
@@ -181,6 +182,7 @@ export function createClientConnection(
         ? (workstation) => workstation.forecasts.estimate(command, workstation.principal)
         : badRequest('params.command: must create or edit an order'),
     orderCosts: (params) => (workstation) => readOrderCosts(workstation, params.ids, closing.signal),
+    orderFiles: (params) => (workstation) => readOrderFiles(workstation, params.before, closing.signal),
     plateAdvice: (params) => (workstation) => workstation.forecasts.advice(params.id),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),

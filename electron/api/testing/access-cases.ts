@@ -145,6 +145,7 @@ const CASES: Cases = {
   'activity.undo': ['operator', { id }],
   'settings.edit': ['admin', {}],
   'settings.correctPrice': ['admin', { price: 'filament', of: id, wrong: 2, right: 1 }],
+  'settings.deleteOrderFiles': ['admin', { before: 0 }],
   'user.create': ['admin', user('Eve', 'admin')],
   'user.edit': ['admin', { id }],
   'user.setCredentials': ['admin', { id }],

@@ -50,12 +50,12 @@ const hasTag: Field<Readonly<{ tags: readonly string[] }>> = {
     expected === '' ? tags.length === 0 : tags.some((tag) => sameText(tag, expected)),
 };
 
-const Timestamp = z
+export const Timestamp = z
   .union([z.string().regex(/^\d{1,15}$/), z.iso.datetime({ offset: true })], {
     error: 'must be epoch milliseconds or a timestamp such as 2026-05-01T08:00:00Z',
   })
   .meta({ description: 'Epoch milliseconds, or ISO 8601 with an offset.' });
-const parseTimestamp = (expected: string) =>
+export const parseTimestamp = (expected: string) =>
   /^\d+$/.test(expected) ? Number(expected) : Date.parse(expected);
 
 /** `since` is inclusive and `until` is exclusive. */

@@ -2,13 +2,16 @@
 import type { FastifyReply } from 'fastify';
 import { profitFileName, ProfitQuery, ProfitReport, ProfitScope } from '#shared/contract/profit.ts';
 import { Report, reportFileName, ReportQuery, ReportScope } from '#shared/contract/reports.ts';
+import { OrderFiles } from '#shared/domain/orders/old-files.ts';
 import { exportProfit, exportReport, readProfit, readReport } from '../../api/clients/reports.ts';
+import { readOrderFiles } from '../../api/clients/order-files.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed, streamBody } from '../responses.ts';
 import { EXPORTS } from './exports.ts';
+import { parseTimestamp, Timestamp } from './filters.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 const sendCsv = (reply: FastifyReply, name: string, chunks: AsyncGenerator<Uint8Array>) =>
@@ -53,6 +56,20 @@ export function registerReports(app: ZodApp): void {
       const signal = admit(reply);
       await awaitConsistency(workstation, query.consistency);
       return sendCsv(reply, reportFileName(query), exportReport(workstation, query, signal));
+    },
+  });
+  app.get('/api/v2/reports/order-files', {
+    config: { permission: 'settings.manage' },
+    schema: {
+      summary:
+        'Report what `POST /settings/deleteOrderFiles` would delete, if it were repeated until nothing is left.',
+      querystring: ReadQuery.extend({ before: Timestamp }),
+      response: { 200: OrderFiles, ...problems() },
+    },
+    async handler({ workstation, query }, reply) {
+      const signal = admit(reply);
+      await awaitConsistency(workstation, query.consistency);
+      return readOrderFiles(workstation, parseTimestamp(query.before), signal);
     },
   });
   app.get('/api/v2/reports/profit', {

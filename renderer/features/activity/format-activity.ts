@@ -429,6 +429,10 @@ const newJobOf = (activity: Activity) =>
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'settings.correctPrice': (context, activity) =>
     context.translator.t('reports.correct.activity', { changes: changes(context, activity) }),
+  'settings.deleteOrderFiles': ({ translator: { t } }, activity) =>
+    t('personalised.oldFiles.activity', {
+      count: activity.changes.filter(({ table }) => table === 'parts').length,
+    }),
   'filament.create': added('filaments'),
   'filament.edit': edited('filaments'),
   'spool.create': addedSpools,

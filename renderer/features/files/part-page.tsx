@@ -11,7 +11,7 @@ import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
-import { routeHref } from '../../shell/route.ts';
+import { routeHref, useRoute } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
@@ -33,6 +33,7 @@ import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors
 import { Suggestions } from './suggestions.tsx';
 import { PartThumbnail } from './thumbnail.tsx';
 import { PickFilesButton } from './uploads/file-picker.tsx';
+import { ArchivedPart } from '../personalised/archived-part.tsx';
 import { MadeFor } from '../personalised/made-for.tsx';
 import { TemplatePanel } from '../personalised/template.tsx';
 import { ModelPanel } from '../models/model-panel.tsx';
@@ -44,6 +45,7 @@ export function PartPage() {
   const { t } = useTranslator();
   const library = useLibrary();
   const part = useShownPart();
+  const { item } = useRoute();
   const mayChange = useAllows()('part.edit');
   const back = (
     <a className="back" href={routeHref('files')}>
@@ -51,8 +53,8 @@ export function PartPage() {
       {t('shell.screens.files')}
     </a>
   );
-  if (part === undefined)
-    return (
+  if (part === undefined) {
+    const missing = (
       <EmptyState
         level={1}
         icon={<SearchX aria-hidden size={32} />}
@@ -62,6 +64,8 @@ export function PartPage() {
         {t('forms.gone.part')}
       </EmptyState>
     );
+    return item === null ? missing : <ArchivedPart key={item} id={item} back={back} otherwise={missing} />;
+  }
   const isCurrent = part.supersededBy === null;
   const row = rowOf(library, { ...part, supersededBy: null });
   const revisions = part.plates

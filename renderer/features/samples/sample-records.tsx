@@ -1,16 +1,13 @@
 import { FlaskConical, Trash2 } from 'lucide-react';
-import { useRef, useState } from 'react';
-import type { CommandInput } from '#shared/domain/commands.ts';
+import { useState } from 'react';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
-import { newKey } from '../../store/commands/command-client.ts';
+import { useSendCommand } from '../../store/commands/use-send-command.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { selectHasRecords, useReplica } from '../../store/replica/replica-store.ts';
-import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { useClients } from '../../store/clients.ts';
 
 /** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
@@ -81,24 +78,4 @@ function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
       </footer>
     </Modal>
   );
-}
-
-/** Sends one command at a time. After an unknown outcome, the next call retries that command with its key. */
-function useSendCommand() {
-  const translator = useTranslator();
-  const { commandClient } = useClients();
-  const [busy, setBusy] = useState(false);
-  const [errorMessage, setErrorMessage] = useState<string | null>(null);
-  const unconfirmed = useRef<Readonly<{ key: string; command: CommandInput }> | null>(null);
-  const send = async (requested: CommandInput): Promise<boolean> => {
-    const { key, command } = unconfirmed.current ?? { key: newKey(), command: requested };
-    setBusy(true);
-    setErrorMessage(null);
-    const outcome = await commandClient.send(command, key);
-    setBusy(false);
-    unconfirmed.current = outcome.kind === 'unknown' ? { key, command } : null;
-    if (outcome.kind !== 'accepted') setErrorMessage(formatOutcome(translator, outcome));
-    return outcome.kind === 'accepted';
-  };
-  return { busy, errorMessage, send } as const;
 }

@@ -30,6 +30,7 @@ import { ChannelsSection } from '../channels/channels-section.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
 import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { SlicingSettings } from '../models/profiles.tsx';
+import { OrderFileSettings } from '../personalised/order-files.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { ComputerSettings } from '../shop/computer-settings.tsx';
 import { StoresSection } from '../stores/stores-section.tsx';
@@ -123,6 +124,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
       <>
         {allows('backups.manage') && <BackupsSection />}
         <DataSettings />
+        {managesShop && <OrderFileSettings />}
         <SampleRecords />
       </>
     ),

@@ -22,7 +22,7 @@ export function useArchive<A extends ArchiveName>(
  * Follows a record into its archive and back. Key the component by `id`.
  * @returns undefined while it is loading, and null if there is no such record
  */
-export function useLiveOrArchived<T extends ArchivedTable>(
+export function useLiveOrArchived<T extends ArchivedTable | 'parts' | 'files'>(
   table: T,
   id: string,
 ): Entities[T] | 'failed' | null | undefined {

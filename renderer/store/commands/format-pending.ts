@@ -46,6 +46,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'folder.include':
     case 'settings.edit':
     case 'settings.correctPrice':
+    case 'settings.deleteOrderFiles':
       return t('shell.pending.subject.settings');
     case 'part.create':
     case 'part.setPlate':

@@ -40,6 +40,8 @@ import type { Product } from '../catalogue/schema.ts';
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice, before);
   const plate = defaultPlate(before, choice);
+  // A personalised part is never merged or split, though another buyer's may have the same plate.
+  if (draft.get('parts', choice.part)?.personal) return next;
   if (plate === undefined || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
   const isAlike = (one: LibraryPlate) =>

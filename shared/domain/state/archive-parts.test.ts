@@ -20,7 +20,8 @@ const sold = () => new TagShop().sell('O', 'Emma');
 
 describe('a personalised part and its file', () => {
   it('are archived once both their order and their job are, in either order', () => {
-    const [first, second] = [sold().archiveOrders(), sold().archiveJobs()];
+    const first = sold().archiveOrders();
+    const second = sold().archiveJobs();
     expect([placesOf(first), placesOf(second)]).toEqual([LIVE, LIVE]);
     expect([placesOf(first.archiveJobs()), placesOf(second.archiveOrders())]).toEqual([ARCHIVED, ARCHIVED]);
   });

@@ -75,6 +75,7 @@ export const isUndoable = (activity: Activity) =>
   // Undoing a price's correction would restore its field, but not the past.
   activity.action !== 'settings.correctPrice' &&
   activity.action !== 'file.delete' &&
+  activity.action !== 'settings.deleteOrderFiles' &&
   activity.changes.every(
     ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
   );

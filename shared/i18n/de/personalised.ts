@@ -13,6 +13,8 @@ export const personalised: Translation<typeof english> = {
   oneFile: 'Zu einer Position gehört eine Datei. Jede auf ihrer eigenen Position ablegen.',
   setUp: 'OpenSCAD einrichten',
   checkPicture: 'Bild prüfen',
+  archived: 'Es ist mit seiner Bestellung archiviert und kommt zurück, wenn diese es wieder braucht.',
+  archivedEmpty: 'Es ist mit seiner Bestellung archiviert und hat keine Datei.',
   states: {
     byHand:
       'Die Datei erstellen und hier hinzufügen oder mit der Bestellnummer im Namen aus dem Slicer senden.',
@@ -51,6 +53,19 @@ export const personalised: Translation<typeof english> = {
     argument: '{{parameter}} für {{value}}',
     computers: 'Jeder Computer, auf dem es installiert ist, erzeugt Teile aus Vorlagen.',
     unknown: 'Wird gesucht, sobald es eine Vorlage gibt',
+  },
+  oldFiles: {
+    title: 'Dateien alter personalisierter Bestellungen',
+    before: 'Bestellt vor dem',
+    description:
+      'Das Löschen ist endgültig. Die Bestellungen und ihre Kosten bleiben, und ein Ersatz wartet auf eine neue Datei oder seine Vorlage.',
+    open: 'Dateien löschen…',
+    none: 'Keine abgeschlossene Bestellung vor diesem Tag hat eine eigene Datei.',
+    frees_one: 'Das Löschen von 1 Datei gibt {{size}} frei.',
+    frees_other: 'Das Löschen von {{count}} Dateien gibt {{size}} frei.',
+    submit: 'Dateien löschen',
+    activity_one: 'die Dateien von 1 personalisierten Teil gelöscht',
+    activity_other: 'die Dateien von {{count}} personalisierten Teilen gelöscht',
   },
   refusals: {
     notShared:

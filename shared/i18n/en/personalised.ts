@@ -11,6 +11,8 @@ export const personalised = {
   oneFile: 'A line takes one file. Drop each on its own line.',
   setUp: 'Set up OpenSCAD',
   checkPicture: 'Check the picture',
+  archived: 'It is archived with its order, and comes back if the order needs it again.',
+  archivedEmpty: 'It is archived with its order, and has no file.',
   states: {
     byHand: 'Make its file and add it here, or send it from your slicer with the order’s number in its name.',
     rendering: 'OpenSCAD is making its model.',
@@ -47,6 +49,19 @@ export const personalised = {
     argument: '{{parameter}} for {{value}}',
     computers: 'Any computer that has it makes parts from templates.',
     unknown: 'Looked for once there is a template',
+  },
+  oldFiles: {
+    title: 'Files of old personalised orders',
+    before: 'Ordered before',
+    description:
+      'Deleting them is permanent. The orders and their costs stay, and a replacement waits for a new file or its template.',
+    open: 'Delete files…',
+    none: 'No closed order before that day has a file of its own.',
+    frees_one: 'Deleting 1 file frees {{size}}.',
+    frees_other: 'Deleting {{count}} files frees {{size}}.',
+    submit: 'Delete files',
+    activity_one: 'deleted the files of 1 personalised part',
+    activity_other: 'deleted the files of {{count}} personalised parts',
   },
   refusals: {
     notShared: '{{name}} is made for one order line at a time, so it cannot be shared, stocked or merged.',
