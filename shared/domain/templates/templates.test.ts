@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { partItems } from '../../attention/parts.ts';
 import { personalisedItems } from '../../attention/personalised.ts';
-import { NO_COST } from '../prints/usage-schema.ts';
 import { model } from '../testing/files.ts';
 import { BOX, LID, order, product } from '../testing/orders.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
@@ -58,6 +57,18 @@ describe('a product with a template', () => {
     shop.do({ type: 'part.approve', id: item?.subject.id ?? '' });
     expect(shop.openJobs()).toMatchObject([{ order: 'O' }]);
     expect(JSON.stringify([...shop.jobs.values(), ...shop.parts.values()])).not.toContain('Emma');
+  });
+
+  it('draws a replacement again once the files of its archived order have been deleted', () => {
+    shop.do({ type: 'product.edit', id: 'PD', checkPictures: false });
+    buy({ Name: 'Emma' }).do(finish()).sliceAll();
+    shop.printPlates('J-0001').do({ type: 'order.deliver', id: 'O' }).archiveOrders().archiveJobs();
+    expect([shop.archivedParts.size, shop.archivedFiles.size]).toEqual([1, 2]);
+    shop.do({ type: 'settings.deleteOrderFiles', before: shop.now });
+    shop.do({ type: 'order.return', id: 'O', items: [{ item: 0, parts: 1 }], replace: true });
+    expect([shop.archivedFiles.size, values()]).toEqual([0, [{ name: 'Emma', length: 90 }]]);
+    shop.do(finish()).sliceAll();
+    expect(shop.openJobs()).toMatchObject([{ order: 'O', parts: 1 }]);
   });
 
   it('needs no person once the product says so, even with a profile that does', () => {
@@ -198,7 +209,7 @@ describe('a product with a template', () => {
 
   it('gets its template only from an admin, also in an import', () => {
     shop.do(...PEOPLE);
-    const counts = { plates: [], stock: [], printed: 0, printCost: NO_COST, createdAt: 0 };
+    const counts = { plates: [], stock: [], createdAt: 0 };
     for (const command of [
       { type: 'part.addTemplate', name: 'A', source },
       { type: 'part.setTemplate', id: 'T', source: 'cube(1);' },
