@@ -1,5 +1,4 @@
-/** Handles clients' import { liveOrArchived } from '#shared/domain/state/archives.ts';
-import preview and export requests. */
+/** Handles clients' import preview and export requests. */
 import { Buffer } from 'node:buffer';
 import type { z } from 'zod';
 import type { FileMessage } from '#shared/contract/file-issues.ts';
@@ -28,6 +27,7 @@ import { type Library, LibraryError } from '../library-interface.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
 import { profitFileName } from '#shared/contract/profit.ts';
 import { reportFileName } from '#shared/contract/reports.ts';
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { exportProfit, exportReport } from './reports.ts';
 
 /** A default file name and the file's content: text, or bytes that are opened when they are first read. */

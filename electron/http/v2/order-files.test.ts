@@ -5,6 +5,7 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import { RECENT_ORDERS } from '#shared/domain/state/archive-append.ts';
 import { model } from '#shared/domain/testing/files.ts';
 import { order } from '#shared/domain/testing/orders.ts';
+import { fileToSave } from '../../api/clients/files.ts';
 import { call, serveSolo } from '../../test/support/http.ts';
 
 it('reads and exports an archived part and its file, reports its size, and deletes it', async () => {
@@ -32,6 +33,7 @@ it('reads and exports an archived part and its file, reports its size, and delet
     parts: [{ id: 'PT-0002' }],
     files: [{ id: tag.id }],
   });
+  expect(fileToSave(served.solo, { kind: 'file', id: tag.id }).name).toBe('O-1.stl');
   expect(await report('2000-01-01T00:00:00Z')).toEqual({ parts: 0, files: 0, sizeBytes: 0 });
   expect(await report('2100-01-01T00:00:00Z')).toEqual({ parts: 1, files: 1, sizeBytes: tag.sizeBytes });
   expect((await send('GET', 'reports/order-files?before=soon')).status).toBe(400);

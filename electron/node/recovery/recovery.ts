@@ -1,5 +1,4 @@
 /** Lets a running member continue without a lost majority. See docs/development/cluster.md#recovery. */
-import { allFiles } from '#shared/domain/state/archives.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   DONE,
@@ -10,6 +9,7 @@ import {
 import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import { SystemError } from '#shared/contract/system-errors.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
+import { allFiles } from '#shared/domain/state/archives.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { discardEpoch } from '../data-dir/new-epoch.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';

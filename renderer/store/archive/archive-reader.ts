@@ -1,6 +1,7 @@
 /** Reads pages from the workstation's archives. */
 import { type Page, type Params, MAX_PAGE } from '#shared/contract/protocol.ts';
-import type { Activity, ArchivedTable, ArchiveName, Entities } from '#shared/domain/model.ts';
+import type { PublicTable } from '#shared/domain/entities.ts';
+import type { Activity, ArchiveName, Entities } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { ProfitQuery, ProfitReport } from '#shared/contract/profit.ts';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
@@ -25,7 +26,7 @@ export type ArchiveSearcher = Readonly<{
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
   searchOrders: (query: OrderQuery, before: number | null, limit: number) => Promise<Page<'orders'>>;
   /** Reads a live or archived record. Rejects with `RequestFailure`. */
-  record: <T extends ArchivedTable>(table: T, id: string) => Promise<Entities[T] | null>;
+  record: <T extends PublicTable>(table: T, id: string) => Promise<Entities[T] | null>;
   /** Aggregates live and archived prints. Rejects with `RequestFailure`. */
   report: (query: ReportQuery) => Promise<Report>;
   /** Aggregates delivered orders. Rejects with `RequestFailure`. */
@@ -52,7 +53,7 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     page: page as ArchiveReader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
     searchOrders: (query, before, limit) => transport.request('searchOrders', { ...query, before, limit }),
-    record: async <T extends ArchivedTable>(table: T, id: string) =>
+    record: async <T extends PublicTable>(table: T, id: string) =>
       (await transport.request('read', { table, id, consistency: 'local' })).record as Entities[T] | null,
     profit: (query) => transport.request('profit', query),
     report: (query) => transport.request('report', query),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
 import { ledgerViolations } from '../testing/ledger-invariants.ts';
 import { fileId, model } from '../testing/files.ts';
 import { centsByKind } from '../testing/ledger.ts';
@@ -6,7 +7,12 @@ import { plateFile } from '../testing/parts.ts';
 import { fillWith, tagOrder, TagShop } from '../testing/personalised.ts';
 
 const EMMA = fileId('Emma');
-const REPLACE = { type: 'order.return', id: 'O', items: [{ item: 0, parts: 1 }], replace: true } as const;
+const REPLACE: CommandInput = {
+  type: 'order.return',
+  id: 'O',
+  items: [{ item: 0, parts: 1 }],
+  replace: true,
+};
 
 /** The tables that have the order's part, and those that have the file. */
 const placesOf = (shop: TagShop, order = 'O', file = EMMA) => [
