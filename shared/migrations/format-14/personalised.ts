@@ -30,6 +30,7 @@ export function archivePersonalised(shop: OldShop, { isExport }: Context): void 
   const items = shop.rows('orders').flatMap((order) => order['items'] as Fields[]);
   const named = new Set([...items, ...shop.rows('jobs')].map(({ part }) => part));
   const parts = take(shop, 'parts', ({ id, personal }) => personal !== null && !named.has(id));
+  if (parts.length === 0) return;
   const ids = new Set(parts.map(({ id }) => id));
   take(shop, 'slicings', ({ id }) => ids.has(id));
   const unused = filesOf(parts).difference(filesOf(shop.rows('parts')));
