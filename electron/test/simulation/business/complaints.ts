@@ -25,7 +25,7 @@ import {
 export const countKept = ({ kept }: Slot): number => sumBy(Object.values(kept), sizeOf);
 
 /** Whole cents that can surely be paid back, however prices were rounded. */
-export const refundable = (order: Order): number =>
+const refundable = (order: Order): number =>
   Math.floor(paidOf(order)) - order.refundedCents - order.lines.length;
 
 /** Most complaints are about recent orders. */
