@@ -5,7 +5,7 @@ import { Count, Parts, Price } from '../quantities.ts';
 import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { withLines } from './lines.ts';
-import { isPriced, paidOf } from './price.ts';
+import { isPriced, refundableOf } from './price.ts';
 import { dueUnits, hasNothingLeft, type Order, refundedCentsOf } from './schema.ts';
 import type { Refund } from './shipment-schema.ts';
 
@@ -40,11 +40,12 @@ export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund
   const refusal = refunds.map((refund) => checkUnits(order, refund)).find(Boolean);
   if (refusal) return refuse(refusal);
   const refunded = withRefunds(order, refunds, draft.at);
-  const asked = sumBy(refunds, 'cents');
-  const most = paidOf(refunded) - refundedCentsOf(order);
-  const isLess = asked > 0 || refunds.some(({ units }) => units > 0);
-  if (isLess && asked > most && isPriced(order) && !hasNothingLeft(refunded))
-    return refuse({ code: 'refundTooHigh', params: { askedCents: asked, mostCents: most } });
+  const mostCents = refundableOf(order);
+  const askedCents = mostCents - refundableOf(refunded);
+  // Cancelling the last units is like cancelling the order, which no earlier refund prevents.
+  const isCancelling = hasNothingLeft(refunded) && sumBy(refunds, 'cents') <= 0;
+  if (askedCents > Math.max(0, mostCents) && isPriced(order) && !isCancelling)
+    return refuse({ code: 'refundTooHigh', params: { askedCents, mostCents } });
   return edit(draft, 'orders', order.id, refunded);
 }
 

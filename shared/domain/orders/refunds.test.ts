@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
+import { centsByKind } from '../testing/ledger.ts';
+import { order, OrderShop, product } from '../testing/orders.ts';
+
+/** Two lines are ready: four lids at 10.00, and two at 5.00. */
+const newShop = (fields: object = {}) =>
+  new OrderShop().do(
+    product(),
+    { type: 'part.count', id: 'PT-0001', stock: 6 },
+    order(
+      'O',
+      [
+        { sku: 'LID', quantity: 4, priceCents: 1_000 },
+        { sku: 'LID', quantity: 2 },
+      ],
+      fields,
+    ),
+  );
+const deliver: CommandInput = { type: 'order.deliver', id: 'O' };
+const refund = (fields: object): CommandInput => ({ type: 'order.refund', id: 'O', ...fields });
+const tooHigh = (askedCents: number, mostCents: number, code = 'refundTooHigh') => ({
+  code,
+  params: { askedCents, mostCents },
+});
+
+describe('a refund of units', () => {
+  it('counts their price in the amount that is too high', () => {
+    const shop = newShop().do(refund({ cents: 4_500 }));
+    expect(shop.refusal(refund({ line: 1, units: 1 }))).toEqual(tooHigh(1_000, 500));
+  });
+
+  it('pays back no more than was paid, even with the last of them', () => {
+    const shop = newShop({ shippingCents: 400 }).do(refund({ line: 1, units: 4 }));
+    expect(shop.refusal(refund({ line: 2, units: 2, cents: 401 }))).toEqual(tooHigh(1_401, 1_400));
+    shop.do(refund({ line: 2, units: 2, cents: 400 }));
+    expect(shop.refusal(refund({ cents: 1 }))).toEqual(tooHigh(1, 0));
+  });
+});
