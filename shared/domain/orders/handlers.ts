@@ -46,7 +46,7 @@ import { withScrapped } from '../inventory/scrap.ts';
 import { Price } from '../quantities.ts';
 import { storeOf } from './charges.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
-import { setRefunded } from './refunds.ts';
+import { asCancelled, setRefunded } from './refunds.ts';
 import { othersWaitingFor } from './shared-plates.ts';
 import { withLatestVersions } from './versions.ts';
 
@@ -243,7 +243,7 @@ export const cancelOrder = command(
     if ((isStarted(jobs) || order.shipments.length > 0) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
-    edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });
+    edit(draft, 'orders', id, { ...asCancelled(order, meta.at), declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
       const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job, id));
       if (!result.ok) return result;

@@ -37,3 +37,27 @@ describe('a refund of units', () => {
     expect(shop.refusal(refund({ cents: 1 }))).toEqual(tooHigh(1, 0));
   });
 });
+
+describe('cancelling the rest of an order', () => {
+  const refundedAndCancelled = (fields: object) =>
+    newShop().do({ type: 'order.ship', id: 'O', lines: [{ line: 1, units: 1 }] }, refund(fields), {
+      type: 'order.cancel',
+      id: 'O',
+    });
+
+  it.each([
+    [{ cents: 4_000 }, 1_000],
+    [{ line: 1, cents: 3_000 }, 1_000],
+    [{ cents: 5_000 }, 0],
+    [{ cents: 200 }, 800],
+  ])('after a refund of %o leaves sales of %i', (fields, cents) => {
+    const shop = refundedAndCancelled(fields);
+    expect([shop.order('O').price.cents, centsByKind(shop).sales ?? 0]).toEqual([cents, cents]);
+  });
+
+  it('is undone and redone with its refund as it was', () => {
+    const shop = refundedAndCancelled({ cents: 4_000 });
+    expect(shop.undo().order('O')).toMatchObject({ state: 'ready', refunds: [{ cents: 4_000 }] });
+    expect(centsByKind(shop.undo()).sales).toBe(1_000);
+  });
+});

@@ -5,7 +5,7 @@ import { Count, Parts, Price } from '../quantities.ts';
 import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { withLines } from './lines.ts';
-import { isPriced, refundableOf } from './price.ts';
+import { isPriced, paidOf, refundableOf, split } from './price.ts';
 import { dueUnits, hasNothingLeft, type Order, refundedCentsOf } from './schema.ts';
 import type { Refund } from './shipment-schema.ts';
 
@@ -47,6 +47,25 @@ export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund
   if (askedCents > Math.max(0, mostCents) && isPriced(order) && !isCancelling)
     return refuse({ code: 'refundTooHigh', params: { askedCents, mostCents } });
   return edit(draft, 'orders', order.id, refunded);
+}
+
+/**
+ * The order with its rest cancelled. Refunds beyond the price of what has been shipped were for that rest, which leaves the
+ * order now: ship 1 of 4 at 10.00, refund 30.00 and cancel, and the sale is 10.00, not -20.00.
+ */
+export function asCancelled(order: Order, at: number): Order {
+  const cancelled: Order = { ...order, state: 'cancelled', cancelledAt: at };
+  const cents = Math.min(refundedCentsOf(order), paidOf(order) - paidOf(cancelled));
+  if (cents <= 0 || refundableOf(cancelled) >= 0 || !isPriced(order)) return cancelled;
+  const byLine = [...Map.groupBy(order.refunds, ({ line }) => line)];
+  const shares = split(
+    cents,
+    byLine.map(([, refunds]) => Math.max(0, sumBy(refunds, 'cents'))),
+  );
+  const corrections = byLine
+    .map(([line], position) => ({ line, units: 0, cents: -(shares[position] ?? 0) }))
+    .filter((correction) => correction.cents < 0);
+  return withRefunds(cancelled, corrections, at);
 }
 
 /** Makes an order's refunds add up to a total, by adding the difference today. */

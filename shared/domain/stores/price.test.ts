@@ -113,6 +113,16 @@ describe('before shipping', () => {
 });
 
 describe('after shipping', () => {
+  it('an amount that was refunded for the rest counts once when the store cancels it, and reinstates it', () => {
+    const { shop, ship, payment, read, price } = sold(4, 4_000);
+    shop.printPlates('J-0001');
+    ship(1);
+    payment.refundedCents = 3_000;
+    read();
+    expect([read('cancelled').order(id).state, price()]).toEqual(['cancelled', 1_000]);
+    expect([read().order(id).state, price()]).toEqual(['ready', 1_000]);
+  });
+
   it('a refund cancels what is unshipped, and the rest counts on its own day', () => {
     const { shop, ship, refund, notices } = sold(10, 10_000);
     shop.printPlates('J-0001');

@@ -10,6 +10,7 @@ import { isSameValue } from '../canonical.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit, refuse } from '../handler.ts';
 import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
+import { asCancelled } from '../orders/refunds.ts';
 import { resolveLines } from '../orders/lines.ts';
 import { findByExternalId, shopsExternalId } from '../orders/lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
@@ -72,7 +73,8 @@ const hasSurplus = (draft: Draft, order: Order) =>
 const isWithdrawn = ({ source }: Order) => source !== null && source.status !== 'paid';
 
 function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
-  if (isActive(order)) edit(draft, 'orders', order.id, { state: 'cancelled', cancelledAt: at });
+  if (isActive(order))
+    edit(draft, 'orders', order.id, asCancelled(draft.get('orders', order.id) ?? order, at));
   return order.state !== 'cancelled' && hasSurplus(draft, { ...order, state: 'cancelled' })
     ? 'printed'
     : null;
@@ -183,8 +185,8 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
     // A product may have been added while it was cancelled.
     if (isReinstated) resolveSkusOf(draft, draft.get('orders', order.id) ?? edited, meta);
   }
-  // A line that has changed needs its discount again, even if the payment is the same.
-  const isEdited = !isSameValue(edited.lines, stored.lines);
+  // A line that has changed needs its discount again, and a reinstated order its refunds, even if the payment is the same.
+  const isEdited = isReinstated || !isSameValue(edited.lines, stored.lines);
   remember(draft, store, stored, given, { ...facts, ...(isEdited && { paymentChecksum: '' }) });
   cancelRefundedUnits(draft, order.id, quantityChanges);
   if (hasConflict || adopted?.hasOthers) return 'conflict';

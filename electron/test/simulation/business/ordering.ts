@@ -3,7 +3,7 @@ import { missingParts } from '#shared/domain/orders/schema.ts';
 import { fetchFromBin, reinstate } from './bin.ts';
 import { drawDesign, PRODUCTS } from './catalogue.ts';
 import { type Action, pickFrom, type Scene } from './deed.ts';
-import { fixDiscounts } from './money.ts';
+import { fixDiscounts, paidOf } from './money.ts';
 import { COLOURS } from './piles.ts';
 import { shownItem, shownOrder } from './screen.ts';
 import {
@@ -203,12 +203,28 @@ const reprice: Action = ({ world, random }) => {
 const cancel: Action = (scene) => {
   const order = ownOpenOrder(scene);
   if (!order) return null;
-  const { id } = order;
+  const { id, parcels, refundedCents, lines } = order;
+  const keptCents = paidOf({ ...order, isCancelled: true });
+  const rounding = 2 * lines.length;
+  // A refund above the price of what was shipped was for the rest. The account cannot follow one that rounding decides.
+  const isForRest = parcels.length > 0 && refundedCents > 0 && refundedCents > keptCents - rounding;
+  if (
+    isForRest &&
+    (refundedCents < keptCents + rounding || refundedCents > paidOf(order) - keptCents - rounding)
+  )
+    return null;
+  const takenBackCents = isForRest ? refundedCents : 0;
   return {
     events: [order.parcels.length > 0 ? 'cancelled after shipping' : 'cancelled'],
     command: { type: 'order.cancel', id },
-    happen: () => (order.isCancelled = true),
-    reverse: (world) => reinstate(world, orderOf(world, id)),
+    happen() {
+      order.isCancelled = true;
+      order.refundedCents -= takenBackCents;
+    },
+    reverse(world) {
+      orderOf(world, id).refundedCents += takenBackCents;
+      reinstate(world, orderOf(world, id));
+    },
   };
 };
 
