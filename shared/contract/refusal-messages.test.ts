@@ -127,6 +127,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notProfile: { code: 'notProfile', params: { name: 'Lid' } },
   fileIsProfile: { code: 'fileIsProfile', params: { name: 'Lid' } },
   partFileDeleted: { code: 'partFileDeleted', params: { name: 'Lid' } },
+  belowRefunded: { code: 'belowRefunded', params: { priceCents: 3_000, refundedCents: 4_000 } },
   notHeld: { code: 'notHeld', params: { order: 'O-1', held: 2 } },
   covered: { code: 'covered', params: { job: 'J-1', printer: 'P1' } },
   ownedJob: { code: 'ownedJob', params: { job: 'J-1' } },

@@ -153,6 +153,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   partsShipped: ({ t }, params) => t('refusals.partsShipped', params),
   notLatestShipment: ({ t }, params) => t('refusals.notLatestShipment', params),
   emptyRefund: ({ t }) => t('refusals.emptyRefund'),
+  belowRefunded: ({ t, money }, { priceCents, refundedCents }) =>
+    t('refusals.belowRefunded', { price: money(priceCents), refunded: money(refundedCents) }),
   refundTooHigh: ({ t, money }, { askedCents, mostCents }) =>
     t('refusals.refundTooHigh', { asked: money(askedCents), most: money(Math.max(0, mostCents)) }),
   notSlicedYet: ({ t }, params) => t('slicing.refusals.notSlicedYet', params),

@@ -154,6 +154,7 @@ export type Refusal =
   | RefusalOf<'tooManyToReturn', TooMany>
   | RefusalOf<'tooManyToCancel', TooMany>
   | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number }>
+  | RefusalOf<'belowRefunded', { priceCents: number; refundedCents: number }>
   | RefusalOf<'emptyRefund', Readonly<Record<string, never>>>
   | RefusalOf<'notForStock', { name: string }>
   | RefusalOf<'lineShipped', { name: string }>

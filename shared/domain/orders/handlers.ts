@@ -46,7 +46,7 @@ import { withScrapped } from '../inventory/scrap.ts';
 import { Price } from '../quantities.ts';
 import { storeOf } from './charges.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
-import { asCancelled, setRefunded } from './refunds.ts';
+import { asCancelled, setRefunded, unlessBelowRefunded } from './refunds.ts';
 import { othersWaitingFor } from './shared-plates.ts';
 import { withLatestVersions } from './versions.ts';
 
@@ -155,7 +155,7 @@ export const editOrder = steppedCommand(
     const isPaid =
       lines !== undefined && order.state !== 'quote' && (order.source !== null || storeOf(order));
     const result = yield* updateOrder(draft, order, isPaid ? withSamePayment(before, edited) : edited, meta);
-    return withRefunded(draft, result, refundedCents);
+    return unlessBelowRefunded(draft, order, withRefunded(draft, result, refundedCents));
   },
 );
 

@@ -61,3 +61,33 @@ describe('cancelling the rest of an order', () => {
     expect(centsByKind(shop.undo()).sales).toBe(1_000);
   });
 });
+
+describe('a price', () => {
+  const edit = (fields: object): CommandInput => ({ type: 'order.edit', id: 'O', ...fields });
+  const lines = (first: object) => [
+    { id: 1, quantity: 4, ...first },
+    { id: 2, quantity: 2 },
+  ];
+  const below = (priceCents: number, refundedCents: number) => ({
+    code: 'belowRefunded',
+    params: { priceCents, refundedCents },
+  });
+
+  it.each([
+    { discountCents: 2_000 },
+    { lines: lines({ priceCents: 500 }) },
+    { lines: lines({ discountCents: 2_000 }) },
+  ])('cannot fall below what was refunded with %o', (fields) => {
+    const shop = newShop().do(deliver, refund({ cents: 4_000 }));
+    expect(shop.refusal(edit(fields))).toEqual(below(3_000, 4_000));
+    expect(centsByKind(shop).sales).toBe(1_000);
+    expect(centsByKind(shop.do(edit({ ...fields, refundedCents: 2_500 }))).sales).toBe(500);
+  });
+
+  it('cannot fall below it by an undo', () => {
+    const shop = newShop().do(edit({ shippingCents: 400 }));
+    const raise = shop.lastActivity();
+    shop.do(deliver, refund({ cents: 5_400 }));
+    expect(shop.refusal({ type: 'activity.undo', id: raise })).toEqual(below(5_000, 5_400));
+  });
+});

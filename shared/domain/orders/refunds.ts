@@ -68,6 +68,15 @@ export function asCancelled(order: Order, at: number): Order {
   return withRefunds(cancelled, corrections, at);
 }
 
+/** Refuses an accepted edit that has taken the order's price below its refunds: with 40.00 refunded, it cannot be 30.00. */
+export function unlessBelowRefunded(draft: Draft, before: Order, result: CommandResult): CommandResult {
+  const order = result.ok ? draft.get('orders', before.id) : undefined;
+  if (order === undefined || !isPriced(order) || hasNothingLeft(order)) return result;
+  const params = { priceCents: paidOf(order), refundedCents: refundedCentsOf(order) };
+  const isBelow = params.refundedCents > 0 && refundableOf(order) < Math.min(0, refundableOf(before));
+  return isBelow ? refuse({ code: 'belowRefunded', params }) : result;
+}
+
 /** Makes an order's refunds add up to a total, by adding the difference today. */
 export const setRefunded = (draft: Draft, order: Order, cents: number): CommandResult =>
   addRefunds(draft, order, [{ line: null, units: 0, cents: cents - refundedCentsOf(order) }]);

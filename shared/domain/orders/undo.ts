@@ -30,6 +30,7 @@ import {
 import type { Product } from '../catalogue/schema.ts';
 import { withdrawStock } from '../inventory/booking.ts';
 import { retireIfBought } from './bought.ts';
+import { unlessBelowRefunded } from './refunds.ts';
 import { addRejection, removeRejection } from './rejects.ts';
 import { addReturn, removeReturn } from './returns.ts';
 import { reship, unship } from './shipping.ts';
@@ -133,7 +134,7 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   const stored = draft.get('orders', id);
   // A product may have been added in the meantime.
   if (result.ok && stored !== undefined && isActive(stored)) resolveSkusOf(draft, stored, meta);
-  return result;
+  return unlessBelowRefunded(draft, order, result);
 }
 
 /**

@@ -146,6 +146,7 @@ const changeQuantity: Action = (scene) => {
     return { events: ['refused: editing a shipped line'], command, mayBeRefused: ['lineShipped'] };
   return {
     events: ['quantity edited'],
+    mayBeRefused: order.refundedCents > 0 ? ['belowRefunded'] : [],
     command,
     happen() {
       const added = quantity - line.quantity;
@@ -167,6 +168,7 @@ const changeLines: Action = (scene) => {
   const added = kept.length > 0 && removed && scene.random.chance(0.5) ? [] : [drawLine(scene)];
   return {
     events: ['lines edited'],
+    mayBeRefused: order.refundedCents > 0 ? ['belowRefunded'] : [],
     command: {
       type: 'order.edit',
       id: order.id,
