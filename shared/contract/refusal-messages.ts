@@ -155,8 +155,12 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   emptyRefund: ({ t }) => t('refusals.emptyRefund'),
   belowRefunded: ({ t, money }, { priceCents, refundedCents }) =>
     t('refusals.belowRefunded', { price: money(priceCents), refunded: money(refundedCents) }),
-  refundTooHigh: ({ t, money }, { askedCents, mostCents }) =>
-    t('refusals.refundTooHigh', { asked: money(askedCents), most: money(Math.max(0, mostCents)) }),
+  refundTooHigh: ({ t, money }, { askedCents, mostCents, name }) => {
+    const amounts = { asked: money(askedCents), most: money(Math.max(0, mostCents)) };
+    return name === undefined
+      ? t('refusals.refundTooHigh', amounts)
+      : t('refusals.lineRefundTooHigh', { ...amounts, name });
+  },
   notSlicedYet: ({ t }, params) => t('slicing.refusals.notSlicedYet', params),
   sameVersion: ({ t }, params) => t('slicing.refusals.sameVersion', params),
   oldVersion: ({ t }, params) => t('slicing.refusals.oldVersion', params),

@@ -153,7 +153,7 @@ export type Refusal =
   | RefusalOf<'miscounted', { order: Id }>
   | RefusalOf<'tooManyToReturn', TooMany>
   | RefusalOf<'tooManyToCancel', TooMany>
-  | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number }>
+  | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number; name?: string }>
   | RefusalOf<'belowRefunded', { priceCents: number; refundedCents: number }>
   | RefusalOf<'emptyRefund', Readonly<Record<string, never>>>
   | RefusalOf<'notForStock', { name: string }>

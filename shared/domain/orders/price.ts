@@ -69,8 +69,8 @@ export function paidFor(order: Order, line: OrderLine): number {
 }
 
 /** What the customer pays before refunds, with the set-up fee and shipping. */
-export const paidOf = (order: Order): number =>
-  sumBy(order.lines, (line) => paidFor(order, line)) + order.setupCents + order.shippingCents;
+export const paidOf = (order: Order, lines = order.lines): number =>
+  sumBy(lines, (line) => paidFor(order, line)) + order.setupCents + order.shippingCents;
 
 /** What was paid and has not been paid back. */
 export const refundableOf = (order: Order): number => paidOf(order) - refundedCentsOf(order);

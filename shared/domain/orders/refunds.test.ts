@@ -19,8 +19,8 @@ const newShop = (fields: object = {}) =>
   );
 const deliver: CommandInput = { type: 'order.deliver', id: 'O' };
 const refund = (fields: object): CommandInput => ({ type: 'order.refund', id: 'O', ...fields });
-const tooHigh = (askedCents: number, mostCents: number, code = 'refundTooHigh') => ({
-  code,
+const tooHigh = (askedCents: number, mostCents: number) => ({
+  code: 'refundTooHigh',
   params: { askedCents, mostCents },
 });
 
@@ -89,5 +89,26 @@ describe('a price', () => {
     const raise = shop.lastActivity();
     shop.do(deliver, refund({ cents: 5_400 }));
     expect(shop.refusal({ type: 'activity.undo', id: raise })).toEqual(below(5_000, 5_400));
+  });
+});
+
+describe('a refund on a line', () => {
+  const tooHighForLid = (askedCents: number, mostCents: number) => ({
+    code: 'refundTooHigh',
+    params: { askedCents, mostCents, name: 'Lid' },
+  });
+
+  it('cannot be more than was paid for that line, in one step or several', () => {
+    const shop = newShop().do(deliver);
+    expect(shop.refusal(refund({ line: 2, cents: 1_001 }))).toEqual(tooHighForLid(1_001, 1_000));
+    shop.do(refund({ line: 2, cents: 600 }));
+    expect(
+      shop.refusal({ type: 'order.return', id: 'O', items: [{ item: 1, parts: 2 }], refundCents: 1_000 }),
+    ).toEqual(tooHighForLid(1_000, 400));
+  });
+
+  it('may include the shipping', () => {
+    const shop = newShop({ shippingCents: 400 }).do(deliver, refund({ line: 2, cents: 1_400 }));
+    expect(centsByKind(shop).sales).toBe(4_000);
   });
 });

@@ -34,6 +34,24 @@ export function withRefunds(order: Order, refunds: readonly NewRefund[], at: num
   };
 }
 
+/**
+ * Lines of 10.00 with 4.00 for shipping can have 14.00 paid back. Their share of the order's discount is left in, since a
+ * store may share it differently.
+ */
+function checkLines(order: Order, refunds: readonly NewRefund[]): Refusal | null {
+  const ids = new Set(refunds.filter(({ cents }) => cents > 0).map(({ line }) => line));
+  const lines = order.lines.filter(({ id }) => ids.has(id));
+  const [first] = lines;
+  if (first === undefined || lines.some(({ priceCents }) => priceCents === null)) return null;
+  const centsIn = (rows: readonly NewRefund[]) =>
+    sumBy(rows, ({ line, cents }) => (line !== null && ids.has(line) ? cents : 0));
+  const undiscounted = { ...order, discountCents: Math.min(0, order.discountCents) };
+  const askedCents = centsIn(refunds);
+  const mostCents = paidOf(undiscounted, lines) - centsIn(order.refunds);
+  const params = { askedCents, mostCents, ...(lines.length === 1 && { name: first.name }) };
+  return askedCents > mostCents ? { code: 'refundTooHigh', params } : null;
+}
+
 /** Stores refunds, at most one for each line, unless that would pay back more than was paid. */
 export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund[]): CommandResult {
   const refunds = given.filter(({ units, cents }) => units > 0 || cents !== 0);
@@ -46,7 +64,8 @@ export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund
   const isCancelling = hasNothingLeft(refunded) && sumBy(refunds, 'cents') <= 0;
   if (askedCents > Math.max(0, mostCents) && isPriced(order) && !isCancelling)
     return refuse({ code: 'refundTooHigh', params: { askedCents, mostCents } });
-  return edit(draft, 'orders', order.id, refunded);
+  const tooHigh = checkLines({ ...refunded, refunds: order.refunds }, refunds);
+  return tooHigh ? refuse(tooHigh) : edit(draft, 'orders', order.id, refunded);
 }
 
 /**

@@ -147,6 +147,7 @@ export const refusals: Translation<typeof english> = {
   tooManyToReturn: '{{asked}} × {{name}} lassen sich nicht zurücknehmen. Beim Kunden: {{most}}.',
   tooManyToCancel: '{{asked}} × {{name}} lassen sich nicht stornieren. Noch zu versenden: {{most}}.',
   refundTooHigh: '{{asked}} lassen sich nicht erstatten. Vom bezahlten Betrag sind noch {{most}} übrig.',
+  lineRefundTooHigh: 'Für {{name}} lassen sich nicht {{asked}} erstatten, sondern höchstens noch {{most}}.',
   belowRefunded: 'Die Bestellung käme auf {{price}}, aber {{refunded}} wurden schon erstattet.',
   emptyRefund: 'Einen Betrag angeben, oder eine Position und die zu stornierende Menge.',
   notForStock: '{{name}} kann nicht ins Lager: Es ist personalisiert oder eine alte Version.',

@@ -131,6 +131,7 @@ export const refusals = {
   tooManyToReturn: 'You cannot take back {{asked}} × {{name}}. The customer has {{most}}.',
   tooManyToCancel: 'You cannot cancel {{asked}} × {{name}}. Still to ship: {{most}}.',
   refundTooHigh: 'You cannot refund {{asked}}. Of what was paid, {{most}} is left.',
+  lineRefundTooHigh: 'You cannot refund {{asked}} for {{name}}. At most {{most}} is left to refund for it.',
   belowRefunded: 'The order would come to {{price}}, but {{refunded}} has been refunded already.',
   emptyRefund: 'Enter an amount, or a line and how many of it to cancel.',
   notForStock: '{{name}} cannot go to stock, because it is personalised or an old version.',

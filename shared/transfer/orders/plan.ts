@@ -8,6 +8,7 @@ import type { Order, State } from '../../domain/model.ts';
 import { findByExternalId, isIgnored, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { hasUnknownSku, isActive, isOrdered, soldUnits } from '../../domain/orders/schema.ts';
+import { linePriceOf } from '../../domain/orders/price.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { customerName } from '../../domain/stores/customer.ts';
@@ -298,10 +299,16 @@ class OrderPlanner {
     prices: ReturnType<typeof priceInputs>,
   ): void {
     const lines = this.#dryRun.shop.orders.get(id)?.lines ?? [];
-    const refunds = [
-      ...lines.map((line, n) => ({ line: line.id, cents: prices.lines[n]?.refundedCents ?? 0 })),
-      { cents: prices.refundedCents },
-    ];
+    // Taking the tax out can leave a line's refund a cent above its price. That cent is for the whole order.
+    const onLines = lines.map((line, n) => ({
+      line: line.id,
+      cents: Math.min(
+        prices.lines[n]?.refundedCents ?? 0,
+        line.priceCents === null ? Infinity : linePriceOf(line),
+      ),
+    }));
+    const excess = sumBy(prices.lines, 'refundedCents') - sumBy(onLines, 'cents');
+    const refunds = [...onLines, { cents: prices.refundedCents + excess }];
     for (const refund of refunds.filter(({ cents }) => cents > 0)) {
       const result = this.#dryRun.try({ type: 'order.refund', id, ...refund });
       for (const error of result.ok ? [] : result.errors)

@@ -78,6 +78,11 @@ it.each([
     2_000,
   ],
   [
+    'a refund that rounds to a cent above its line',
+    'Order,SKU,Quantity,Unit price,Order tax,Order total,Refunded\n7,LID,1,9.99,3.33,19.98,\n7,LID,1,9.99,3.33,19.98,yes\n',
+    832,
+  ],
+  [
     'a discounted line refunded',
     'Order,SKU,Quantity,Unit price,Discount,Refunded\n7,LID,1,10,10%,yes\n7,LID,2,10,10%,\n',
     1_800,

@@ -28,6 +28,12 @@ export const countKept = ({ kept }: Slot): number => sumBy(Object.values(kept), 
 const refundable = (order: Order): number =>
   Math.floor(paidOf(order)) - order.refundedCents - order.lines.length;
 
+/** The account does not know which line an earlier refund was for, so each may have been for this one. */
+const refusalsOnLine = (order: Order, line: Line, cents: number) =>
+  cents > 0 && cents > refundable({ ...order, lines: [line], discountCents: 0 })
+    ? (['refundTooHigh'] as const)
+    : [];
+
 /** Most complaints are about recent orders. */
 function shippedSlot({ world, random }: Scene) {
   const slots = world.orders.flatMap(slotsOf).filter(({ slot }) => countKept(slot) > 0);
@@ -81,6 +87,7 @@ const returnParts: Action = (scene) => {
       ...(shop.orders.has(order.id) ? [] : ['archived order returned']),
     ],
     command,
+    mayBeRefused: refusalsOnLine(order, line, refundCents),
     happen: () => book(world, 1),
     reverse: (later) => book(later, -1),
   };
@@ -142,16 +149,13 @@ const refundMoney: Action = ({ world, random }) => {
     ? refundable(order) + 2 * order.lines.length + 1
     : Math.min(random.between(1, 500), refundable(order));
   if (cents <= 0) return null;
-  const command = {
-    type: 'order.refund',
-    id,
-    cents,
-    ...(random.chance(0.5) && { line: random.pick(order.lines).id }),
-  } as const;
+  const line = random.chance(0.5) ? random.pick(order.lines) : undefined;
+  const command = { type: 'order.refund', id, cents, ...(line && { line: line.id }) } as const;
   if (isTooMuch) return { events: ['refused: refunding too much'], command, mayBeRefused: ['refundTooHigh'] };
   return {
     events: ['money refunded'],
     command,
+    mayBeRefused: line ? refusalsOnLine(order, line, cents) : [],
     happen: () => (order.refundedCents += cents),
     reverse: (later) => (orderOf(later, id).refundedCents -= cents),
   };
