@@ -1,5 +1,6 @@
 /** Formats changes to records. */
 import type { ActivityChange } from '#shared/domain/model.ts';
+import { countOf, type Stock } from '#shared/domain/parts/stock.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { fieldName, isVisibleField, formatFieldValue, formatMeaning } from '../../lib/format-field.ts';
 
@@ -31,6 +32,12 @@ function boughtChange(change: ActivityChange): ActivityChange {
   return { ...change, before, after: Object.fromEntries(changed) };
 }
 
+/** A part's `missing` adds up all its counts, so a count that takes it from 3 to 4 has missed 1. */
+function newlyMissing({ before, after }: ActivityChange): number {
+  const [was = 0, is = 0] = [before, after].map((side) => countOf((side?.missing ?? []) as Stock));
+  return is - was;
+}
+
 /** Formats the user-visible fields of a change: `note set to dry`. */
 export function formatFieldChanges(translator: Translator, change: ActivityChange): string {
   const { table, before, after } = change;
@@ -39,6 +46,8 @@ export function formatFieldChanges(translator: Translator, change: ActivityChang
     .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
     .map((field) => {
       if (field === 'bought') return formatFieldChanges(translator, boughtChange(change));
+      if (field === 'missing' && newlyMissing(change) > 0)
+        return translator.t('orderActivity.missing', { count: newlyMissing(change) });
       const meaning = formatMeaning(translator, field, after?.[field]);
       if (meaning !== null) return meaning;
       const [was = '', is = ''] = [before, after].map((side) =>

@@ -41,6 +41,27 @@ it('describes orders, products and parts by name, and offers to undo what can be
   ]);
 });
 
+it('says how many set-aside parts each count did not find', () => {
+  const shop = new OrderShop().do(
+    product(),
+    { type: 'part.count', id: 'PT-0001', stock: 5 },
+    order('O', [{ sku: 'LID', quantity: 5 }]),
+  );
+  const count = (stock: number) => {
+    const { activity: log } = shop.do({
+      type: 'part.count',
+      id: 'PT-0001',
+      stock,
+      includesAllocated: true,
+    }).archive;
+    return withoutIsolates(formatAction(ENGLISH, log.at(log.length - 1)!));
+  };
+  expect([2, 1].map(count)).toEqual([
+    'counted part “lid”: 3 that were set aside are missing',
+    'counted part “lid”: 1 that was set aside is missing',
+  ]);
+});
+
 it('describes shipments, returns and refunds', () => {
   const shop = new OrderShop().do(
     product(),

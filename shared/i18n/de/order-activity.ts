@@ -5,6 +5,8 @@ export const orderActivity: Translation<typeof english> = {
   line: '{{quantity}} × {{name}}',
   quoted: '„{{name}}“',
   handedOver: 'Teile der Bestellung für {{name}} übergeben',
+  missing_one: '1 zurückgelegtes Teil fehlt',
+  missing_other: '{{count}} zurückgelegte Teile fehlen',
   parts: {
     replaced_one: 'eine Platte von {{names}} ersetzt',
     replaced_other: '{{count}} Platten von {{names}} ersetzt',

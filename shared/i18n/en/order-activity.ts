@@ -3,6 +3,8 @@ export const orderActivity = {
   line: '{{quantity}} × {{name}}',
   quoted: '“{{name}}”',
   handedOver: 'handed over parts of the order for {{name}}',
+  missing_one: '1 that was set aside is missing',
+  missing_other: '{{count}} that were set aside are missing',
   parts: {
     replaced_one: 'replaced a plate of {{names}}',
     replaced_other: 'replaced {{count}} plates of {{names}}',
