@@ -7,6 +7,7 @@ export const sales: Translation<typeof english> = {
     setupCents: 'Einrichtungsgebühr',
     shippingCents: 'Berechneter Versand',
     discountCents: 'Rabatt',
+    cancelledCents: 'Stornierte Artikel',
     refundedCents: 'Erstattet',
     feeCents: 'Shop-Gebühren',
     taxPercent: 'Steuer im Angebot (%)',

@@ -5,6 +5,7 @@ export const sales = {
     setupCents: 'Set-up fee',
     shippingCents: 'Shipping charged',
     discountCents: 'Discount',
+    cancelledCents: 'Cancelled items',
     refundedCents: 'Refunded',
     feeCents: 'Store fees',
     taxPercent: 'Tax on a quote (%)',

@@ -9,11 +9,16 @@ import { useShopSettings } from '../../../store/replica/replica-store.ts';
 import { UnpricedParts } from '../../buying/line-parts.tsx';
 import { MissingInputs } from '../../reports/missing-inputs.tsx';
 import { Money } from '../figures.tsx';
+import { cancelledPriceOf } from './cancelled-price.ts';
 
 export function Adjustments({ order }: Readonly<{ order: Order }>) {
   const { t } = useTranslator();
-  const amounts = { ...order, refundedCents: refundedCentsOf(order) };
-  return (['setupCents', 'shippingCents', 'discountCents', 'refundedCents'] as const).map(
+  const amounts = {
+    ...order,
+    cancelledCents: cancelledPriceOf(order),
+    refundedCents: refundedCentsOf(order),
+  };
+  return (['setupCents', 'shippingCents', 'discountCents', 'cancelledCents', 'refundedCents'] as const).map(
     (name) =>
       amounts[name] > 0 && (
         <Fact key={name} name={t(`sales.fields.${name}`)}>
