@@ -58,7 +58,7 @@ export function ReturnForm({ order }: Readonly<{ order: Order }>) {
     .flatMap(({ item }) => keptByCustomer(order, item))
     .flatMap(({ part }) => findPart(library, part) ?? [])
     .some(canBeStocked);
-  const schema = z
+  const fields = z
     .object({
       outcome: z.enum(OUTCOMES),
       fate: z.enum(FATES),
@@ -75,6 +75,11 @@ export function ReturnForm({ order }: Readonly<{ order: Order }>) {
       path: ['refundCents'],
       params: { reason: 'empty' },
     });
+  // A typo in a hidden field must not hold up the form.
+  const schema = z.preprocess(
+    (values: Values) => (values.outcome === 'refund' ? values : { ...values, refundCents: '' }),
+    fields,
+  );
   return (
     <CommandForm
       title={t('shipping.return.title', { name: order.customer })}

@@ -6,6 +6,7 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ChoiceField } from '../../components/forms/fields.tsx';
+import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSetting, useTable } from '../../store/replica/replica-store.ts';
@@ -48,10 +49,16 @@ export function ShipForm({ order }: Readonly<{ order: Order }>) {
   const rows = [...lines, ...replacements];
   const parts = useTable('parts');
   const packaging = useShopSetting('packaging').filter(({ part }) => !parts.get(part)?.bought?.retired);
-  const schema = postageSchema(decimal)
+  const usualParcel = { ...useBoughtValues(packaging), postageCents: '', trackingNumber: '' };
+  const fields = postageSchema(decimal)
     .extend({ way: z.enum(WAYS) })
     .and(quantitiesSchema(rows, decimal))
     .and(useBoughtSchema());
+  // A typo in a hidden field must not hold up the form.
+  const schema = z.preprocess(
+    (values: Values) => (values.way === 'handedOver' ? { ...values, ...usualParcel } : values),
+    fields,
+  );
   return (
     <CommandForm
       title={t('shipping.ship.title', { name: order.customer })}
@@ -63,10 +70,8 @@ export function ShipForm({ order }: Readonly<{ order: Order }>) {
       schema={schema}
       defaults={{
         ...Object.fromEntries(rows.map(({ field, most }) => [field, String(most)])),
-        ...useBoughtValues(packaging),
+        ...usualParcel,
         way: useHandsOver(order) ? 'handedOver' : 'shipped',
-        postageCents: '',
-        trackingNumber: '',
       }}
       command={({ counts, way, boughtParts, ...postage }) => ({
         type: 'order.ship',

@@ -78,7 +78,11 @@ it('ships in part, replaces one part, refunds two others and cancels what is lef
   await submit(cancel, 'Record refund');
   await expectText(main, /Income\s+\D*60.00/, '2 refunded');
 
-  await submit(await openByButton(main, 'Record a return…', 'Return from Ada'), 'Record return');
+  const replaced = await openByButton(main, 'Record a return…', 'Return from Ada');
+  await replaced.getByLabel('A refund').check();
+  await fill(replaced, { 'Amount without tax': 'ten' });
+  await replaced.getByLabel('A replacement').check();
+  await submit(replaced, 'Record return');
   await expectText(main, '8 shipped · 3 returned', '1 due · 1 set aside');
   const slip = await openByButton(main.locator('.screen-actions'), 'Packing slip', 'Packing slip');
   expect(await slip.locator('tbody').innerText()).toMatch(/^\s*Hook\s+PLA\s+Replacement\s+1\s*$/);
