@@ -85,7 +85,7 @@ it('ships in part, replaces one part, refunds two others and cancels what is lef
   await submit(replaced, 'Record return');
   await expectText(main, '8 shipped · 3 returned', '1 due · 1 set aside');
   const slip = await openByButton(main.locator('.screen-actions'), 'Packing slip', 'Packing slip');
-  expect(await slip.locator('tbody').innerText()).toMatch(/^\s*Hook\s+PLA\s+Replacement\s+1\s*$/);
+  expect(await slip.locator('tbody').innerText()).toMatch(/^\s*Hook\s+Replacement\s+1\s*$/);
   await page.keyboard.press('Escape');
   await button(main, 'Mark as shipped').click();
   await expectText(history, '1 × Replacement for Hook');
