@@ -78,6 +78,7 @@ const optionsFor = (lines: Order['lines']) =>
 function AmountFields({ order }: OrderProps) {
   const { t } = useTranslator();
   const money = useMoney(order.currency);
+  const isWholeOrder = useWatch({ name: 'line' }) === '';
   return (
     <>
       {order.lines.length > 1 && (
@@ -89,7 +90,8 @@ function AmountFields({ order }: OrderProps) {
       <TextField
         name="refundCents"
         label={t('shipping.refund.amount')}
-        {...(isPriced(order) && { hint: t('shipping.refund.most', { amount: money(refundableOf(order)) }) })}
+        {...(isWholeOrder &&
+          isPriced(order) && { hint: t('shipping.refund.most', { amount: money(refundableOf(order)) }) })}
         width={4}
         numeric
       />

@@ -29,7 +29,7 @@ export const itemsOf = (order: Order, { id }: Pick<OrderLine, 'id'>): readonly O
   itemsByLine(order).get(id) ?? [];
 
 /** The parts that the customer is owed for returned ones. */
-export const dueReplacements = (order: Order, item: OrderItem): number =>
+const dueReplacements = (order: Order, item: OrderItem): number =>
   isActive(order) && item.replacements > 0
     ? item.replacements - (countOf(item.shipped) - item.perUnit * shippedUnits(order, { id: item.line }))
     : 0;

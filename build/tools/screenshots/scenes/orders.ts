@@ -110,6 +110,14 @@ export const ORDERS: readonly Scene[] = [
     screen: 'orders/O-0007',
     act: ({ menu }) => menu('O-0007', 'Cancel order…'),
   },
+  {
+    name: 'orders-terms',
+    ...onShipped,
+    async act({ page, press }) {
+      await press('Edit');
+      await page.locator('details:has([name=shippingCents]) > summary').click();
+    },
+  },
   { name: 'orders-shared', stage: 'orders', screen: 'orders/O-0008' },
   {
     name: 'orders-shared-job',
