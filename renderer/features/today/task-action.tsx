@@ -250,6 +250,14 @@ function Action({ item, roomy = false }: Props): ReactNode {
             <Runs needs="order.edit" command={{ type: 'order.edit', id, needsCheck: false }}>
               {t('tasks.actions.orderIsRight')}
             </Runs>
+            {item.cancelled && (
+              <Runs
+                needs="order.edit"
+                command={{ type: 'order.edit', id, needsCheck: false, refundedCents: 0 }}
+              >
+                {t('tasks.actions.notRefunded')}
+              </Runs>
+            )}
           </span>
         </>
       );

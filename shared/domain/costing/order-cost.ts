@@ -6,6 +6,9 @@ import { type OrderLine, shippedUnits } from '../orders/schema.ts';
 import { countOf } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { liveOrArchived } from '../state/archives.ts';
+import { isSubmitters } from '../orders/lookup.ts';
+import { usualPackaging } from '../orders/shipping.ts';
+import { Draft } from '../state/draft.ts';
 import { byLoss } from '../state/keys.ts';
 import { feeOf } from './charges.ts';
 import { addCost, type Costs, NO_COST } from './costs.ts';
@@ -43,6 +46,18 @@ function* comingFor({ shop }: Costs, order: Order, line: OrderLine): Generator<E
   );
 }
 
+/** The usual packaging and postage of one more parcel. A submitter's order is handed over. */
+function* comingParcel({ shop }: Costs, order: Order): Generator<Entry> {
+  const draft = new Draft(shop);
+  if (order.state === 'delivered' || isSubmitters(draft, order)) return;
+  for (const { part, quantity } of usualPackaging(draft)) {
+    const unit = unitMillicentsOf(shop.parts.get(part));
+    yield entryOf(0, 'packaging', null, unit === null ? null : unit * quantity);
+  }
+  const postageCents = draft.settings.postageCents ?? (order.shippingCents > 0 ? null : 0);
+  yield entryOf(0, 'postage', null, inMillicents(postageCents));
+}
+
 /** What an order has not been charged yet: the parts set aside for it, and what shipping them will add. */
 function* unshippedEntries(costs: Costs, order: Order): Generator<Entry> {
   for (const { part, line, allocated } of order.items)
@@ -53,6 +68,7 @@ function* unshippedEntries(costs: Costs, order: Order): Generator<Entry> {
         addCost(NO_COST, costs.averageOf(part), countOf(allocated)),
       );
   for (const line of order.lines) yield* comingFor(costs, order, line);
+  yield* comingParcel(costs, order);
   if (order.shipments.length === 0) yield entryOf(0, 'fees', null, inMillicents(feeOf(costs.shop, order)));
 }
 

@@ -94,6 +94,14 @@ describe('shipping in part', () => {
     expect(shop.parts.get('mailer')?.bought?.stock).toBe(7);
   });
 
+  it('has the same margin before its parcel leaves as afterwards', () => {
+    const shop = ready(4, { shippingCents: 500 }).do(
+      { type: 'part.create', id: 'mailer', name: 'Mailer', bought: { stock: 9, priceCents: 30 } },
+      { type: 'settings.edit', packaging: [{ part: 'mailer', quantity: 1 }], postageCents: 400 },
+    );
+    expect([shop.order('O').margin.cents, shop.do(deliver).order('O').margin.cents]).toEqual([3_870, 3_870]);
+  });
+
   it('gives earlier parcels the first usual postage, and not a later one', () => {
     const shop = ready(4).do(deliver, { type: 'settings.edit', postageCents: 400 });
     expect(centsByKind(shop.do({ type: 'settings.edit', postageCents: 500 })).postage).toBe(400);

@@ -103,6 +103,9 @@ function takeBoughtParts(draft: Draft, shipment: Shipment, sign: 1 | -1): void {
   }
 }
 
+export const usualPackaging = (draft: Draft): BoughtQuantity[] =>
+  draft.settings.packaging.filter(({ part }) => draft.get('parts', part)?.bought?.retired === false);
+
 /** Ships parts that are set aside for the order. They take their part's oldest lots. */
 export function ship(
   draft: Draft,
@@ -113,9 +116,7 @@ export function ship(
 ): CommandResult {
   const { settings } = draft;
   const { handedOver = isSubmitters(draft, order), trackingNumber = '' } = given;
-  const usual = handedOver
-    ? []
-    : settings.packaging.filter(({ part }) => draft.get('parts', part)?.bought?.retired === false);
+  const usual = handedOver ? [] : usualPackaging(draft);
   const packaging = resolveBoughtParts(draft, given.packaging ?? usual);
   if ('code' in packaging) return refuse(packaging);
   const refusal = checkParcel(order, parcel);

@@ -73,8 +73,8 @@ function use(id: string, plateId: string, on: string): void {
 
 /** Who makes what. A minimum stock may be printed by a new job, so jobs are not told apart by id. */
 const records = () => ({
-  parts: [...shop.parts.values()].flatMap(({ id, name, plates, stock, printed, printCost, mergedInto }) =>
-    mergedInto === null ? { id, name, plates, stock, printed, printCost } : [],
+  parts: [...shop.parts.values()].flatMap(({ id, name, plates, stock, lots, mergedInto }) =>
+    mergedInto === null ? { id, name, plates, stock, lots } : [],
   ),
   jobs: openJobs()
     .map((one) => [one.part, one.name, one.file, one.order, one.stockKey, one.copies, one.weightMg].join())

@@ -487,11 +487,11 @@ describe('scaling a model', () => {
 describe('a model from a full export', () => {
   const step = file('bracket.step', { ...NO_SLICER, format: 'step' });
   function imported() {
-    const part = { id: 'bracket', name: 'bracket', createdAt: 1, plates: [], stock: [], printed: 0 };
+    const part = { id: 'bracket', name: 'bracket', createdAt: 1, plates: [], stock: [] };
     const model = { fileId: step.id, meshId: fileId('lost.stl'), settings: AS_DRAWN, reviewed: true };
     return new ModelShop()
       .addProfile('automatic')
-      .do({ type: 'part.import', ...part, printCost: { millicents: 0, gaps: 0 }, model })
+      .do({ type: 'part.import', ...part, model })
       .do(order('O', [{ part: 'bracket', quantity: 1 }]));
   }
 

@@ -23,6 +23,7 @@ export const tasks: Translation<typeof english> = {
     setHours: 'Zeiten festlegen',
     requeue: 'Einreihen',
     orderIsRight: 'Stimmt so',
+    notRefunded: 'Nicht erstattet',
   },
   picker: {
     search: 'Suchen',

@@ -21,6 +21,7 @@ export const tasks = {
     setHours: 'Set hours',
     requeue: 'Queue parts',
     orderIsRight: 'That is right',
+    notRefunded: 'Not refunded',
   },
   picker: {
     search: 'Search',
