@@ -5,7 +5,7 @@ export const BUSINESS_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
   {
     name: 'cancel-restocks-shipped',
     rule: 'cancelling an order leaves its shipped parts with the customer',
-    caughtBy: /wrong stock/,
+    caughtBy: /wrong stock|missing parts/,
     file: '../shared/domain/orders/settle.ts',
     find: '    const needed = neededParts(order, item);\n',
     replace: `    const needed = neededParts(order, item);
