@@ -15,7 +15,7 @@ export type Context = Readonly<{
   seal: ((prefix: string, value: string) => Fields) | null;
 }>;
 
-export type Step = (shop: OldShop, context: Context) => void;
+type Step = (shop: OldShop, context: Context) => void;
 
 /** What turns the data of one release into that of the next. */
 export type Migration = Readonly<{

@@ -91,7 +91,7 @@ type CountFieldProps = Readonly<{ name: string; label: string; allocated: number
 /** Says what a count below the parts that are set aside would do, before it is saved. */
 function CountField({ name, label, allocated, isPrinted }: CountFieldProps) {
   const { t, number } = useTranslator();
-  const typed = String(useWatch<Values>({ name }) ?? '').trim();
+  const typed = (useWatch<Partial<Values>>({ name }) ?? '').trim();
   const lost = isPrinted && /^\d+$/.test(typed) ? allocated - Number(typed) : 0;
   const hint =
     lost > 0

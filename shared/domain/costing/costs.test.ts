@@ -71,6 +71,13 @@ it('writes nothing off when a clearing is undone, or parts are merged', () => {
   expect([...shop.parts.values()].flatMap(({ adjustments }) => adjustments)).toEqual([]);
 });
 
+it("gives back the other part's stock that an order has taken, when their merge is undone", () => {
+  const shop = withSpares().do(box('A'), { type: 'part.merge', id: 'PT-0001', parts: ['PT-0002'] });
+  expect(shop.order('A').state).toBe('ready');
+  expect([shop.undo().order('A').state, shop.stock(), centsByKind(shop)]).toEqual(['open', 3, {}]);
+  expect(shop.openJobs()).toMatchObject([{ order: 'A', part: 'PT-0002', parts: 1 }]);
+});
+
 it("scraps a cancelled order's personalised part until the order is reinstated, and discards its spares", () => {
   const shop = newShop().do(
     product({ options: [{ name: 'Name', kind: 'text' }] }),

@@ -33,6 +33,7 @@ import {
 import { addStock, restock } from '../inventory/stock.ts';
 import { followSlicing, replaceLoss } from './supply.ts';
 import { matchLots } from '../inventory/adjustments.ts';
+import { rememberMerges, separateParts } from '../inventory/unmerge.ts';
 import { reviveScrapped, scrapUnusable } from '../inventory/scrap.ts';
 import { readyParcel } from './parcel.ts';
 import { ship } from './shipping.ts';
@@ -52,6 +53,8 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
     if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part)))
       restock(draft, latestVersion(libraryOf(draft), part)?.id ?? part, meta);
   collectPrints(draft, isUndo);
+  rememberMerges(draft);
+  separateParts(draft, isUndo);
   reviveScrapped(draft, isUndo);
   bookPrints(draft);
 

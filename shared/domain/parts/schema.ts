@@ -184,6 +184,10 @@ export const partFields = {
   mergedInto: managed(z.string().nullable().default(null), {
     description: 'The part that has taken its plates and stock. Its ID now means that part.',
   }),
+  onHandAtMerge: managed(z.array(StockEntry).nullable().default(null), {
+    description: 'What it brought into its merge, and gets back if that is undone.',
+    derived: true,
+  }),
   supersededBy: managed(z.string().nullable().default(null), {
     description:
       'Its next version, which is made instead. It keeps its files. Its parts are scrapped, unless it is also merged into that one.',

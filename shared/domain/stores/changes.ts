@@ -136,7 +136,7 @@ export function followLines(
     if (now) seen.push(now);
     const from = last?.quantity ?? 0;
     const to = now?.quantity ?? 0;
-    const isReplaced = last && now && line ? to > 0 && isOtherItem(own, last, now, line) : false;
+    const isReplaced = last && now ? to > 0 && isOtherItem(own, last, now, line) : false;
     if (now && now.priceCents !== last?.priceCents && !hasShipped)
       for (const { id, quantity } of own) lines.set(id, { id, quantity, priceCents: now.priceCents });
     if (from === to && !isReplaced) continue;

@@ -300,7 +300,7 @@ describe('a refund of one of three named tags', () => {
   });
 });
 
-it('follows any changes without failing, changing an earlier day, or writing twice', () => {
+it('follows any changes without failing, changing an earlier day, or writing twice', async () => {
   const step = fc.tuple(
     fc.constantFrom('units', 'amount', 'price', 'shipping', 'ship', 'return', 'cancel', 'hold', 'complete'),
     fc.integer({ min: 1, max: 3 }),
@@ -329,5 +329,5 @@ it('follows any changes without failing, changing an earlier day, or writing twi
       }
     }
   });
-  fc.assert(property, { numRuns: fuzzRuns(100, 25) });
+  await fc.assert(property, { numRuns: fuzzRuns(100, 25) });
 });

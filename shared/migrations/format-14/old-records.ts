@@ -65,14 +65,14 @@ export type OldPrint = Readonly<{
 }>;
 
 /** What is read of the latest version of each live and archived record. Only that is kept in memory. */
-export function readAll<T extends Readonly<{ id: string }>, R>(
+export function readAll<R>(
   shop: OldShop,
   table: string,
-  read: (record: T) => R,
+  read: (record: never) => R,
   matching?: RegExp,
 ): Map<string, R> {
   const latest = new Map<string, R>();
   for (const records of [shop.archived(table, matching), shop.rows(table)])
-    for (const record of records) latest.set((record as T).id, read(record as T));
+    for (const record of records) latest.set((record as { id: string }).id, read(record as never));
   return latest;
 }

@@ -6,7 +6,7 @@ import { type Action, pickFrom } from './deed.ts';
 import { currentDesigns } from './ordering.ts';
 import { COLOURS, move, pileOf, put, take } from './piles.ts';
 import { countIn } from './screen.ts';
-import { addDesign, designOf, dueParts, homeOf, latestOf, slotsOf, type World } from './world.ts';
+import { addDesign, designOf, homeOf, type World } from './world.ts';
 
 const MAX_DESIGNS = 5;
 
@@ -42,7 +42,7 @@ const addDuplicate: Action = ({ world, random, step }) => {
   };
 };
 
-const merge: Action = ({ world, shop, random }) => {
+const merge: Action = ({ world, random }) => {
   const designs = currentDesigns(world);
   const source = pickFrom(
     random,
@@ -50,15 +50,8 @@ const merge: Action = ({ world, shop, random }) => {
   );
   if (!source) return null;
   const target = random.pick(designs.filter((design) => design !== source));
-  const isAwaited = world.orders
-    .flatMap(slotsOf)
-    .some(
-      ({ order, line, slot }) => dueParts(order, line, slot) > 0 && latestOf(world, slot.design) === source,
-    );
   return {
     events: ['merge'],
-    // Known bug: an order keeps the free parts that it has taken from the other part when their merge is undone.
-    isFinal: isAwaited && shop.parts.get(target.id)?.stock.length !== 0,
     command: { type: 'part.merge', id: target.id, parts: [source.id] },
     kind: 'move',
     happen() {
