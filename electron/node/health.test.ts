@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { workstationItems } from '#shared/attention/workstations.ts';
 import type { OtherVersion } from '#shared/contract/health.ts';
 import { computeHealth, warningsToReport } from './health.ts';
 import type { HealthInputs } from './health.ts';
@@ -185,6 +186,21 @@ describe('a workstation too far behind to accept writes', () => {
 
   it('is read-only and reports the reason and staleness', () => {
     expect(behind()).toMatchObject({ mode: 'readOnly', warnings: [{ code: 'behind' }], staleMs: 7_000 });
+  });
+
+  it('is no trouble on any workstation while it has only just come back', () => {
+    const base = inputs(3, 2);
+    const kindsOf = (isRejoining: boolean) => {
+      const own = { ...base, status: { ...base.status, behindMs: 20_000, isRejoining } };
+      const other = { ...base, reported: new Map([['n-2', warningsToReport(own)]]) };
+      return [own, other].map((seen) => workstationItems(computeHealth(seen)).map(({ kind }) => kind));
+    };
+    expect(kindsOf(true)).toEqual([[], []]);
+    expect(kindsOf(false)).toEqual([['readOnly', 'warning'], ['warning']]);
+    expect(behind({ isRejoining: true })).toMatchObject({
+      mode: 'readOnly',
+      warnings: [{ code: 'rejoining' }],
+    });
   });
 
   it('does not reduce fault tolerance', () => {

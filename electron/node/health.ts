@@ -257,7 +257,7 @@ function replicaWarnings({
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),
     ...(status.stalled && !status.diskFull ? [{ code: 'diskStalled' } as const] : []),
     ...(stalled.length > 0 ? [{ code: 'peerDiskStalled', names: names(stalled) } as const] : []),
-    ...(isCatchingUp(status) ? [{ code: 'behind' } as const] : []),
+    ...(isCatchingUp(status) ? [{ code: status.isRejoining ? 'rejoining' : 'behind' } as const] : []),
     // If only a minority of peers disagree, their clocks are wrong and they warn about it themselves.
     ...(other !== undefined && skewed.length * 2 >= peers.length
       ? [{ code: 'clockSkew', name: other.name, ms: Math.abs(other.clockAheadMs ?? 0) } as const]

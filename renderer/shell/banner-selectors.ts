@@ -139,6 +139,7 @@ function formatAdvice(translator: Translator, health: Health): string {
   if (hasWarning(health, 'forked')) return translator.t('health.warnings.forkedHelp');
   if (hasWarning(health, 'diskFull')) return translator.t('health.warnings.diskFullHelp');
   if (hasWarning(health, 'diskStalled')) return translator.t('health.warnings.diskStalledHelp');
+  if (hasWarning(health, 'rejoining')) return translator.t('health.warnings.rejoiningHelp');
   if (hasWarning(health, 'behind')) return translator.t('health.warnings.behindHelp');
   // The message already contains the advice.
   if (health.conflict || health.mode !== 'readOnly') return '';

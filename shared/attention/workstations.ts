@@ -11,7 +11,8 @@ export function workstationItems({
   membership,
 }: Health): AttentionItem[] {
   const items: AttentionItem[] = [];
-  if (mode === 'readOnly')
+  // The banner of a workstation that has just come back says enough.
+  if (mode === 'readOnly' && !warnings.some(({ code }) => code === 'rejoining'))
     items.push({ ...about('readOnly', 'trouble', SHOP), action: 'openShop', waitingFor });
   for (const { id, name, leaving, voter, pinned } of mode === 'starting' ? [] : members.filter(isOffline))
     if (!leaving)
@@ -24,6 +25,7 @@ export function workstationItems({
     const member = reported.code === 'member' ? reported : self;
     const warning = unwrapWarning(reported);
     const subject = member ? ({ type: 'workstation', id: member.id, name: member.name } as const) : SHOP;
+    if (warning.code === 'rejoining') continue;
     if (warning.code === 'channelFailing') {
       const id = `channel/${warning.id}`;
       items.push({ ...about('warning', 'task', SHOP), id, action: 'openSettings', warning });

@@ -97,6 +97,7 @@ const MILD: readonly HealthWarning['code'][] = [
   'outdated',
   'peerOutdated',
   'publicNetwork',
+  'rejoining',
   'unreachable',
 ];
 
@@ -105,6 +106,10 @@ export const unwrapWarning = (warning: HealthWarning): WorkstationWarning =>
   warning.code === 'member' ? warning.warning : warning;
 
 export const isSerious = (warning: HealthWarning): boolean => !MILD.includes(unwrapWarning(warning).code);
+
+/** Whether this workstation is read-only merely because it has yet to apply the others' changes. */
+export const isCatchingUp = (health: Health): boolean =>
+  hasWarning(health, 'behind') || hasWarning(health, 'rejoining');
 
 /** A member with another version is not reachable either, but it is running. */
 export const isOffline = ({ reachable, otherVersion }: Pick<Member, 'reachable' | 'otherVersion'>): boolean =>
@@ -226,6 +231,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'maySleep':
     case 'noAutostart':
     case 'publicNetwork':
+    case 'rejoining':
       return { message: t(`health.warnings.${code}`), help };
   }
 }
@@ -337,7 +343,7 @@ function formatReadOnly(translator: Translator, health: Health): string {
   if (hasWarning(health, 'forked')) return translator.t('health.forked');
   if (hasWarning(health, 'diskFull')) return translator.t('health.diskFull');
   if (hasWarning(health, 'diskStalled')) return translator.t('health.diskStalled');
-  if (hasWarning(health, 'behind')) return translator.t('health.behind');
+  if (isCatchingUp(health)) return translator.t('health.behind');
   if (health.conflict)
     return translator.t('health.conflict', { advice: formatTieBreakers(translator, health) });
   const update = formatUpdateWait(translator, health);

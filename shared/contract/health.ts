@@ -92,6 +92,8 @@ export const WorkstationWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('peerDiskStalled'), names: z.array(z.string()) }),
   /** This workstation lags too far behind to complete its own writes. */
   z.object({ code: z.literal('behind') }),
+  /** The same for a workstation that has just come back, as after an update. It passes by itself. */
+  z.object({ code: z.literal('rejoining') }),
   /**
    * Workstation `name` recovered the shop without this one at `at` (epoch ms). `recoveredTwice`: this side was recovered
    * too. No print starts and slicers are refused until the action `rejoin` or `staySeparate`.

@@ -229,6 +229,7 @@ export class Replica {
       applied: this.#components.state.applied,
       lag: this.#components.lag.entries,
       behindMs: this.#components.lag.farBehindMs,
+      isRejoining: this.#components.lag.isRejoining,
       // Lazy, because it is expensive and rarely read.
       get digest() {
         return machine.digest;

@@ -1,7 +1,12 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
-import { formatHealthWarning, fullMembers, hasWarning, isOffline } from '#shared/contract/health-messages.ts';
+import {
+  formatHealthWarning,
+  fullMembers,
+  isCatchingUp,
+  isOffline,
+} from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { NetworkHelp } from '../../components/network-help.tsx';
@@ -76,7 +81,7 @@ export function ComputerSettings() {
               members={membership === null ? null : members}
               connected={connected}
               isDiskFull={fullMembers(health).includes(member.name)}
-              noQuorum={health.mode === 'readOnly' && !hasWarning(health, 'behind')}
+              noQuorum={health.mode === 'readOnly' && !isCatchingUp(health)}
               lags={members.length === 1 ? [] : (lags.get(member.id) ?? [])}
             />
           ))}

@@ -110,6 +110,8 @@ export const health: Translation<typeof english> = {
     peerDiskStalled: 'Auf {{names}} antwortet die Festplatte nicht.',
     peerDiskStalledHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
     behind: 'Dieser Computer ist zu weit im Rückstand, um Änderungen anzunehmen.',
+    rejoining: 'Dieser Computer holt die Änderungen nach, die er verpasst hat.',
+    rejoiningHelp: 'Es geht von selbst weiter; bis dahin an einem anderen Computer arbeiten.',
     behindHelp:
       'Es geht von selbst weiter; bis dahin an einem anderen Computer arbeiten. Passiert das oft, ist dieser Computer oder sein Netzwerk zu langsam.',
     forked:

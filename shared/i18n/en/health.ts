@@ -103,6 +103,8 @@ export const health = {
     peerDiskStalled: 'The disk is not responding on {{names}}.',
     peerDiskStalledHelp: 'If this continues, restart that computer and check its disk.',
     behind: 'This computer is too far behind the others to save changes.',
+    rejoining: 'This computer is fetching the changes that it has missed.',
+    rejoiningHelp: 'It goes on by itself. Until then, use another computer.',
     behindHelp:
       'Use another computer while this one catches up. If this happens often, the computer or its network is too slow.',
     forked:

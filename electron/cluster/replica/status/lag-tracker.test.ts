@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { LagTracker } from './lag-tracker.ts';
 
 function follower() {
@@ -55,4 +55,32 @@ it('reports the time since it last kept up while far behind', () => {
   lag.recordLeaderApplied(20_000);
   own.now = 30_000;
   expect(lag.farBehindMs).toBe(22_000);
+});
+
+describe('a replica that is far behind', () => {
+  /** The leader applies an entry each ms, and reports twice a second. */
+  function hear({ own, lag }: ReturnType<typeof follower>, untilMs: number, keepsUp: boolean) {
+    for (; own.now < untilMs; own.now += 500) {
+      if (keepsUp) own.applied = own.now;
+      lag.recordLeaderApplied(own.now + 1);
+    }
+    return [lag.isFarBehind, lag.isRejoining];
+  }
+
+  it('is only rejoining for five minutes after its start', () => {
+    const replica = follower();
+    expect(hear(replica, 299_000, false)).toEqual([true, true]);
+    expect(hear(replica, 301_000, false)).toEqual([true, false]);
+  });
+
+  it('is rejoining again after a sleep, but not if it falls behind while it hears the leader', () => {
+    const replica = follower();
+    hear(replica, 10_000, true);
+    replica.own.now = 3_600_000;
+    expect(hear(replica, 3_620_000, false)).toEqual([true, true]);
+    expect(hear(replica, 3_630_000, true)).toEqual([false, false]);
+    replica.lag.leaderChanged();
+    expect(hear(replica, 3_640_000, true)).toEqual([false, false]);
+    expect(hear(replica, 3_660_000, false)).toEqual([true, false]);
+  });
 });

@@ -9,6 +9,8 @@ import type { Index } from '../../raft/types.ts';
 const GRACE_MS = 500;
 /** The 5 s write timeout minus the leader's status interval. */
 const FAR_BEHIND_MS = 4_500;
+/** How long a replica that has been away may take to catch up, as with a whole snapshot after an update. */
+const REJOIN_MS = 5 * 60_000;
 
 export type LagTrackerOptions = Readonly<{
   applied: () => Index;
@@ -26,6 +28,10 @@ export class LagTracker {
    * time.
    */
   #keptUpAt: number;
+  /** Time of the last report from any leader. */
+  #heardAt = -Infinity;
+  /** Time of the first report after a start or a silence. Null once the replica has kept up since. */
+  #returnedAt: number | null = null;
 
   constructor(options: LagTrackerOptions) {
     this.#options = options;
@@ -48,6 +54,11 @@ export class LagTracker {
     return this.isFarBehind ? this.#options.now() - this.#keptUpAt : 0;
   }
 
+  /** Whether the replica is still fetching what it missed while it was away, which is no sign of trouble. */
+  get isRejoining(): boolean {
+    return this.#returnedAt !== null && this.#options.now() - this.#returnedAt < REJOIN_MS;
+  }
+
   /** Records the applied index reported by the leader. */
   recordLeaderApplied(applied: Index): void {
     const at = this.#options.now();
@@ -55,6 +66,10 @@ export class LagTracker {
     this.#keptUpAt = this.#reports.findLast((report) => report.applied <= localApplied)?.at ?? this.#keptUpAt;
     this.#reports = this.#reports.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_BEHIND_MS);
     this.#reports.push({ at, applied });
+    if (at - this.#heardAt > FAR_BEHIND_MS) this.#returnedAt = at;
+    this.#heardAt = at;
+    if (this.#reports.some((report) => at - report.at < FAR_BEHIND_MS && report.applied <= localApplied))
+      this.#returnedAt = null;
   }
 
   /**

@@ -29,6 +29,8 @@ export type ReplicaStatus = Readonly<{
   lag: number;
   /** Time since the replica last kept up, if it lags too far to accept writes. Otherwise 0. */
   behindMs: number;
+  /** Whether the replica has just come back, and has yet to catch up. */
+  isRejoining: boolean;
   digest: string;
   bootstrap: BootstrapRecord | null;
   connected: ReadonlySet<NodeId>;
