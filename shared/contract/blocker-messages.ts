@@ -223,6 +223,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'inUse':
     case 'settling':
     case 'unscanned':
+    case 'hotendsUnread':
       return t('blockers.fixes.wait');
     default:
       return t(`blockers.fixes.${blocker.code}`);

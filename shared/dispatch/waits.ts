@@ -141,7 +141,7 @@ const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
  * - `identityInDoubt`, `superseded`, `clock`: the right machine, and one start for each confirmation.
  * - `offline`, `switchedOff`, `noStorage`, `settling`: a start, which could not arrive or would be judged by old facts.
  * - The mismatches, `unknownModel`, `noFilament`, `unlinked`: the printer and the part.
- * - `unscanned`, `mayBeCut`: the head, the spool and the count of parts, from a file that is not what its summary says.
+ * - `unscanned`, `hotendsUnread`, `mayBeCut`: the head, the spool and the count of parts, from a file that is not what its summary says.
  * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is there to
  *   refill, and filament that other jobs were promised.
  * - `failures`, `failedStarts`: filament and the queue, from a printer or a file that keeps failing.
@@ -229,6 +229,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   unapproved: { cure: 'listed', fixes: ['openJob'] },
   otherPrinter: JOB,
   fileDeleted: SLICE,
+  hotendsUnread: SLICE,
   format: SLICE,
   slicedMaterial: { ...JOB, fixes: ['editJob', 'addFile'] },
   changer: SLICE,

@@ -13,6 +13,7 @@ import {
   isModel,
   isScanned,
   isUnread,
+  lacksHotends,
   lacksObjects,
   lacksPicture,
   type LibraryFile,
@@ -173,6 +174,7 @@ export class FileLibrary implements Library {
   /** Scans a file, draws the pictures that it lacks and commits the result, unless that has been done. */
   scan(id: string, person = SHOP): Promise<void> {
     return this.#locked(`scan ${id}`, async () => {
+      if (lacksHotends(await this.#find(id))) await this.#readHotends(id);
       const file = await this.#find(id);
       if (isUnread(file)) return this.#readAgain(file);
       if (
@@ -393,6 +395,12 @@ export class FileLibrary implements Library {
       },
     );
     await this.#ports.submit({ type: 'file.scan', id, plates: [], mesh });
+  }
+
+  async #readHotends(id: string): Promise<void> {
+    (await this.openContent(id)).stream.destroy();
+    const { metadata } = await this.#parse(this.#store.path(id));
+    await this.#ports.submit({ type: 'file.scan', id, plates: metadata.plates });
   }
 
   #inTurn<T>(queue: FairQueue, person: string, task: () => Promise<T>): Promise<T> {

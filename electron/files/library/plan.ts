@@ -1,6 +1,12 @@
 /** Decides what a workstation should fetch and delete. Pure. */
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned, isUnread, lacksObjects, lacksPicture } from '#shared/domain/files/schema.ts';
+import {
+  isScanned,
+  isUnread,
+  lacksHotends,
+  lacksObjects,
+  lacksPicture,
+} from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
@@ -54,15 +60,16 @@ export function plan(situation: Situation): readonly Step[] {
     .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
     .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
+  const isDue = (file: LibraryFile) => !isScanned(file) || lacksHotends(file);
   const isAwaited = (file: LibraryFile) =>
     needed.has(file.id) &&
-    (!isScanned(file) || (situation.needsObjects === true && file.plates.some(lacksObjects)));
+    (isDue(file) || (situation.needsObjects === true && file.plates.some(lacksObjects)));
   const scans = (isUrgent: boolean) =>
     files
       .filter(
         (file) =>
           stored.has(file.id) &&
-          (isAwaited(file) || !isScanned(file) || isUnread(file) || file.plates.some(lacksPicture)),
+          (isAwaited(file) || isDue(file) || isUnread(file) || file.plates.some(lacksPicture)),
       )
       .filter((file) => isAwaited(file) === isUrgent)
       .map(({ id }): Step => ({ type: 'scan', id }));

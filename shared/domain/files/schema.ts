@@ -100,6 +100,8 @@ export const Plate = z.strictObject({
   changer: requiredLine(40).optional(),
   /** Nothing shows that the program reaches its end, and nothing that it was cut short. */
   mayBeCut: z.literal(true).optional(),
+  /** An earlier release stored it without its filaments' `hotend`. It is not printed until it has been read again. */
+  hotendsUnread: z.literal(true).optional(),
   /** Absent until the plate has been scanned. Until then, its other figures are the slicer's summary. */
   scan: PlateScan.optional(),
 });
@@ -241,6 +243,8 @@ export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);
 
 export const isScanned = ({ plates }: LibraryFile): boolean => plates.every(({ scan }) => scan !== undefined);
+
+export const lacksHotends = ({ plates }: LibraryFile): boolean => plates.some((plate) => plate.hotendsUnread);
 
 /** Whether an earlier release scanned the plate, which did not note where its objects are. */
 export const lacksObjects = ({ scan }: Plate): boolean => Boolean(scan?.heightMm) && !scan?.objects;

@@ -80,6 +80,7 @@ function fileBlockers(
 
 function contentBlockers({ file, plate, isSent }: Requirements): Blocker[] {
   if (file === undefined || plate === undefined) return [];
+  if (isSent && plate.hotendsUnread) return [{ code: 'hotendsUnread' }];
   if (plate.mayBeCut && !file.acceptedAsWhole) return [{ code: 'mayBeCut', fileId: file.id }];
   return isSent && plate.scan === undefined ? [{ code: 'unscanned' }] : [];
 }

@@ -49,6 +49,8 @@ export const Blocker = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['unknownModel', 'noPrinter', 'unapproved', 'fileDeleted']) }),
   /** The plate's moves have not been read yet, so its figures are still the slicer's summary. */
   of('unscanned', {}),
+  /** Without its hotends, an H2C may level with one and print in the air with another. */
+  of('hotendsUnread', {}),
   /** Nothing proves that the file is complete, and nobody has said so. */
   of('mayBeCut', { fileId: text }),
   of('format', { wants: z.array(text).readonly(), has: text }),

@@ -104,6 +104,18 @@ describe('a scan', () => {
   });
 });
 
+it('starts no plate whose hotends are unread, even by hand, and then keeps what its scan had found', () => {
+  shop = automaticShop('P1').do(file('loop', { plates: [{ ...LOOPED, hotendsUnread: true }] }));
+  queue();
+  expect([start(true), shop.try(dispatch(shop, 'J')).ok]).toEqual([false, false]);
+  const place = { side: 'right', hotend: { group: 1, flow: 'High Flow' } } as const;
+  const read = { ...SUMMARY, filaments: pla(2_000).map((filament) => ({ ...filament, ...place })) };
+  // Every computer that has the file reads it.
+  shop.do(scan(read), scan(read));
+  expect(shop.files.get(ID)?.plates).toEqual([{ ...LOOPED, filaments: [{ ...pla(10_000)[0], ...place }] }]);
+  expect(start()).toBe(true);
+});
+
 describe('an automatic start', () => {
   it('waits for the scan, even one that tells nothing', () => {
     queue();

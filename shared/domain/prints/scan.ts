@@ -37,7 +37,11 @@ export const scanFile = command(
       const replace = (plate: Plate) =>
         edit(draft, 'files', id, { plates: file.plates.map((one) => (one === summary ? plate : one)) });
       const objects = scanned.scan?.objects;
-      if (summary.scan === undefined) {
+      if (summary.hotendsUnread) {
+        if (!scanned.hotendsUnread) replace(withHotends(summary, scanned));
+      } else if (summary.scan === undefined) {
+        // A plate that was only read again has no scan.
+        if (scanned.scan === undefined) continue;
         replace(scanned);
         followScan(draft, id, summary, scanned);
       } else if (lacksObjects(summary) && objects)
@@ -48,6 +52,15 @@ export const scanFile = command(
     return accept(id);
   },
 );
+
+/** Takes only where each filament is printed, since a scan may have corrected the other figures. */
+function withHotends({ hotendsUnread, ...plate }: Plate, read: Plate): Plate {
+  const filaments = plate.filaments.map((filament) => {
+    const { nozzleUm, side, hotend } = read.filaments.find(({ tool }) => tool === filament.tool) ?? {};
+    return { ...filament, ...(nozzleUm && { nozzleUm }), ...(side && { side }), ...(hotend && { hotend }) };
+  });
+  return { ...plate, filaments };
+}
 
 /** Nobody has been told what an unread project loses, so its automatic slices wait for a person again. */
 function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {

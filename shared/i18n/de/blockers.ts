@@ -55,6 +55,7 @@ export const blockers: Translation<typeof english> = {
     chamber: 'die Kammer heizt auf {{target}} °C',
   },
   unscanned: 'die Datei wird noch geprüft',
+  hotendsUnread: 'ein Computer, der die Datei hat, muss ihre Hotends erst neu einlesen',
   mayBeCut: 'die Datei hat kein erkennbares Ende und ist vielleicht unvollständig',
   unknownModel: 'die Datei nennt kein Druckermodell',
   fileDeleted: 'die Datei wurde gelöscht',

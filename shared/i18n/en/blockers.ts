@@ -53,6 +53,7 @@ export const blockers = {
     chamber: 'chamber turned on to {{target}} °C',
   },
   unscanned: 'the file is still being checked',
+  hotendsUnread: 'the file has yet to be read again for its hotends, by a computer that has it',
   mayBeCut: 'the file has no recognisable end, so it may be incomplete',
   unknownModel: 'the file names no printer model',
   fileDeleted: 'the file was deleted',

@@ -1,11 +1,12 @@
 /** From format 13 to 14. */
 import previousDefaults from '../defaults/13.json' with { type: 'json' };
 import type { Migration } from '../types.ts';
+import { markHotendsUnread } from './hotends.ts';
 import { migrateLedger } from './ledger.ts';
 import { archivePersonalised } from './personalised.ts';
 
 export const TO_FORMAT_14: Migration = {
   format: 14,
   previousDefaults,
-  steps: [migrateLedger, archivePersonalised],
+  steps: [migrateLedger, markHotendsUnread, archivePersonalised],
 };
