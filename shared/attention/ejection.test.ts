@@ -83,3 +83,16 @@ it('lets a printer go on that cleared its plate before the question existed', ()
   const shop = selfClearing({ ejectSnippet: 'EJECT', clears: 'assumed' });
   expect(today(print(print(shop)))).toEqual([expect.stringContaining('What does the ejection clear?')]);
 });
+
+it.each([
+  ['one push', 'G1 X110 Y220|G1 Z1|G1 Y{end}'],
+  [
+    'lanes up to the side',
+    'G1 X150 Y220|G1 Z1|G1 Y{end}|G1 Y220|G1 X185|G1 Y{end}|G1 Y220|G1 X220|G1 Y{end}',
+  ],
+])('names a printer whose G-code stops before the edge, with %s', (_, moves) => {
+  const endingAt = (y: number) => moves.replaceAll('|', '\n').replaceAll('{end}', String(y));
+  const shop = selfClearing({ widthMm: 220, depthMm: 220, ejectSnippet: endingAt(25) });
+  expect(today(shop)).toEqual([expect.stringContaining('task: Ejection stops short of the edge')]);
+  expect(today(shop.do({ type: 'printer.edit', id: 'P1', ejectSnippet: endingAt(0) }))).toEqual([]);
+});

@@ -1,7 +1,7 @@
 /** What a printer needs whose ejection or cancellation does not end, or whose ejection nobody has described. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import { ejectingSince, ejectionLimitMs } from '../domain/ejection/duration.ts';
-import { isReachOpen } from '../domain/ejection/reach.ts';
+import { isReachOpen, stopsShort } from '../domain/ejection/reach.ts';
 import { obstacleOf } from '../domain/ejection/rules.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { MINUTE_MS } from '../lib/time.ts';
@@ -47,8 +47,9 @@ export function overrunItem({
 }
 
 /** Without a snippet, the question arises only once a slice has relied on the ejection in its profile. */
-export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach'> | null {
+export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach' | 'shortPush'> | null {
   if (printer.connection === null || !printer.selfClearing) return null;
+  if (stopsShort(printer)) return { ...about('shortPush', 'task', subject), action: 'editEjection' };
   const last = shop.prints.get(printer.connection.lastPrint);
   const isAwaited = printer.clears === null && last !== undefined && obstacleOf(last) === 'reachUnknown';
   const isAssumed = printer.clears === 'assumed' && printer.ejectSnippet === '';

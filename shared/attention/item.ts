@@ -214,6 +214,7 @@ export const ITEM_SCHEMAS = [
   item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
   // Before a start, since a print that starts without the answer is not ejected.
   item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
+  item('shortPush', ['editEjection'], 'The ejection G-code stops before the edge of the bed.', {}),
   item('start', ['start'], 'A job only needs a person to start it.', { job: Named }),
   item('slots', ['linkSpool'], 'It is not certain which spool a slot holds.', {
     slots: z.array(

@@ -222,6 +222,8 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     case 'reach':
       return [t('ejection.reach.title'), t('ejection.reach.detail')];
+    case 'shortPush':
+      return [t('ejection.shortPush.title'), t('ejection.shortPush.detail')];
     case 'stack':
       return item.platesLeft === 0
         ? [t('ejection.stack.empty')]

@@ -59,15 +59,21 @@ it('waits if one push would leave two of three columns standing, which the guide
   expect(clearedArea(printerWith(EXAMPLE))).toEqual({ minX: 0, maxX: 220, minY: 0, maxY: 200 });
 });
 
+it('waits if the push ends 25 mm from the edge, where the part stays', async () => {
+  const content = sliced([[100, 120]]);
+  const short = ONE_PUSH.replace('G1 Y0', 'G1 Y25');
+  expect([obstacleFor(short, content), await leftStanding(short, content)]).toEqual(['outOfReach', 1]);
+});
+
 it('never counts a plate as clear on which something stays', async () => {
   const cell = fc.tuple(fc.integer({ min: 0, max: 7 }), fc.integer({ min: 0, max: 7 }));
   const cells = fc.uniqueArray(cell, { minLength: 1, maxLength: 4, selector: String });
   const lanes = fc.array(fc.integer({ min: 0, max: 220 }), { minLength: 1, maxLength: 8 });
   const verdicts = new Set<unknown>();
   await fc.assert(
-    fc.property(cells, lanes, async (taken, xs) => {
+    fc.property(cells, lanes, fc.constantFrom(0, 0, 2, 15, 30), async (taken, xs, end) => {
       const content = sliced(taken.map(([column, row]) => [25 * column, 25 * row]));
-      const snippet = `G1 Y220\nG1 Z1\n${xs.map((x) => `G1 X${x}\nG1 Y0\nG1 Y220`).join('\n')}`;
+      const snippet = `G1 Y220\nG1 Z1\n${xs.map((x) => `G1 X${x}\nG1 Y${end}\nG1 Y220`).join('\n')}`;
       const obstacle = obstacleFor(snippet, content);
       verdicts.add(obstacle);
       if (obstacle === null) expect(await leftStanding(snippet, content)).toBe(0);

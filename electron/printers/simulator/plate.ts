@@ -2,7 +2,7 @@
 import type { Extent, Position } from './program.ts';
 
 const HEAD_WIDTH_MM = 40;
-const STEP_MM = 0.5;
+const BED_MM = 220;
 
 export class BuildPlate {
   /** The labelled objects that have been printed, and not pushed off. */
@@ -15,20 +15,35 @@ export class BuildPlate {
     this.#topMm = topMm;
   }
 
-  /** Takes off each object whose middle the head passes, below the top of the print. */
+  /**
+   * Pushes along each object whose middle the head meets, below the top of the print. An object falls once its middle is
+   * beyond the bed, so a 20 mm cube stays on it after a push to Y25.
+   */
   sweep(from: Position, to: Position): void {
     const { X: x = NaN, Y: y = NaN, Z: z = NaN } = from;
-    const dx = (to.X ?? NaN) - x;
-    const dy = (to.Y ?? NaN) - y;
-    const length = Math.hypot(dx, dy);
+    const length = Math.hypot((to.X ?? NaN) - x, (to.Y ?? NaN) - y);
     if (!(z < this.#topMm && length > 0)) return;
-    for (const [name, { left, right, front, back }] of this.standing)
-      for (let mm = 0; mm <= length; mm += STEP_MM) {
-        const gap = Math.hypot(
-          x + (dx * mm) / length - (left + right) / 2,
-          y + (dy * mm) / length - (front + back) / 2,
-        );
-        if (gap <= HEAD_WIDTH_MM / 2 + 1) this.standing.delete(name);
-      }
+    const dx = ((to.X ?? NaN) - x) / length;
+    const dy = ((to.Y ?? NaN) - y) / length;
+    for (const [name, extent] of this.standing) {
+      const { left, right, front, back } = extent;
+      const middleX = (left + right) / 2;
+      const middleY = (front + back) / 2;
+      const ahead = (middleX - x) * dx + (middleY - y) * dy;
+      const aside = Math.abs((middleX - x) * dy - (middleY - y) * dx);
+      const radius = (Math.abs(dx) * (right - left) + Math.abs(dy) * (back - front)) / 2;
+      const pushed = length + radius - ahead;
+      if (ahead < 0 || aside > HEAD_WIDTH_MM / 2 + 1 || pushed <= 0) continue;
+      const [byX, byY] = [dx * pushed, dy * pushed];
+      if ([middleX + byX, middleY + byY].some((mm) => mm < 0 || mm > BED_MM)) this.standing.delete(name);
+      else
+        this.standing.set(name, {
+          ...extent,
+          left: left + byX,
+          right: right + byX,
+          front: front + byY,
+          back: back + byY,
+        });
+    }
   }
 }

@@ -123,6 +123,12 @@ function Action({ item, roomy = false }: Props): ReactNode {
       return <EndOverrun item={item} />;
     case 'reach':
       return <ReachAnswers printer={id} />;
+    case 'shortPush':
+      return (
+        <DialogButton needs="printer.edit" dialog={{ form: 'printer.ejection', id }}>
+          {t('ejection.shortPush.action')}
+        </DialogButton>
+      );
     case 'stack':
       return (
         <DialogButton needs="printer.refill" dialog={{ form: 'printer.refill', id }}>

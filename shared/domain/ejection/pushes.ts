@@ -11,8 +11,8 @@ type Point = readonly [x: number, y: number];
 /** A straight move with the nozzle no higher than `heightMm`. */
 export type Push = Readonly<{ from: Point; to: Point; heightMm: number }>;
 
-/** A part that the nozzle follows to within this of the bed's edge tips over it. */
-const EDGE_MM = 30;
+/** A push has to end at the bed's edge, since one that ends at Y25 leaves a small part standing. Many scripts stop at Y1. */
+const EDGE_MM = 2;
 /** Footprints are rounded outwards. */
 const ROUNDING_MM = 1;
 /**
@@ -30,6 +30,7 @@ function hidesPath(command: GcodeCommand, known: KnownCommands | undefined): boo
 const minus = (a: Point, b: Point): Point => [a[0] - b[0], a[1] - b[1]];
 const dot = (a: Point, b: Point) => a[0] * b[0] + a[1] * b[1];
 const cross = (a: Point, b: Point) => a[0] * b[1] - a[1] * b[0];
+const lengthOf = ({ from, to }: Push) => Math.sqrt(dot(minus(to, from), minus(to, from)));
 
 function continues({ from, to }: Push, next: Push): boolean {
   const step = minus(to, from);
@@ -73,10 +74,16 @@ export function leavesBed({ from, to }: Push, bed: Rectangle): boolean {
   );
 }
 
+/** Whether the long moves all end on the bed. A step to the next lane may well end at an edge, but pushes nothing. */
+export function endsOnBed(moves: readonly Push[], bed: Rectangle): boolean {
+  const longest = Math.max(...moves.map(lengthOf));
+  return moves.length > 0 && !moves.some((move) => lengthOf(move) >= longest / 2 && leavesBed(move, bed));
+}
+
 /** Whether a push begins behind an object, and meets its middle below its top. A glancing blow only turns a part. */
 export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: number): boolean {
   const step = minus(push.to, push.from);
-  const length = Math.sqrt(dot(step, step));
+  const length = lengthOf(push);
   const ahead = x.flatMap((one) => y.map((other) => dot(minus([one, other], push.from), step) / length));
   const middle = minus([(x[0] + x[1]) / 2, (y[0] + y[1]) / 2], push.from);
   return (

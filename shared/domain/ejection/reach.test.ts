@@ -43,7 +43,7 @@ describe('plain moves', () => {
   it.each([
     ['one push and a column', ONE_PUSH, plateOf(at(110, 60), at(125, 140))],
     ['a sweep and three columns', SWEEP, COLUMNS],
-    ['a push in two speeds', 'G1 X110 Y220|G1 Z1|G1 Y100 F300|G4 P500|G1 Y10 F3000', plateOf(at(110, 140))],
+    ['a push in two speeds', 'G1 X110 Y220|G1 Z1|G1 Y100 F300|G4 P500|G1 Y1 F3000', plateOf(at(110, 140))],
     ['relative moves', 'G1 X110 Y220 Z60|G91|G1 Z-50|G1 Y-220', plateOf(at(110, 140))],
     ['a push to the side', 'G1 X0 Y140|G1 Z1|G1 X220', plateOf(at(60, 140), at(110, 150))],
     ['a slanting push', 'G1 X220 Y220|G1 Z1|G1 X0 Y0', plateOf(at(60, 70), at(150, 140))],
@@ -73,6 +73,8 @@ describe('plain moves', () => {
       'G1 X110 Y220 Z20|SAVE_GCODE_STATE|G1 Z1|RESTORE_GCODE_STATE MOVE=1|G1 Y0',
       plateOf(at(110, 60, 8)),
     ],
+    ['that is left 25 mm from the edge', 'G1 X110 Y220|G1 Z1|G1 Y25', plateOf(at(110, 140))],
+    ['that is left 10 mm from the side', 'G1 X0 Y140|G1 Z1|G1 X210', plateOf(at(110, 140))],
     ['that is only moved along the bed', 'G1 X110 Y220|G1 Z1|G1 Y90', plateOf(at(110, 140))],
   ])('miss a part %s, whatever a person has said', (_, snippet, subject) => {
     expect(judge(printerWith(snippet, { clears: 'plate' }), subject)).toBe('outOfReach');

@@ -4,7 +4,16 @@
  */
 import type { Plate } from '../files/schema.ts';
 import type { LibraryFile, Printer } from '../model.ts';
-import { contains, leavesBed, movesBelow, type Push, reaches, type Rectangle, sweptAreas } from './pushes.ts';
+import {
+  contains,
+  endsOnBed,
+  leavesBed,
+  movesBelow,
+  type Push,
+  reaches,
+  type Rectangle,
+  sweptAreas,
+} from './pushes.ts';
 import type { Obstacle } from './schema.ts';
 import { buildSize, SAMPLE_HEIGHT_MM, SAMPLE_SIZE_MM, sampleSnippet } from './snippet.ts';
 
@@ -37,6 +46,9 @@ function sampleMoves(printer: Printer): readonly Push[] {
 
 /** Whether the printer's snippet is plain moves that push, so that nobody has to say what it clears. */
 export const isFollowed = (printer: Printer): boolean => sampleMoves(printer).length > 0;
+
+/** Whether the snippet's pushes stop before the bed's edge, so that it clears no plate. */
+export const stopsShort = (printer: Printer): boolean => endsOnBed(sampleMoves(printer), bedOf(printer));
 
 /** Whether it matters to the printer's ejection where the parts stand. */
 export const dependsOnPlaces = (printer: Printer): boolean =>

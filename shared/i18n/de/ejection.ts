@@ -35,6 +35,12 @@ export const ejection: Translation<typeof english> = {
     area: 'Nur ein Bereich…',
     detail: 'PrintRaft kann seine Bewegungen nicht verfolgen und fragt deshalb einmal.',
   },
+  shortPush: {
+    title: 'Auswurf endet vor dem Rand',
+    detail:
+      'Ein Teil könnte liegen bleiben, deshalb wartet jede Platte. Lassen Sie jeden Schub am Rand enden, etwa bei Y0.',
+    action: 'G-Code bearbeiten',
+  },
   overrun: {
     titles: { ejection: 'Auswurf dauert zu lange', cancellation: 'Abbruch ohne Wirkung' },
     causes: {

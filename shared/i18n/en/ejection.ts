@@ -31,6 +31,12 @@ export const ejection = {
     area: 'Only an area…',
     detail: 'PrintRaft cannot follow its moves, so it has to be told once.',
   },
+  shortPush: {
+    title: 'Ejection stops short of the edge',
+    detail:
+      'A part could stay on the plate, so every plate waits. Make each push end at the edge, such as Y0.',
+    action: 'Edit G-code',
+  },
   overrun: {
     titles: { ejection: 'Ejection takes too long', cancellation: 'Cancel has not worked' },
     causes: {
