@@ -99,11 +99,16 @@ export const ITEM_SCHEMAS = [
       print: PrintSummary,
     },
   ),
-  item('offline', ['reconnect'], 'The connection was lost during a print, or will not return by itself.', {
-    problem: PrinterProblem,
-    newAddress: z.string().nullable(),
-    print,
-  }),
+  item(
+    'offline',
+    ['reconnect', 'retire'],
+    'The connection was lost during a print, or will not return by itself.',
+    {
+      problem: PrinterProblem,
+      newAddress: z.string().nullable(),
+      print,
+    },
+  ),
   item('unknownOutcome', ['settle'], 'A person has to say what became of a print.', {
     reason: AttemptReason.nullable(),
     print: PrintSummary,

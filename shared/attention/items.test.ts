@@ -134,6 +134,14 @@ describe('printers', () => {
     expect(list(idleShop(), { P1: wrongKey })).toMatchObject([{ id: 'offline/P1', severity: 'trouble' }]);
   });
 
+  it('offers to retire a printer that was added twice, which ends the trouble', () => {
+    const shop = idleShop();
+    const double = { P2: { state: 'offline', problem: { code: 'duplicate', detail: 'P1' } } } as const;
+    const [item] = list(shop, double);
+    expect([item?.action, formatItem(ENGLISH, item!).title]).toEqual(['retire', 'Added twice']);
+    expect(ids(shop.do({ type: 'printer.retire', id: 'P2' }), double)).toEqual([]);
+  });
+
   it('lists only the faults of a printer in maintenance, and only a heater as trouble', () => {
     const shop = idleShop().do({ type: 'printer.maintain', id: 'P1', on: true });
     expect(ids(shop, { P1: UNREACHABLE })).toEqual([]);

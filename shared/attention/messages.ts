@@ -132,6 +132,8 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'question':
       return [t('attention.titles.question'), item.text];
     case 'offline':
+      if (item.action === 'retire')
+        return [t('attention.titles.duplicate'), formatProblem(translator, item.problem)];
       return [
         t(item.print ? 'attention.titles.lost' : 'attention.titles.offline'),
         item.newAddress === null

@@ -236,7 +236,7 @@ function offlineItem({ subject, isPrinting, running }: Facts, status: PrinterSta
   if (!isTrouble && newAddress === null) return null;
   return {
     ...about('offline', isTrouble ? 'trouble' : 'task', subject),
-    action: 'reconnect',
+    action: problem.code === 'duplicate' && !isPrinting ? 'retire' : 'reconnect',
     problem,
     newAddress,
     print: running,

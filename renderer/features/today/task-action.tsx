@@ -93,7 +93,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
       return <Open href={routeHref('printers', id)} />;
     case 'offline':
       // The printer's page offers a new address that it was found at.
-      return item.newAddress === null ? <Cure item={item} /> : <Open href={routeHref('printers', id)} />;
+      return item.newAddress === null ? <Reconnect item={item} /> : <Open href={routeHref('printers', id)} />;
     case 'plug':
       if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
       return (
@@ -486,4 +486,23 @@ function Approval({ id }: Readonly<{ id: string }>) {
   const job = useRecord('jobs', id);
   const busy = usePendingCommands((all) => pendingFor(all, 'job', id)?.type === 'job.approve');
   return <Allowed needs="job.approve">{job && <ApprovalButtons job={job} busy={busy} />}</Allowed>;
+}
+
+function Reconnect({ item: { action, subject } }: Readonly<{ item: ItemOf<'offline'> }>) {
+  const { t } = useTranslator();
+  const check = (
+    <DialogButton needs="printers.manage" dialog={{ form: 'printer.connect', id: subject.id }}>
+      {t('tasks.actions.reconnect')}
+    </DialogButton>
+  );
+  if (action === 'reconnect') return check;
+  // A duplicate may also be another printer whose address was mistyped.
+  return (
+    <>
+      <DialogButton needs="printer.retire" dialog={{ form: 'printer.retire', id: subject.id }}>
+        {t('tasks.actions.retireDuplicate')}
+      </DialogButton>
+      <span className="task-second">{check}</span>
+    </>
+  );
 }

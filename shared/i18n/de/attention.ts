@@ -8,6 +8,7 @@ export const attention: Translation<typeof english> = {
     question: 'Wartet auf Antwort',
     lost: 'Verbindung verloren',
     offline: 'Keine Verbindung',
+    duplicate: 'Doppelt angelegt',
     unknownOutcome: 'Fertig geworden?',
     failed: 'Fehldruck',
     cancelled: 'Druck abgebrochen',

@@ -17,6 +17,7 @@ export const tasks: Translation<typeof english> = {
     startAnyway: 'Trotzdem starten…',
     settle: 'Was ist passiert?',
     reconnect: 'Verbindung prüfen',
+    retireDuplicate: 'Duplikat ausmustern',
     check: 'Prüfen',
     open: 'Öffnen',
     alwaysStaffed: 'Immer',

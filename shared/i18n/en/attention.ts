@@ -6,6 +6,7 @@ export const attention = {
     question: 'Waiting for an answer',
     lost: 'Connection lost',
     offline: 'Cannot connect',
+    duplicate: 'Added twice',
     unknownOutcome: 'Did it finish?',
     failed: 'Print failed',
     cancelled: 'Print cancelled',

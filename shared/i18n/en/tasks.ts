@@ -15,6 +15,7 @@ export const tasks = {
     startAnyway: 'Start anyway…',
     settle: 'What happened?',
     reconnect: 'Check connection',
+    retireDuplicate: 'Retire duplicate',
     check: 'Check',
     open: 'Open',
     alwaysStaffed: 'Always',
