@@ -142,8 +142,11 @@ export class Faults {
     }
     this.#note(fault, `${id} at ${printer.run?.progress} of ${printer.run?.file.name}`);
     if (fault === 'run-out') printer.runOut();
-    else if (fault === 'heater fault') printer.halt();
-    else {
+    else if (fault === 'heater fault') {
+      printer.halt();
+      // A Prusa answers nothing on its error screen, so Today shows no fault. Someone comes by and restarts it.
+      if (kind === 'prusalink') await delay(forMs).then(() => printer.reboot());
+    } else {
       const connect = (on: boolean) => (fault === 'offline' ? printer.setNetwork(on) : printer.setMains(on));
       connect(false);
       await delay(forMs);

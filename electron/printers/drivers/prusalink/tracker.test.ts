@@ -173,6 +173,15 @@ describe('a Pi', () => {
     expect(read('STOPPED')).toMatchObject({ file: 'a.gcode', outcome: 'cancelled' });
   });
 
+  it('reports a halt as a fault of the firmware, which is all that it tells of a failed heater', () => {
+    const { read } = follow('pi');
+    const text = 'Firmware detected a hardware issue';
+    read('PRINTING', { progress: 40 });
+    const faults = [{ kind: 'firmware', text }];
+    expect(read('ERROR', undefined, trouble(text))).toMatchObject({ outcome: 'failed', faults });
+    expect(read('ERROR', undefined, trouble('Firmware is not up-to-date')).faults[0]?.kind).toBe('other');
+  });
+
   it('fails a print when its printer is switched off, which is otherwise no fault', () => {
     const { read } = follow('pi');
     const text = 'Serial device does not exist';

@@ -21,6 +21,8 @@ const LOADING_MS = 6000;
 /** The Pi's message when no printer answers on its serial port. */
 const NO_PRINTER = /serial device does not exist/i;
 
+const HALTED = /firmware detected a hardware issue/i;
+
 const OUTCOMES = new Map<string, PrinterReport['outcome']>([
   ['FINISHED', 'done'],
   ['STOPPED', 'cancelled'],
@@ -172,10 +174,12 @@ function temperature(
   return actual === null ? [] : [{ heater, actual, target }];
 }
 
-/** Only the Pi says what is wrong. */
+/**
+ * Both servers tell the cause of a pause or an error only to Prusa Connect. The Pi does say that the firmware has halted,
+ * in the same words for a thermal runaway, a MINTEMP and any other halt. Buddy serves nothing on its error screen.
+ */
 function faultsOf(state: string, text: string, isAsking: boolean): PrinterFault[] {
-  if (/thermal|m(in|ax)temp|(pre)?heat(ing|er)? error/i.test(text))
-    return [{ kind: 'temperature', code: '', text }];
+  if (HALTED.test(text)) return [{ kind: 'firmware', code: '', text }];
   if (state === 'ATTENTION' && (!isAsking || text !== '')) return [{ kind: 'attention', code: '', text }];
   return state === 'ERROR' || text !== '' ? [{ kind: 'other', code: '', text }] : [];
 }

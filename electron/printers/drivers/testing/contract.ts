@@ -29,6 +29,8 @@ type ContractSubject = Readonly<{
   tellsCancel?: boolean;
   /** Set this to false if it does not say that full storage is why an upload failed. */
   tellsFullStorage?: boolean;
+  /** Set this to false if a printer whose firmware has halted no longer answers. */
+  tellsHalt?: boolean;
   /** Set this to false if a download has to wait until the print has ended. */
   downloadsWhilePrinting?: boolean;
 }>;
@@ -252,7 +254,7 @@ export function describePrinterContract(
 
     it('reports a firmware error', async ({ skip }) => {
       const { printer, reports } = await printing();
-      if (!printer.halt) return skip();
+      if (!printer.halt || subject.tellsHalt === false) return skip();
       await printer.halt();
       await eventually(() => reports.at(-1)?.faults.length).toBeGreaterThan(0);
       expect(reports.flatMap(latchingFaults)).not.toEqual([]);

@@ -32,6 +32,7 @@ const subject = { connect: connectPrusaLink, identity: true, lacks: MANIFESTS.pr
 describeDriverContract('PrusaLink on Buddy, with a key', {
   ...subject,
   format: 'bgcode',
+  tellsHalt: false,
   serve: servePrusaLink,
 });
 describeDriverContract('PrusaLink on a Pi, with digest', {

@@ -19,7 +19,8 @@ const fault = (kind: string) => ({ faults: [{ kind }] });
 
 type Behaviour = Readonly<{
   runout: object;
-  runaway: object;
+  /** Null if the printer stops answering instead. */
+  runaway: object | null;
   swappedSpool?: object;
   resumesOnlyAtPanel?: true;
   /** The nozzle is a setting that is read when the firmware starts. */
@@ -46,7 +47,7 @@ const BEHAVIOURS: Record<DriverKind, Behaviour> = {
   },
   prusalink: {
     runout: fault('attention'),
-    runaway: { state: 'error', ...fault('other') },
+    runaway: null,
     resumesOnlyAtPanel: true,
   },
   creality: {
@@ -113,10 +114,10 @@ describe.each(DRIVER_KINDS)('%s', (kind) => {
   });
 
   it('shows a thermal runaway until a restart', async () => {
-    const { reported, open, perform, print } = await connected(kind);
+    const { reported, losses, open, perform, print } = await connected(kind);
     await print();
     perform('thermal-runaway');
-    await reported(runaway);
+    await (runaway ? reported(runaway) : eventually(() => losses.length).toBe(1));
     perform('restart');
     await (await open()).reported({ state: 'idle', faults: [] });
   });

@@ -97,9 +97,9 @@ export async function servePrusaLink(
       authenticate(call, { secret, isPi, apiKey, uptimeMs: printer.now - printer.bootedAt }) ??
       link.handle(call),
   );
-  // Buddy's server is part of the printer.
+  // Buddy's server is part of the printer, and does not run on its error screen.
   server.prependListener('request', ({ socket }) => {
-    if (!isPi && !printer.powered) socket.destroy();
+    if (!isPi && (!printer.powered || printer.halted)) socket.destroy();
   });
   const { port, close } = await listen(server, printer, options.port);
   return {
