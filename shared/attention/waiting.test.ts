@@ -138,14 +138,14 @@ it('asks a person to start a plate whose filament is changed by hand', () => {
 describe('a printer that reports something in the way', () => {
   it.each<[Report, RegExp]>([
     ...PASSING,
-    [WARM, /coolDown: Bed left on: Bed turned on to 60 °C · The job starts/],
+    [WARM, /coolDown: Bed was heated: Bed turned on to 60 °C · The job starts/],
     [
       { ...busy('question', 'RESUME aborted'), controls: ['close-prompt'] },
       /dismissPrompt: Prompt open: .?RESUME aborted.* starts the job/,
     ],
     [{ state: 'off' }, /switchOn: Switched off: The printer is switched off/],
     [{ storage: { state: 'missing', freeBytes: null } }, /openPrinter: .*memory card/],
-    [{ emptyTools: [0] }, /loadFilament: No filament: .*Load filament; the job starts by itself/],
+    [{ emptyTools: [0] }, /loadFilament: No filament: .*Load filament. If you heat the nozzle/],
   ])('has one item for %j, and only while a job waits', (report, text) => {
     const shop = onePrinter();
     expect(today(shop, report)).toEqual([]);

@@ -68,6 +68,20 @@ describe('a heater', () => {
     ['turned on', [[200, 60]]],
     ['turned up', [[0, 61]]],
     [
+      'turned on and off again',
+      [
+        [200, 60],
+        [0, 0],
+      ],
+    ],
+    [
+      'turned up and down again',
+      [
+        [0, 80],
+        [0, 60],
+      ],
+    ],
+    [
       'turned off and on again',
       [
         [0, 0],
@@ -83,6 +97,26 @@ describe('a heater', () => {
     expect(blockers()).toMatchObject([{ code: 'heaters' }]);
     expect([farm.summary.starts, farm.connection.failure?.blockers]).toEqual([0, blockers()]);
     await confirm();
+    await startAutomatically();
+    expect(farm.summary.starts).toBe(1);
+  });
+
+  it('that is on only for a moment during the upload stops an automatic start', async () => {
+    await confirm();
+    const resume = farm.hold('upload', 'after');
+    await startAutomatically();
+    await heat(0, 60);
+    await heat(0, 0);
+    resume();
+    await farm.wait(3);
+    expect([farm.summary.starts, blockers()]).toEqual([0, [{ code: 'heaters', heater: 'bed', target: 60 }]]);
+  });
+
+  it('that PrintRaft preheats and turns off again blocks nothing', async () => {
+    await confirm();
+    farm.shop.do({ type: 'printer.startPreheat', printer: 'P', targets: [{ heater: 'bed', target: 60 }] });
+    await heat(0, 60);
+    await heat(0, 0);
     await startAutomatically();
     expect(farm.summary.starts).toBe(1);
   });
@@ -111,6 +145,7 @@ describe('a heater', () => {
     await heat(150, 60);
     expect(blockers()).toEqual([{ code: 'heaters', heater: 'bed', target: 60 }]);
     await heat(150, 25);
+    await confirm();
     await startAutomatically();
     expect(farm.summary.starts).toBe(2);
   });

@@ -1,7 +1,8 @@
 /** Records a printer's heaters for `shared/domain/machines/consent.ts`, closes its prompt and resets its speed. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { NO_CONSENT } from '#shared/domain/machines/consent.ts';
+import { NO_CONSENT, unexpectedHeater } from '#shared/domain/machines/consent.ts';
 import type { Connection, Consent } from '#shared/domain/printers/connection-schema.ts';
+import type { Attempt } from '#shared/domain/prints/schema.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { commit } from '../outbox/outbox.ts';
 import type { LoopPorts } from './loop-ports.ts';
@@ -9,16 +10,35 @@ import { isRunning } from './runs.ts';
 import { resetSpeed } from './speed.ts';
 import { ignoreProblem } from '../usage/plans.ts';
 
-/** `after` lists the due readings that this one settles. It is empty if a target has merely dropped. */
-type ConsentReading = Readonly<{ after: Consent['due']; targets: readonly number[] }>;
+/** `after` lists the due readings that this one settles. It is empty if a target has merely dropped or risen. */
+type ConsentReading = Readonly<{ after: Consent['due'] } & Pick<Consent, 'targets' | 'exceededBy'>>;
+
+/**
+ * Returns the heater that someone has turned on since the plate was confirmed, until that is committed. It may be off
+ * again by then.
+ */
+export function trackRaisedHeater(
+  last: Consent['exceededBy'],
+  connection: Connection,
+  attempt: Attempt | null,
+  report: PrinterReport,
+): Consent['exceededBy'] {
+  const { confirmation, consent = NO_CONSENT } = connection;
+  if (confirmation === null || consent.due.length > 0 || consent.exceededBy) return undefined;
+  // A print heats by itself.
+  if ((attempt?.state ?? 'uploading') !== 'uploading' || isRunning(report)) return undefined;
+  const raised = unexpectedHeater(connection, report.temperatures);
+  return last ?? (raised && { heater: raised.heater, target: Math.ceil(raised.target ?? 1) });
+}
+
+type Seen = Readonly<{ connection: Connection; report: PrinterReport; raisedHeater: Consent['exceededBy'] }>;
 
 /** Returns what there is to record of a report, or null. */
-export function consentReading(
-  { consent = NO_CONSENT }: Connection,
-  report: PrinterReport,
-): ConsentReading | null {
+export function consentReading({ connection, report, raisedHeater }: Seen): ConsentReading | null {
+  const { consent = NO_CONSENT } = connection;
   const { state, temperatures } = report;
   if (state === 'offline') return null;
+  if (raisedHeater) return { after: [], targets: consent.targets, exceededBy: raisedHeater };
   // A printer may go on with its end code after it has reported the result.
   const isAtRest = state !== 'busy' && !isRunning(report);
   const after = consent.due.filter((event) => event === 'confirmation' || isAtRest);
@@ -37,17 +57,12 @@ const heatersOn = ({ temperatures }: PrinterReport) =>
     target !== null && target > 0 ? { heater, target: Math.ceil(target) } : [],
   );
 
-type Situation = Readonly<{
-  connection: Connection;
-  report: PrinterReport;
-  printerControl: boolean;
-  isSuperseded: boolean;
-}>;
+type Situation = Seen & Readonly<{ printerControl: boolean; isSuperseded: boolean }>;
 
 /** Commits the reading that is due, if any. Call it directly after a fresh report. Rejects with NotCommitted or DriverError. */
 export async function recordConsent(ports: LoopPorts, situation: Situation, driver: Driver): Promise<void> {
   const { connection, report, printerControl, isSuperseded } = situation;
-  const reading = consentReading(connection, report);
+  const reading = consentReading(situation);
   if (reading === null) return;
   const controls = printerControl && !isSuperseded ? driver.controls : undefined;
   const isAfterPrint = reading.after.some((event) => event !== 'confirmation');

@@ -9,7 +9,7 @@ import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
 import { revocationOf, toReason } from './attempt-reasons.ts';
-import { recordConsent } from './consent.ts';
+import { recordConsent, trackRaisedHeater } from './consent.ts';
 import { type Driver, DriverError, type PastRun } from '../drivers/driver.ts';
 import { type EmptiedTray, trackEmptied, withEmptied } from './emptied-trays.ts';
 import { FaultTracker } from './fault-tracker.ts';
@@ -48,6 +48,7 @@ export class PrintLoop {
   #machine: TrackedMachine | null = null;
   /** The trays that have been empty and are not committed as such yet. */
   #emptied: readonly EmptiedTray[] = [];
+  #raisedHeater: Facts['raisedHeater'];
   readonly #restarts = new RestartDetector();
   /** How many of the restarts in `#restarts.count` are committed. */
   #recordedRestarts = 0;
@@ -197,6 +198,7 @@ export class PrintLoop {
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
+    this.#raisedHeater = trackRaisedHeater(this.#raisedHeater, connection, attempt, this.#report);
     const settled = settledMachine(this.#machine, connection.machine, now);
     const emptied = (this.#emptied = trackEmptied(this.#emptied, settled, printer, this.#report));
     this.#usage.observe({
@@ -248,6 +250,7 @@ export class PrintLoop {
       hasEnding: attempt !== null && outbox.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,
+      raisedHeater: this.#raisedHeater,
       machine: withEmptied(settled, connection.machine, emptied),
       tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
     };

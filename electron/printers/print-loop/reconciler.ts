@@ -6,7 +6,7 @@ import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/co
 import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';
 import { stateBlocker } from '#shared/domain/preflight/availability.ts';
 import type { Machine } from '#shared/domain/machines/schema.ts';
-import type { AttemptReason, Connection } from '#shared/domain/printers/connection-schema.ts';
+import type { AttemptReason, Connection, Consent } from '#shared/domain/printers/connection-schema.ts';
 import type { Attempt } from '#shared/domain/prints/schema.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import type { PastRun } from '../drivers/driver.ts';
@@ -171,6 +171,8 @@ export type Facts = Readonly<{
   failedRemoval: Readonly<{ name: string; at: number }> | null;
   /** The printer's nozzles and trays, if they have settled and differ from the committed ones. Otherwise null. */
   machine: Machine | null;
+  /** A heater that someone has turned on since the plate was confirmed, unless that is committed. */
+  raisedHeater: Consent['exceededBy'];
   /** A tray setting that is due to be sent to the printer, or null. */
   tray: DueTray | null;
   memory: Readonly<AttemptMemory>;
@@ -264,9 +266,11 @@ export function reconcile(facts: Facts): Action | null {
   const other = recordOtherRun(facts);
   if (other !== null) return other;
   if (facts.machine !== null) return { type: 'reportMachine', machine: facts.machine };
-  if (consentReading(facts.connection, facts.report) !== null) return { type: 'recordConsent' };
-  if (facts.tray !== null && mayCommand(facts) && (attempt?.state ?? 'uploading') === 'uploading')
-    return { type: 'setTray', tray: facts.tray };
+  if (consentReading(facts) !== null) return { type: 'recordConsent' };
+  const maySetUp = mayCommand(facts) && (attempt?.state ?? 'uploading') === 'uploading';
+  if (facts.tray !== null && maySetUp) return { type: 'setTray', tray: facts.tray };
+  if (facts.connection.replacedMap && maySetUp && facts.report.state === 'idle' && !facts.isSuperseded)
+    return { type: 'restoreMap' };
   if (attempt === null) return cleanUp(facts);
   if (attempt.state === 'uploading' && facts.isSuperseded)
     return { type: 'release', reason: because('superseded') };

@@ -78,9 +78,7 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
       return (
         <>
           <ClearPlate printer={id} />
-          <span className="task-second">
-            <Sends printer={id} action="cool-down" label={t('controls.coolDown')} />
-          </span>
+          <CoolDown printer={id} />
         </>
       );
     case 'dismissPrompt':
@@ -194,6 +192,19 @@ function ReviewStart({ job, printer, label }: StartProps & Readonly<{ label: str
       <Play size={15} />
       {label}
     </DialogButton>
+  );
+}
+
+function CoolDown({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const isHeating = useLivePrinter(printer, ({ status }) =>
+    status?.temperatures.some(({ target }) => target),
+  );
+  if (!isHeating) return null;
+  return (
+    <span className="task-second">
+      <Sends printer={printer} action="cool-down" label={t('controls.coolDown')} />
+    </span>
   );
 }
 

@@ -1,4 +1,5 @@
 /** Reads and edits the records of a printer's connection and plate, for the handlers of higher features. */
+import { distinct } from '../../lib/arrays.ts';
 import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
 import type { Printer } from '../model.ts';
@@ -40,8 +41,12 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
  * also puts the speed back.
  */
 export function renewConsent(draft: Draft, id: Id, after: Consent['due'][number]): void {
-  const { targets, due } = draft.get('printers', id)?.connection?.consent ?? NO_CONSENT;
-  if (!due.includes(after)) editConnection(draft, id, { consent: { targets, due: [...due, after] } });
+  const { exceededBy, ...consent } = draft.get('printers', id)?.connection?.consent ?? NO_CONSENT;
+  const due = distinct([...consent.due, after]);
+  // Whoever changes the speed has not looked at the plate.
+  editConnection(draft, id, {
+    consent: { ...consent, due, ...(after === 'speed' && exceededBy && { exceededBy }) },
+  });
 }
 
 /** Call when the plate is cleared. Until then, a print that the printer calls done may still be rejected. */

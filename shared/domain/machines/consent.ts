@@ -15,7 +15,10 @@ export const heatedBy = <H extends Heater>(preheat: Preheat | undefined, heaters
     preheat?.targets.some((one) => one.heater === heater && target && target <= one.target),
   );
 
-/** Returns a heater that someone has turned on or up since the plate was confirmed or our print ended, if any. */
+/**
+ * Returns a heater that someone has turned on or up since the plate was confirmed or our print ended, if any. Turning it
+ * off again does not show that they have left.
+ */
 export function unexpectedHeater(
   { consent = NO_CONSENT, preheat }: Connection,
   heaters: readonly Heater[],
@@ -23,7 +26,8 @@ export function unexpectedHeater(
   // The owner is about to accept whatever it finds.
   if (consent.due.length > 0) return undefined;
   const ours = heatedBy(preheat, heaters);
-  return heaters.find(
-    (one, index) => (one.target ?? 0) > (consent.targets[index] ?? 0) && !ours.includes(one),
+  const raised = heaters.find(
+    (heater, index) => (heater.target ?? 0) > (consent.targets[index] ?? 0) && !ours.includes(heater),
   );
+  return raised ?? consent.exceededBy;
 }

@@ -177,6 +177,9 @@ export const Consent = z.strictObject({
       description:
         "What has happened since: a person's confirmation or start, the end of a print that was sent, or a change of speed.",
     }),
+  exceededBy: HeaterTarget.optional().meta({
+    description: 'A heater that someone has turned on or up since, even if it is off again.',
+  }),
 });
 export type Consent = Readonly<z.output<typeof Consent>>;
 

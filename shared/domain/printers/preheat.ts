@@ -50,14 +50,21 @@ export const recordConsent = command(
     after: Consent.shape.due,
     targets: Consent.shape.targets,
     leftOn: z.array(HeaterTarget).readonly(),
+    exceededBy: Consent.shape.exceededBy,
   }),
-  (draft, { printer: id, generation, after, targets, leftOn }, { at }) => {
+  (draft, { printer: id, generation, after, targets, leftOn, exceededBy: seen }, { at }) => {
     const printer = printerAt(draft, id, generation);
     if (printer === undefined) return STALE_REPORT;
-    const { due } = printer.connection.consent ?? NO_CONSENT;
+    const { due, exceededBy: known } = printer.connection.consent ?? NO_CONSENT;
+    // A confirmation that has overtaken the reading accepts what was seen before it.
+    const exceededBy = known ?? (due.length === 0 ? seen : undefined);
     draft.event = 'unlogged';
     editConnection(draft, id, {
-      consent: { targets, due: due.filter((event) => !after.includes(event)) },
+      consent: {
+        targets,
+        due: due.filter((event) => !after.includes(event)),
+        ...(exceededBy && { exceededBy }),
+      },
       ...(leftOn.length > 0 && { preheat: { until: at + PREHEAT_MS, targets: leftOn } }),
     });
     return accept(id);

@@ -110,12 +110,12 @@ export const attention: Translation<typeof english> = {
     other: 'Anderes Modell…',
     choose: 'Modell wählen…',
   },
-  heaters: { nozzle: 'Düse noch an', bed: 'Bett noch an', chamber: 'Kammer noch an' },
+  heaters: { nozzle: 'Düse wurde geheizt', bed: 'Bett wurde geheizt', chamber: 'Kammer wurde geheizt' },
   cures: {
-    coolDown: 'Nach dem Bestätigen oder Abkühlen startet der Auftrag.',
+    coolDown: 'Der Auftrag startet, sobald Sie die Platte erneut bestätigen.',
     dismissPrompt: 'Nach dem Schließen startet der Auftrag.',
     acceptFile: 'Nach dem Annehmen startet der Auftrag.',
-    loadFilament: 'Laden Sie Filament; der Auftrag startet von selbst.',
+    loadFilament: 'Laden Sie Filament. Wenn Sie die Düse heizen, bestätigen Sie die Platte erneut.',
   },
   details: {
     checkCancelled:

@@ -96,7 +96,7 @@ export const blockers: Translation<typeof english> = {
     faultReported: 'Störung am Drucker quittieren oder ihn neu starten',
     noStorage: 'Speicherkarte oder USB-Stick einstecken',
     notReady: 'Den Drucker prüfen',
-    heaters: 'Die Platte erneut bestätigen oder die Heizungen ausschalten',
+    heaters: 'Die Platte erneut bestätigen',
     prompt: 'Die Abfrage schließen',
     ejectHeight: 'Ohne Auswurf slicen',
     editJob: 'Den Auftrag bearbeiten',

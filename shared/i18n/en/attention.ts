@@ -109,13 +109,13 @@ export const attention = {
     other: 'Another model…',
     choose: 'Choose model…',
   },
-  heaters: { nozzle: 'Nozzle left on', bed: 'Bed left on', chamber: 'Chamber left on' },
+  heaters: { nozzle: 'Nozzle was heated', bed: 'Bed was heated', chamber: 'Chamber was heated' },
   /** The cures after which a job starts without another question. */
   cures: {
-    coolDown: 'The job starts once you confirm or cool down.',
+    coolDown: 'The job starts once you confirm the plate again.',
     dismissPrompt: 'Closing the prompt starts the job.',
     acceptFile: 'Accepting it starts the job.',
-    loadFilament: 'Load filament; the job starts by itself.',
+    loadFilament: 'Load filament. If you heat the nozzle, confirm the plate again.',
   },
   details: {
     checkCancelled:

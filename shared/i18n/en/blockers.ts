@@ -94,7 +94,7 @@ export const blockers = {
     faultReported: 'Dismiss the fault at the printer, or restart it',
     noStorage: 'Insert a memory card or USB drive',
     notReady: 'Check the printer',
-    heaters: 'Confirm the plate again, or turn the heaters off',
+    heaters: 'Confirm the plate again',
     prompt: 'Close the prompt',
     ejectHeight: 'Slice it without ejection',
     editJob: 'Edit the job',

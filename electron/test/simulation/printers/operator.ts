@@ -94,7 +94,8 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   if (machine.told.get(slot)?.reel !== machine.reelIn(slot) && random.chance(0.05))
     return recordSpool(machine, slot, 'spool.link');
   const resume = isHeld(record, settingsOf(shop));
-  const isAsked = isAutomatic(record) ? resume || plateState(record) !== 'free' : record.state === 'plate';
+  const isUnconfirmed = plateState(record) !== 'free' || record.connection.consent?.exceededBy !== undefined;
+  const isAsked = isAutomatic(record) ? resume || isUnconfirmed : record.state === 'plate';
   if (isAsked && record.stackSize !== null && record.platesLeft === 0 && random.chance(0.7))
     return refill(machine);
   // Sometimes they forget the plate, and the shop must refuse.
