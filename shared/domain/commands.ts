@@ -81,6 +81,7 @@ import { fillOrder } from './orders/fill.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
+import { recordMapRestored } from './printers/tool-map.ts';
 import { recordEnergy } from './power/energy.ts';
 import { recordPower, savePlug, wakePrinter } from './power/handlers.ts';
 import { editShopSettings } from './inventory/shop-colours.ts';
@@ -326,6 +327,7 @@ const INTERNAL_COMMANDS = {
   'printer.startPreheat': startPreheat,
   'printer.endPreheat': endPreheat,
   'printer.consent': recordConsent,
+  'printer.mapRestored': recordMapRestored,
   'printer.setPlug': savePlug,
   'printer.power': recordPower,
   'printer.wake': wakePrinter,

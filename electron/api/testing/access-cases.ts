@@ -105,6 +105,7 @@ const CASES: Cases = {
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, observedBy: { workstation: id, uptimeMs: 0 } }],
   'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],
   'printer.startPreheat': ['nobody', { printer: id, targets: [{ heater: 'bed', target: 60 }] }],
+  'printer.mapRestored': ['nobody', { printer: id, generation: 0 }],
   'printer.consent': ['nobody', { printer: id, generation: 0, after: [], targets: [], leftOn: [] }],
   'printer.endPreheat': ['nobody', { printer: id, until: 0 }],
   'clock.confirm': ['admin', {}],

@@ -6,7 +6,7 @@ import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { PrinterFault, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
 import type { KnownCommands } from '#shared/domain/ejection/schema.ts';
 import type { FileMetadata, PlateFilament } from '#shared/domain/files/schema.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
+import type { PrinterProblemCode, ReplacedMap } from '#shared/domain/printers/connection-schema.ts';
 import type { StartChoices } from '#shared/drivers/start-options.ts';
 import type { ReadingBuffer } from './readings.ts';
 import type { Reception } from './reception.ts';
@@ -216,6 +216,10 @@ export interface Driver {
    * resolves once the command is sent, and refuses only before sending.
    */
   start(request: StartRequest): Promise<void>;
+  /** The printer's own tool map, if a start with these trays would replace it beyond the end of the print. */
+  mapReplacedBy?(trays: StartRequest['trays']): ReplacedMap | undefined;
+  /** Puts that map back, unless a person has set another since. Rejects unless the printer is idle. */
+  restoreMap?(map: ReplacedMap): Promise<void>;
   /**
    * Tells the printer which filament a tray holds. Only a later report proves that it has taken it. Rejects with
    * `refused` if this tray or filament cannot be set. Omit it if no printer of this kind can be told.

@@ -31,7 +31,7 @@ import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { type Context, startAttempt } from './start.ts';
 import { type Run, trackRun } from './runs.ts';
-import { type DueTray, dueTray, TraySetter } from './tray-settings.ts';
+import { type DueTray, dueTray, restoreMap, TraySetter } from './tray-settings.ts';
 import { Uploader } from '../uploads/uploader.ts';
 import { ignoreProblem } from '../usage/plans.ts';
 import { UsageRecorder } from '../usage/recorder.ts';
@@ -319,6 +319,7 @@ export class PrintLoop {
     if (action.type === 'recordConsent') return this.#recordConsent();
     if (action.type === 'remove') return this.#remove(action.name, context);
     if (action.type === 'recordRun') return this.#usage.record(context.printer, action.shows);
+    if (action.type === 'restoreMap') return restoreMap(this.#ports, context.printer, this.#requireDriver());
     if (action.type === 'setTray') return this.#setTray(action.tray);
     if (action.type === 'reportMachine') {
       const { printer } = this.#ports;

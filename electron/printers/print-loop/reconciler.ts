@@ -180,7 +180,7 @@ export type Facts = Readonly<{
 
 export type Action = Readonly<
   | { type: 'upload' | 'start' | 'cancel' | 'lookUp' | 'withdraw' | 'markPrinting' | 'end' }
-  | { type: 'latchFault' | 'recordRestart' | 'forgetFaults' | 'recordConsent' }
+  | { type: 'latchFault' | 'recordRestart' | 'forgetFaults' | 'recordConsent' | 'restoreMap' }
   | { type: 'markUnknown' | 'release'; reason: AttemptReason }
   | { type: 'recordRun'; shows: 'run' | 'result' | 'nothing' }
   | { type: 'reportMachine'; machine: Machine }

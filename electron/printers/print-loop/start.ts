@@ -60,6 +60,7 @@ export async function startAttempt(
     ...subject,
     from: 'uploading',
     to: 'starting',
+    replacedMap: driver.mapReplacedBy?.(traysFor(print, before.report)),
   }).catch(notCommitted);
   if (!result.ok) {
     const { refusal } = result;

@@ -1,14 +1,17 @@
-/** What the owner tells a printer about its trays: a spool that was loaded in PrintRaft, and the slots for a print. */
+/** What the owner tells a printer about its trays: a spool that was loaded in PrintRaft, the slots for a print, and its own map afterwards. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { colourHex } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { descriptionOf } from '#shared/domain/machines/slot-states.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, type TraySetting } from '../drivers/driver.ts';
 import { commit, type ShopAccess } from '../outbox/outbox.ts';
 
 const MAX_LOST_SETTINGS = 3;
+/** The problems that a printer's next report shows, so that a command waits for their end. */
+const PASSING: readonly string[] = ['busy', 'notReady', 'switchedOff', 'unreachable', 'timeout'];
 
 export type DueTray = TraySetting & Readonly<{ spool: string }>;
 
@@ -38,6 +41,24 @@ export const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: 
   toolMapping === 'mapped' && trays.length > 0
     ? materials.flatMap(({ tool, slot }) => (slot === null ? [] : { tool, slot }))
     : [];
+
+/**
+ * Puts a changer's own tool map back, and commits that. A changer that refuses it is not asked again, since the next
+ * start waits for this. Rejects with NotCommitted or DriverError.
+ */
+export async function restoreMap(
+  access: ShopAccess,
+  { id, connection }: ConnectedPrinter,
+  driver: Driver,
+): Promise<void> {
+  const { replacedMap, generation } = connection;
+  try {
+    if (replacedMap) await driver.restoreMap?.(replacedMap);
+  } catch (cause) {
+    if (!(cause instanceof DriverError) || PASSING.includes(cause.code)) throw cause;
+  }
+  await commit(access, { type: 'printer.mapRestored', printer: id, generation });
+}
 
 export class TraySetter {
   readonly #access: ShopAccess;

@@ -34,4 +34,6 @@ it('prints from the recorded gate of a changer that describes nothing and was do
   printer.finish();
   expect(printer.run?.usage).toMatchObject([{ tool: 0, slot: 3 }]);
   await expectRecord(`/jobs/${job}`, { status: 'Done' });
+  // The next print from Mainsail takes the filament that it took before.
+  await expect.poll(() => printer.toolMap[0], PATIENT).toBe(1);
 });

@@ -183,6 +183,12 @@ export const Consent = z.strictObject({
 });
 export type Consent = Readonly<z.output<typeof Consent>>;
 
+const ToolMap = z.array(z.strictObject({ tool: Count, slot: Count.min(1) })).readonly();
+
+/** A changer's own map from tools to slots, and the one that a print has `sent` in its place. */
+export const ReplacedMap = z.strictObject({ before: ToolMap, sent: ToolMap });
+export type ReplacedMap = Readonly<z.output<typeof ReplacedMap>>;
+
 export const Connection = z.strictObject({
   kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
   traits: Traits,
@@ -227,6 +233,7 @@ export const Connection = z.strictObject({
     description: 'The heat that PrintRaft has yet to turn off, from a preheat or from the end of its print.',
   }),
   consent: Consent.optional().meta({ description: 'The heat that does not prevent an automatic start.' }),
+  replacedMap: ReplacedMap.optional().meta({ description: 'A tool map that PrintRaft has yet to put back.' }),
   plug: Plug.optional().meta({ description: 'The smart plug that feeds the printer, if any.' }),
   faultRuns: z
     .array(z.string())

@@ -21,7 +21,12 @@ import {
   renewConsent,
   STALE_REPORT,
 } from '../machines/connected.ts';
-import { AttemptReason, type PrinterAction, RunIdentity } from '../printers/connection-schema.ts';
+import {
+  AttemptReason,
+  type PrinterAction,
+  ReplacedMap,
+  RunIdentity,
+} from '../printers/connection-schema.ts';
 import { reportedText } from '../machines/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
@@ -83,8 +88,9 @@ export const advanceAttempt = command(
     to: State,
     runId: reportedText().nullish(),
     reason: AttemptReason.nullish(),
+    replacedMap: ReplacedMap.optional(),
   }),
-  (draft, { from, to, runId, reason = null, ...report }, { at }) => {
+  (draft, { from, to, runId, reason = null, replacedMap, ...report }, { at }) => {
     const subject = subjectOf(draft, report);
     if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
     const { print, printer, job } = subject;
@@ -96,6 +102,7 @@ export const advanceAttempt = command(
       if (plateState(printer, at, print.id) !== 'free') return STALE_REPORT;
       if (print.decision !== null && printerBlock(printer, draft.settings, at, print.id) !== null)
         return STALE_REPORT;
+      if (replacedMap) editConnection(draft, printer.id, { replacedMap });
     }
     if (to === 'printing') forgetFailedStarts(draft, job.id);
     // The printer no longer shows its last result. The attempt's ending will name the run that has replaced it.

@@ -13,7 +13,7 @@ import { DEFAULT_TIMEOUT_MS, HttpClient, parseJson } from '../http.ts';
 import { withLifetime } from '../poller.ts';
 import { receiving } from '../reception.ts';
 import { SAFE_NAME } from './changers/changer.ts';
-import { sendToolMap } from './changers/tool-map.ts';
+import { mapReplacedBy, restoreToolMap, sendToolMap } from './changers/tool-map.ts';
 import { describeFile, download } from './files.ts';
 import { listRuns } from './history.ts';
 import { underAcceptedHost } from './host-name.ts';
@@ -78,6 +78,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
   const run = async (script: string, limitMs: number) =>
     http.check(await http.request('POST', '/printer/gcode/script', { json: { script }, timeoutMs: limitMs }));
 
+  const mapped = { run, status, changer: () => tracker.changer, timeoutMs };
+
   async function post(path: string, json?: object) {
     const response = await http.request('POST', path, {
       json,
@@ -105,13 +107,15 @@ async function open(options: ConnectOptions): Promise<Driver> {
       // The last print's prompt would cover Klipper's screens during this one.
       if (tracker.console.prompt?.isObsolete && tracker.report().state === 'idle')
         await run(END_PROMPT, timeoutMs).catch(() => undefined);
-      await sendToolMap({ run, status, changer: () => tracker.changer, timeoutMs }, trays);
+      await sendToolMap(mapped, trays);
       // Klipper would throw a paused print away, and hold the start back until a running command ends.
       const { state, busyWith } = tracker.report();
       if (state === 'off') throw new DriverError('switchedOff');
       if (state === 'busy' || state === 'paused') throw new DriverError('busy', busyWith?.text);
       await command(`start?filename=${encodeURIComponent(name)}`, ({ file }) => file === name, timeoutMs);
     },
+    mapReplacedBy: (trays) => mapReplacedBy(tracker.changer, trays),
+    restoreMap: (map) => restoreToolMap(mapped, map),
     async setTray(setting) {
       const { changer } = tracker;
       const tray = changer?.trays[setting.slot - 1];

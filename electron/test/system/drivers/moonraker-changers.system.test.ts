@@ -89,6 +89,53 @@ describe.each(['happy-hare', 'afc', 'snapmaker-u1', 'qidi-box', 'qidi-box-old'])
   });
 });
 
+describe.each(['happy-hare', 'afc', 'qidi-box'])('the map of a person on %s', (changer) => {
+  /** The person feeds T0 from slot 2, which is empty, and T1 from slot 1. Our print is still running. */
+  async function replaced() {
+    const session = await connected(changer, ({ toolMap }) => toolMap.push(2, 1));
+    const trays = [4, 3].map((slot, tool) => ({ tool, slot }));
+    const map = session.driver.mapReplacedBy!(trays)!;
+    await session.start({ 0: 4, 1: 3 });
+    const restore = () => session.driver.restoreMap!(map);
+    return { ...session, restore, slots: () => [0, 1, 2, 3].map(session.slotOf) };
+  }
+
+  it('is put back after the print, and its empty slot stays empty', async () => {
+    const { printer, driver, restore, slots } = await replaced();
+    expect([await problemOf(restore()), slots().slice(0, 2)]).toEqual(['busy', [4, 3]]);
+    printer.finish();
+    await restore();
+    expect(slots()).toEqual([2, 1, 3, 4]);
+    expect((await driver.status()).trays[1]?.loaded).toBe(false);
+  });
+
+  it('is put back after the changer has gone on from another spool', async () => {
+    const { printer, driver, restore, slots } = await replaced();
+    printer.toolMap.splice(0, 4, 1, 3, 4, 2);
+    await driver.status();
+    printer.finish();
+    await restore();
+    expect(slots()).toEqual([2, 1, 3, 4]);
+  });
+
+  it('does not replace one that they have set since the print', async () => {
+    const { printer, driver, restore, slots } = await replaced();
+    printer.finish();
+    await driver.status();
+    printer.toolMap.splice(0, 4, 1, 2, 3, 4);
+    await restore();
+    expect(slots()).toEqual([1, 2, 3, 4]);
+  });
+});
+
+it.each([
+  ['happy-hare', 1],
+  ['snapmaker-u1', 3],
+])('has no map to put back on %s after a print from slot %i', async (changer, slot) => {
+  const { driver } = await connected(changer);
+  expect(driver.mapReplacedBy?.([{ tool: 0, slot }])).toBeUndefined();
+});
+
 describe.each(['happy-hare', 'afc'])('%s', (changer) => {
   it('prints from the bypass only while that is in use, and then from nothing else', async () => {
     const { printer, start, slotOf, driver, equipment } = await connected(changer);

@@ -8,6 +8,7 @@ import {
   Flag,
   SAFE_NAME,
   SpoolmanTag,
+  type ToolMap,
   hexOf,
   listOf,
   onlyNozzle,
@@ -83,6 +84,16 @@ export const findAfc: FindChanger = (klipper) => {
       }
       // The message is the oldest that nobody has dismissed, which may be an unrelated warning.
       const reason = afc.message?.type === 'warning' ? null : afc.message?.message;
+      // `SET_MAP` swaps the tools of two lanes. That undoes an earlier line only if it names the same lane.
+      const commands = (map: ToolMap) =>
+        map.map(({ tool, slot }) => {
+          const name = lanes[slot - 1]?.name ?? '';
+          if (!SAFE_NAME.test(name)) throw new DriverError('refused', `Invalid name of lane ${slot}`);
+          const other = map.find((one) => one.slot === slot && one.tool !== tool);
+          if (other && !afc.multiple_tool_mapping)
+            throw new DriverError('refused', `T${tool} and T${other.tool} cannot share ${name}`);
+          return `SET_MAP LANE=${name} MAP=T${tool}`;
+        });
       return {
         trays,
         isBypassed,
@@ -90,16 +101,8 @@ export const findAfc: FindChanger = (klipper) => {
           ? null
           : { kind: 'filament', text: afc.current_state ?? '' },
         fault: afc.error_state ? pauseFault(reason ?? '') : null,
-        // `SET_MAP` swaps the tools of two lanes. That undoes an earlier line only if it names the same lane.
-        commands: (map) =>
-          map.map(({ tool, slot }) => {
-            const name = lanes[slot - 1]?.name ?? '';
-            if (!SAFE_NAME.test(name)) throw new DriverError('refused', `Invalid name of lane ${slot}`);
-            const other = map.find((one) => one.slot === slot && one.tool !== tool);
-            if (other && !afc.multiple_tool_mapping)
-              throw new DriverError('refused', `T${tool} and T${other.tool} cannot share ${name}`);
-            return `SET_MAP LANE=${name} MAP=T${tool}`;
-          }),
+        commands,
+        restore: commands,
         describe({ slot, material, colourHex }) {
           const name = lanes[slot - 1]?.name ?? '';
           if (!SAFE_NAME.test(name)) return [];

@@ -19,6 +19,8 @@ export type ChangerState = Readonly<{
   fault: PrinterFault | null;
   /** The G-code that sets a map of existing slots other than a bypass. Throws a `DriverError` if there is none. */
   commands: (map: ToolMap) => string[];
+  /** The G-code that puts a person's map back, which may name empty slots. Absent if the changer forgets ours by itself. */
+  restore?: (map: ToolMap) => string[];
   /** The G-code that describes the filament in one of its own slots, if it can be told. */
   describe?: (setting: TraySetting) => string[];
   /** The slot that the map gives a tool, or null if that is not known. */

@@ -8,6 +8,7 @@ import {
   Flag,
   Integer,
   SpoolmanTag,
+  type ToolMap,
   hexOf,
   listOf,
   onlyNozzle,
@@ -73,6 +74,12 @@ export const findHappyHare: FindChanger = (klipper) => {
         trays.push(trayOf(trays.length, 'Bypass', { external: true, loaded, nozzles, feeding: loaded }));
       }
       const automaps = (Settings.parse(status[SETTINGS] ?? {}).automap_strategy ?? 'none') !== 'none';
+      // `MAP=` would be shorter, but leaves the loaded gate under its old tool. Without `AVAILABLE`, an empty gate becomes unknown.
+      const mapCommands = (map: ToolMap) =>
+        map.map(({ tool, slot }) => {
+          const status = trays[slot - 1]?.loaded === false ? ' AVAILABLE=0' : '';
+          return `MMU_TTG_MAP TOOL=${tool} GATE=${slot - 1}${status}`;
+        });
       return {
         trays,
         // The start macro loads no gate while the bypass is selected, even if that is empty.
@@ -80,11 +87,11 @@ export const findHappyHare: FindChanger = (klipper) => {
         busyWith: busyWith(mmu),
         fault: mmu.reason_for_pause === null ? null : pauseFault(mmu.reason_for_pause),
         commands: (map) => [
-          // `MAP=` would be shorter, but leaves the loaded gate under its old tool.
-          ...map.map(({ tool, slot }) => `MMU_TTG_MAP TOOL=${tool} GATE=${slot - 1}`),
+          ...mapCommands(map),
           // Otherwise the start macro replaces the map. This lasts for one print.
           ...(automaps ? ['MMU_SLICER_TOOL_MAP SKIP_AUTOMAP=1'] : []),
         ],
+        restore: mapCommands,
         // Leaving `TEMP` out would reset the gate's temperature. 0 keeps it.
         describe: ({ slot, material, colourHex: hex, nozzleC }) => [
           `MMU_GATE_MAP GATE=${slot - 1} MATERIAL=${material} COLOR=${hex?.slice(1) ?? '""'} TEMP=${nozzleC ?? 0} QUIET=1`,

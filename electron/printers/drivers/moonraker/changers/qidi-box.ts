@@ -2,7 +2,16 @@
 import { z } from 'zod';
 import type { BusyWith } from '#shared/contract/printer-status.ts';
 import { Text, orNull } from '../../fields.ts';
-import { type FindChanger, Flag, Integer, hexOf, onlyNozzle, pauseFault, trayOf } from './changer.ts';
+import {
+  type FindChanger,
+  Flag,
+  Integer,
+  type ToolMap,
+  hexOf,
+  onlyNozzle,
+  pauseFault,
+  trayOf,
+} from './changer.ts';
 
 const SLOTS_PER_BOX = 4;
 const MAX_BOXES = 4;
@@ -63,9 +72,8 @@ export const findQidiBox: FindChanger = async (klipper) => {
         isBypassed: false,
         busyWith: busyWith(operation),
         fault: operation?.error ? pauseFault(operation.error) : null,
-        // The value is a Python literal, so it needs quotes of its own.
-        commands: (map) =>
-          map.map(({ tool, slot }) => `SAVE_VARIABLE VARIABLE=value_t${tool} VALUE="'slot${slot - 1}'"`),
+        commands: mapCommands,
+        restore: mapCommands,
         slotOf(tool) {
           const index = /^slot(\d+)$/.exec(Text.parse(variables[`value_t${tool}`]) ?? '')?.[1];
           return index === undefined ? null : Number(index) + 1;
@@ -74,6 +82,10 @@ export const findQidiBox: FindChanger = async (klipper) => {
     },
   };
 };
+
+/** The value is a Python literal, so it needs quotes of its own. */
+const mapCommands = (map: ToolMap) =>
+  map.map(({ tool, slot }) => `SAVE_VARIABLE VARIABLE=value_t${tool} VALUE="'slot${slot - 1}'"`);
 
 /** `current` is the running step of a load or an unload, or -1. */
 function busyWith(operation: z.output<typeof Controller>['operation']): BusyWith | null {

@@ -1,7 +1,8 @@
-/** Tells a changer which slots a print uses, and confirms that it will. */
+/** Tells a changer which slots a print uses, confirms that it will, and puts the person's own map back afterwards. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
+import type { ReplacedMap } from '#shared/domain/printers/connection-schema.ts';
 import { DriverError } from '../../driver.ts';
 import type { ChangerState, ToolMap } from './changer.ts';
 
@@ -57,6 +58,33 @@ export async function sendToolMap(printer: Printer, map: ToolMap): Promise<void>
       throw cause;
     throw new DriverError('refused', cause.detail || UNCONFIRMED, { cause });
   }
+}
+
+/** The map that `sent` would replace for good, or undefined if it changes nothing or the changer forgets it by itself. */
+export function mapReplacedBy(changer: ChangerState | null, sent: ToolMap): ReplacedMap | undefined {
+  if (!changer?.restore || changer.isBypassed) return undefined;
+  if (sent.every(({ tool, slot }) => changer.slotOf(tool) === slot)) return undefined;
+  const before = toolSlotsOf(changer).flatMap((slot, tool) => (slot === null ? [] : { tool, slot }));
+  return { before, sent };
+}
+
+/** Puts a map back on an idle printer, unless a person has set another since the print. */
+export async function restoreToolMap(printer: Printer, { before, sent }: ReplacedMap): Promise<void> {
+  const askedAt = performance.now();
+  const report = await printer.status();
+  requireIdle(report);
+  // After a freeze, another print may have begun, whose filament the map would change.
+  if (performance.now() - askedAt > MAX_MAPPING_MS) throw new DriverError('busy');
+  const changer = printer.changer();
+  if (!changer?.restore) return;
+  const isIn = (map: ToolMap, tool: number) =>
+    map.some((entry) => entry.tool === tool && entry.slot === changer.slotOf(tool));
+  // A start may have failed halfway through the map, and a run-out may have moved a tool to another spool.
+  const isOurs = sent.every(
+    ({ tool }) => isIn(sent, tool) || isIn(before, tool) || report.toolSlots[tool] === changer.slotOf(tool),
+  );
+  const moved = before.filter(({ tool }) => !isIn(before, tool));
+  if (isOurs && moved.length > 0) await printer.run(changer.restore(moved).join('\n'), printer.timeoutMs);
 }
 
 /** The map as it is now. A changer that goes on from another spool after a run-out changes it. */

@@ -15,6 +15,9 @@ const BYPASS = -2;
 
 export function happyHare(machine: Machine): SimulatedChanger {
   const { printer, settings, gates } = machine;
+  /** The empty gates that a tool was mapped to without `AVAILABLE`, which makes them unknown. */
+  const forgotten = new Set<number>();
+  const isKnown = (gate: number) => spoolIn(printer, gate) !== null || !forgotten.has(gate);
   return {
     hasBypass: true,
     objects() {
@@ -34,7 +37,9 @@ export function happyHare(machine: Machine): SimulatedChanger {
           ttg_map: map,
           // A gate without a sensor is unknown until it is used or described.
           gate_status: gates.map((one) =>
-            settings.described || one === gate ? Number(spoolIn(printer, one) !== null) : UNKNOWN,
+            (settings.described && isKnown(one)) || one === gate
+              ? Number(spoolIn(printer, one) !== null)
+              : UNKNOWN,
           ),
           gate_material: spools.map((spool) => spool?.material ?? ''),
           gate_color: spools.map((spool) => spool?.colourHex.slice(1) ?? ''),
@@ -51,6 +56,7 @@ export function happyHare(machine: Machine): SimulatedChanger {
       MMU_TTG_MAP(params) {
         if (!settings.enabled) return;
         const gate = integer(params, 'GATE', gates.length - 1);
+        if (spoolIn(printer, gate) === null && params.AVAILABLE === undefined) forgotten.add(gate);
         machine.toolMap()[integer(params, 'TOOL', gates.length - 1)] = gate + 1;
       },
     },
