@@ -20,7 +20,7 @@ export const cameras: Translation<typeof english> = {
     address: 'Diese Kameraadresse ist nicht erlaubt.',
     certificate: 'Das Zertifikat der Kamera ist nicht das des Druckers.',
     codec: 'Die Kamera sendet {{codec}}, das sich nicht anzeigen lässt. Auf gewöhnliches H.264 umstellen.',
-    unreadable: 'Die Kamera sendet etwas, das kein Bild ist, oder ein Bild über 2 MB.',
+    unreadable: 'Die Kamera sendet etwas, das kein Bild ist, oder ein Bild über 8 MB.',
     silent: 'Die Kamera sendet keine Bilder.',
   },
 };

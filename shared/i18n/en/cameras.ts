@@ -18,7 +18,7 @@ export const cameras = {
     address: 'This camera address is not allowed.',
     certificate: 'The camera’s certificate is not the printer’s.',
     codec: 'The camera sends {{codec}}, which cannot be shown. Set it to standard H.264.',
-    unreadable: 'The camera sends something that is not a picture, or a picture over 2 MB.',
+    unreadable: 'The camera sends something that is not a picture, or a picture over 8 MB.',
     silent: 'The camera is not sending pictures.',
   },
 } as const;
