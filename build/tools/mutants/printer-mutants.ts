@@ -194,6 +194,16 @@ export const PRINTER_MUTANTS: readonly (Omit<Mutant, 'level'> & Partial<Mutant>)
     replace: '[tool, mm]',
   },
   {
+    name: 'late-report-as-restart',
+    rule: "a former owner's report that its checkpoint has overtaken is no restart",
+    caughtBy: /^restart that never happened/,
+    foundAt: 5,
+    steps: 200,
+    file: 'printers/usage/recorder.ts',
+    find: 'if (checkpoint && !isAhead(checkpoint, seen.report)) return;',
+    replace: '',
+  },
+  {
     name: 'outside-print-dropped',
     rule: 'a run that only the history knows of is a print',
     caughtBy: /^run without a print/,

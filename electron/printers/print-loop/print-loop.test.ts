@@ -535,6 +535,25 @@ describe('endings', () => {
     },
   );
 
+  it.each([
+    ['moonraker', 'measured'],
+    ['prusalink', 'computed'],
+  ] as const)(
+    "charge nothing twice if a checkpoint has overtaken the former owner's last report (%s)",
+    async (kind, source) => {
+      const farm = new LoopFixture(kind);
+      await farm.start();
+      await farm.wait(20);
+      const lastReport = reportOf(farm.machine, kind);
+      await farm.wait(15);
+      farm.failOver();
+      farm.boot('b', { lastReport });
+      await farm.wait(110);
+      expect(farm.summary).toEqual(DONE);
+      expect([...farm.shop.prints.values()]).toMatchObject([{ reading: { usage: [{ source }] } }]);
+    },
+  );
+
   it('are not taken from a result without a name once the printer has been idle', async () => {
     const farm = new LoopFixture('prusalink');
     await farm.start();

@@ -30,7 +30,7 @@ import { detailsOf, weightsOf } from './plan.ts';
 import { type Found, Plans, type Subject } from './plans.ts';
 import { checkpointOf, finalReading } from './reading.ts';
 import { Task, type TaskPorts } from './task.ts';
-import { shareOf } from './track.ts';
+import { isAhead, shareOf } from './track.ts';
 
 const RETRY_MS = 5_000;
 /** A host writes its history a moment after a print has ended. */
@@ -165,6 +165,9 @@ export class UsageRecorder {
 
   /** Meters the previous connection's last report of an attempt, since the printer may soon forget those values. */
   inherit(seen: Observation): void {
+    // A checkpoint overtakes readings on their way to other workstations. After one at 33%, a reading of 27% is no restart.
+    const checkpoint = seen.attempt?.reading?.track;
+    if (checkpoint && !isAhead(checkpoint, seen.report)) return;
     this.observe(seen);
     this.#meter?.markGap();
     this.#history.observe(seen.printer, OFFLINE_REPORT);

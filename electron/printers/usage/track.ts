@@ -76,6 +76,10 @@ export function hasGoneBack({ mark }: Track, sample: Pick<Sample, 'report' | 'en
   return (next[kind] ?? Infinity) < (mark[kind] ?? 0) - SLACK;
 }
 
+/** Whether a report of a running print puts it after the track's last position. */
+export const isAhead = ({ mark }: Track, report: PrinterReport): boolean =>
+  mark === null || shareOf(markOf({ report, ending: null })) > shareOf(mark);
+
 function isRestart(track: Track, sample: Sample, mark: Mark | null): boolean {
   if (!hasGoneBack(track, sample)) return false;
   const { previous, ending } = sample;

@@ -77,6 +77,8 @@ export type HostEnvironment = Floor &
 const EPOCH = Date.UTC(2027, 0, 4);
 const TICK_MS = 100;
 const LATENCY_MS = 10;
+/** A reading waits for its workstation's next heartbeat, so a checkpoint can overtake it. A busy computer sends few. */
+const HEARTBEAT_MS = 3_000 / TIME_SCALE;
 const UNREACHABLE: PrinterReport = { ...OFFLINE_REPORT, problem: { code: 'unreachable', detail: '' } };
 
 /** `report` is null until the dialer has accepted the machine. */
@@ -95,6 +97,8 @@ export class PrinterHost {
   readonly #gaps: Gaps;
   readonly #observer: Observer;
   readonly #statuses = new Map<string, PrinterStatus>();
+  /** By printer, what its owner had reported by its last heartbeat, if that is another workstation. */
+  readonly #heard = new Map<string, PrinterReport>();
   readonly #stalls = new StallTimer();
   readonly #self: string;
   readonly #process: SimProcess;
@@ -178,6 +182,7 @@ export class PrinterHost {
     });
     computer(self).host = this;
     process.every(TICK_MS, () => this.#tick());
+    process.every(HEARTBEAT_MS, () => this.#hearOwners());
     process.every(STALL_SAMPLE_MS / TIME_SCALE, () =>
       this.#stalls.sample(replica.shop, this.#statuses, process.now() * TIME_SCALE),
     );
@@ -239,6 +244,18 @@ export class PrinterHost {
     this.#gaps.watch.tick();
     void this.#observer.tick();
     void this.dispatcher.tick();
+  }
+
+  #hearOwners(): void {
+    const { machines, computer } = this.#environment;
+    for (const machine of machines) {
+      const owner = this.#access.shop().printers.get(machine.id)?.connection?.owner;
+      if (owner === this.#self) this.#heard.delete(machine.id);
+      if (!owner || !this.#process.responsive().includes(owner)) continue;
+      const { host } = computer(owner);
+      const report = host && host.#held.get(machine)?.session?.report;
+      if (report) this.#heard.set(machine.id, report);
+    }
   }
 
   /** Stands in for telemetry: the status is that of the first of `nodes` that is connected. */
@@ -342,6 +359,7 @@ export class PrinterHost {
       manifest: MANIFESTS[kind],
       self: this.#self,
       library: LIBRARY,
+      lastReport: this.#heard.get(id),
       unobservedMs: () => this.#observer.unobservedMs(id),
       mayOweGap: () => this.#gaps.watch.mayOweGap(id),
       outbox: this.#outbox,

@@ -1,4 +1,4 @@
-/** Checks that every evident run is one print, with the right duration. See docs/development/testing.md. */
+/** Checks that every evident run is one print, with the right duration and no pass too many. See docs/development/testing.md. */
 import type { LiveState, Print } from '#shared/domain/model.ts';
 import { isUncertain } from '#shared/domain/prints/usage.ts';
 import { sum } from '#shared/lib/arrays.ts';
@@ -131,6 +131,12 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   else if (isUntimed && isNear(allowed + frozen)) notes.push('unknowable: frozen timer');
   else
     violations.push(`wrong duration: ${subject} has ${seconds} s ${source}, but took ${least} to ${most} s`);
+  // A print that is charged twice for a part of its file is marked as "about", so the weights do not show it.
+  if (
+    print.reading?.track?.stretches.some(({ restart }) => restart) &&
+    !evidenceOf(machine).hasRestarted(run)
+  )
+    violations.push(`restart that never happened: ${subject}`);
   if (violations.length > 0 && mayShareWithReprint(machine, run))
     return { violations: [], notes: ['unknowable: shared with an unseen reprint'] };
   return { violations, notes };

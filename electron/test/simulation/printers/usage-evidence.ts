@@ -152,6 +152,10 @@ class UsageEvidence {
     return listsEveryRun(build.kind) || !panelRuns.has(run.id) || this.#storyOf(run).run.isEvident;
   }
 
+  hasRestarted(run: Run): boolean {
+    return this.#storyOf(run).restarts > 0;
+  }
+
   hasUnseenRestart(run: Run): boolean {
     return [...this.#storyOf(run).changes].some(
       ([name, { isEvident }]) => name.startsWith('restart') && !isEvident,
