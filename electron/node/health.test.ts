@@ -54,6 +54,7 @@ function inputs(
       applied: 9,
       lag: 0,
       behindMs: 0,
+      isRejoining: false,
       digest: '',
       bootstrap: null,
       connected: new Set(ids.slice(1, reached + 1)),

@@ -1,3 +1,4 @@
+import { stopsShort } from '../domain/ejection/reach.ts';
 import { ignoredWaits, snippetFault, unknownCommands } from '../domain/ejection/snippet.ts';
 import type { Printer } from '../domain/model.ts';
 import type { Translator } from '../i18n/translator.ts';
@@ -10,6 +11,7 @@ export function formatSnippetWarning({ t }: Translator, printer: Printer): strin
     return t('ejection.refused', { reason: t(`ejection.obstacles.${fault.problem}`), text: fault.text });
   const commands = unknownCommands(printer).join(', ');
   if (commands !== '') return t('ejection.unknownCommands', { commands });
+  if (stopsShort(printer)) return t('ejection.shortPush.detail');
   const waits = ignoredWaits(printer).join(', ');
   return waits === '' ? null : t('ejection.ignoredWaits', { waits });
 }

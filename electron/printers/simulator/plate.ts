@@ -34,7 +34,8 @@ export class BuildPlate {
       const radius = (Math.abs(dx) * (right - left) + Math.abs(dy) * (back - front)) / 2;
       const pushed = length + radius - ahead;
       if (ahead < 0 || aside > HEAD_WIDTH_MM / 2 + 1 || pushed <= 0) continue;
-      const [byX, byY] = [dx * pushed, dy * pushed];
+      const byX = dx * pushed;
+      const byY = dy * pushed;
       if ([middleX + byX, middleY + byY].some((mm) => mm < 0 || mm > BED_MM)) this.standing.delete(name);
       else
         this.standing.set(name, {

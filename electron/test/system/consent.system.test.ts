@@ -31,6 +31,7 @@ it.each(['moonraker', 'octoprint'] as const)(
 
     printer.heat('bed', 60);
     await expectRecord('/dispatch', { printers: [{ code: 'heaters' }] });
+    await expectRecord(`/printers/${id}`, { connection: { consent: { exceededBy: { target: 60 } } } });
     if (kind === 'moonraker') {
       printer.occupy('question');
       await expectRecord('/dispatch', { printers: [{ code: 'prompt' }] });

@@ -20,6 +20,16 @@ const samples = Array.from({ length: 240 }, (_, n): TemperatureSample => {
   };
 });
 
+/** Makes one printer a duplicate of another, and shortens the push of the one that clears its plate. */
+function setUpWrongly(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if ('problem' in value && 'printer' in value && value.printer === 'MK4S-6')
+    return { ...value, state: 'offline', problem: { code: 'duplicate', detail: 'MK4S-1' } };
+  if ('selfClearing' in value && value.selfClearing)
+    return { ...value, stackSize: null, ejectSnippet: 'G1 X110 Y200\nG1 Z1\nG1 Y25' };
+  return value;
+}
+
 export const LIVE: readonly Scene[] = [
   {
     name: 'live-cards',
@@ -40,6 +50,16 @@ export const LIVE: readonly Scene[] = [
       ),
     ),
     act: ({ page }) => page.locator('.card-part > strong').waitFor({ timeout: 30_000 }),
+  },
+  {
+    name: 'live-set-up-wrongly',
+    stage,
+    screen: 'today',
+    fullPage: true,
+    before: intercept((route, server) =>
+      server.onMessage((message) => route.send(JSON.stringify(JSON.parse(String(message), setUpWrongly)))),
+    ),
+    act: ({ page, translate }) => page.getByText(translate('Retire duplicate')).first().waitFor(),
   },
   { name: 'live-cancel', stage, screen: 'printers/MK4S-1', act: press('Cancel print') },
   {
