@@ -137,7 +137,8 @@ describe('printers', () => {
   it('offers to retire a printer that was added twice, which ends the trouble', () => {
     const shop = idleShop();
     const double = { P2: { state: 'offline', problem: { code: 'duplicate', detail: 'P1' } } } as const;
-    const [item] = list(shop, double);
+    const [item, ...others] = list(shop, double);
+    expect(others).toEqual([]);
     expect([item?.action, formatItem(ENGLISH, item!).title]).toEqual(['retire', 'Added twice']);
     expect(ids(shop.do({ type: 'printer.retire', id: 'P2' }), double)).toEqual([]);
   });

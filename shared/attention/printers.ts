@@ -136,7 +136,8 @@ function itemsOf(facts: Facts): AttentionItem[] {
   if (printer.connection?.identityInDoubt)
     items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
   // Nothing starts on such a printer, so its next steps wait.
-  if (hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
+  const isDuplicate = items.some(({ action }) => action === 'retire');
+  if (isDuplicate || hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
   const plate = isPrinting
     ? (overdueItem(facts) ?? oldVersionItem(facts.shop, printer, facts.running))
     : (failedItem(facts) ?? plateItem(facts));
