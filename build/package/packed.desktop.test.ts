@@ -19,6 +19,7 @@ import { renderIcons } from '../icons/files.ts';
 import { runQuietly } from '../tools/test/run-quietly.ts';
 import { pack } from './testing/pack.ts';
 import type { Packed } from './testing/pack.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
 /** Byte value of an enabled fuse, which @electron/fuses does not export. */
 const FUSE_ENABLED = '1'.charCodeAt(0);
@@ -185,7 +186,7 @@ describe('fuses', () => {
     const { app, url } = await start(['--inspect=0'], env);
 
     // The real app started and none of the attacks took effect.
-    await until('an answer', async () => (await fetch(`${url}/api/v1/printers`)).ok);
+    await until('an answer', async () => (await fetchAsOwner(`${url}/api/v1/printers`)).ok);
     expect(await readFile(trace, 'utf8').catch(() => null)).toBeNull();
     expect(app.stderr).not.toContain('Debugger listening');
   });

@@ -53,7 +53,7 @@ export function createAuthenticatedTransport(address: Address, credentials: Cred
       const mustVerify = candidates.length > 0 || call.confidential === true;
       const token = mustVerify ? await findProven(candidates, agent, signal) : undefined;
       if (token !== undefined) return await send({ ...call, token, agent }, signal);
-      // No token is needed for /api/v1, or with --no-auth.
+      // No token is needed with --no-auth, or for /api/v1 in a shop that has opened it.
       const response = call.confidential === true ? null : await send(call, signal);
       if (response !== null && response.status !== 401) return response;
       throw unauthorized(

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Scope } from '#shared/domain/access/schema.ts';
 import { connect, CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
 import { file, fileId, plate } from '#shared/domain/testing/files.ts';
-import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { job, OPEN_V1, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { samplePath } from '../files/slicer/testing/files.ts';
 import { call } from '../test/support/http.ts';
 import { addToken, OWNER_TOKEN } from './auth/testing/sessions.ts';
@@ -20,6 +20,7 @@ async function serve() {
   const served = await serveIntegrations();
   for (const command of [
     ...CONNECTED_SETUP,
+    OPEN_V1,
     printer('P3', { slots: 2 }),
     connect('P3'),
     printer('Manual'),

@@ -105,7 +105,7 @@ it('restores settings that restrict access, but not those that would widen it', 
   const strict = { approvalRequired: true, v1Enabled: false };
   const shop = new Tables();
   restore(exported(shopOf([{ type: 'settings.edit', ...strict }])), shop);
-  restore(exported(shopOf([{ type: 'settings.edit', timeZone: 'Asia/Tokyo' }])), shop);
+  restore(exported(shopOf([{ type: 'settings.edit', timeZone: 'Asia/Tokyo', v1Enabled: true }])), shop);
   expect(shop.settings.get('shop')).toMatchObject({ ...strict, timeZone: 'Asia/Tokyo' });
 });
 

@@ -14,6 +14,7 @@ import { freePorts } from '../../test/support/free-ports.ts';
 import { until } from '../../test/support/until.ts';
 import { readNewPassword } from '../password.ts';
 import { listen, runCli } from '../testing/run-cli.ts';
+import { fetchAsOwner } from '../../test/support/owner.ts';
 
 const host = '127.0.0.1';
 let directory: string;
@@ -46,7 +47,7 @@ beforeAll(async () => {
     },
   });
   url = `http://${host}:${http}`;
-  await until('a leader', async () => (await fetch(`${url}/api/v1/printers`)).ok);
+  await until('a leader', async () => (await fetchAsOwner(`${url}/api/v1/printers`)).ok);
   return async () => {
     await node.stop();
     await rm(directory, { recursive: true, force: true });
@@ -67,10 +68,12 @@ describe("the owner's token", () => {
     expect(await cli(`members --data ${empty}`)).toMatchObject(failure(3, 'No workstation is running'));
   });
 
-  it('works with v1 turned off', async () => {
-    expect((await cli('settings --v1 off')).stdout).toContain('API v1 without a token: off');
+  it('works in a new shop, whose v1 needs a token', async () => {
+    expect((await cli('settings')).stdout).toContain('API v1 without a token: off');
     expect((await fetch(`${url}/api/v1/jobs`)).status).toBe(401);
     for (const line of ['status', 'peers', 'jobs list']) expect(await cli(line)).toMatchObject(OK);
+    expect(await cli('client', {}, '1\nFrom-menu\nPrusa\nMK4S\n')).toMatchObject(OK);
+    expect((await cli('printers list')).stdout).toContain('From-menu');
   });
 
   async function impostor(

@@ -14,6 +14,7 @@ import { freePorts } from '../../test/support/free-ports.ts';
 import { until } from '../../test/support/until.ts';
 import { connectToPage } from './app-page.ts';
 import { INSPECT_FLAG } from './main-process.ts';
+import { fetchAsOwner } from '../../test/support/owner.ts';
 
 export type Victim = Readonly<{
   app: RunningApp;
@@ -42,7 +43,7 @@ export async function startVictim(): Promise<Victim> {
   const app = runApp({ args: [INSPECT_FLAG, '--use-fake-device-for-media-stream', ...args] });
   await app.ready();
   const expectServing = async () => {
-    const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`, {
+    const response = await fetchAsOwner(`http://127.0.0.1:${http}/api/v1/printers`, {
       // A workstation responds within 7 s.
       signal: AbortSignal.timeout(10_000),
     });

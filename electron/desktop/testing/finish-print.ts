@@ -1,7 +1,8 @@
 /** Uses /api/v1 to finish a print that leaves its spool low. */
+import { fetchAsOwner } from '../../test/support/owner.ts';
 
 async function send(url: string, method: 'POST' | 'PATCH', path: string, body: object): Promise<void> {
-  const response = await fetch(`${url}/api/v1/${path}`, {
+  const response = await fetchAsOwner(`${url}/api/v1/${path}`, {
     method,
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),

@@ -14,6 +14,7 @@ import { call, rawRequest, serveSolo, type TestServer, write } from '../../test/
 import { callLan, serveLan } from '../../test/support/lan-server.ts';
 import { LIMITS } from '../lan/tls-listener.ts';
 import { PASSWORDS_PER_MINUTE } from '../v2/session.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 
 type Headers = Record<string, string>;
 
@@ -157,6 +158,26 @@ describe('without a credential', () => {
 });
 
 describe('the original API', () => {
+  it('needs a token in a new shop, and names the switch that opens it', async () => {
+    const served = await serveSolo(null, undefined, false);
+    onTestFinished(() => served.http.close());
+    for (const path of ['/api/v1/printers', '/proxy/api/v1/jobs', '/NodeStatus']) {
+      const { status, body } = await call(served, 'GET', path);
+      expect([status, body]).toEqual([401, { success: false, error: expect.stringContaining('--v1 on') }]);
+      expect(JSON.stringify(body)).toContain(ENGLISH.t('account.v1.name'));
+    }
+    expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER, OWNER)).status).toBe(201);
+    await write(served, 'PATCH', '/settings', { v1Enabled: true }, OWNER);
+    expect((await call(served, 'GET', '/api/v1/printers')).body).toMatchObject([V1_PRINTER]);
+  });
+
+  it('asks for a retry, not a token, until the workstation knows the setting', async () => {
+    const served = await serveSolo(null, undefined, false);
+    onTestFinished(() => served.http.close());
+    served.solo.setMode('starting');
+    expect((await call(served, 'GET', '/api/v1/printers')).status).toBe(503);
+  });
+
   it('is closed once sign-in is on, until an admin opens it', async () => {
     const served = await serve();
     expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(401);

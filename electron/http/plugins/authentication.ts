@@ -21,7 +21,7 @@ import { onResponseClosed } from '../responses.ts';
 declare module 'fastify' {
   interface FastifyContextConfig {
     /**
-     * `public` needs no credential, and `loopback` none on loopback. Nor does `v1`, unless the shop has turned that off.
+     * `public` needs no credential, and `loopback` none on loopback. Nor does `v1`, if the shop has turned that on.
      * An `integration` route checks its own kind of credential.
      */
     access?: 'public' | 'loopback' | 'v1' | 'integration';
@@ -58,6 +58,16 @@ const HELP: Readonly<Record<Listener, string>> = {
   loopback: `Sign in, or send Authorization: Bearer TOKEN. The owner's token is in ${OWNER_TOKEN_FILE} in the data folder.`,
   lan: 'Sign in, or send Authorization: Bearer TOKEN. An admin can create a token in Settings.',
 };
+
+const V1_HELP =
+  'The original API needs Authorization: Bearer TOKEN. To use it without a token, an admin turns on Settings > Connections > API access > More > Original API without a token, or runs "printraft settings --v1 on".';
+
+/** Rejects with Unavailable while the workstation is starting, since it may not have read the shop's setting yet. */
+async function isV1Open({ workstation }: Authenticator): Promise<boolean> {
+  const isOpen = () => can(workstation.shop, V1_CLIENT, 'shop.view');
+  if (!isOpen() && workstation.health().mode === 'starting') await workstation.barrier();
+  return isOpen();
+}
 
 /** Call after adding the Host and Origin check, and before adding any route. */
 export async function registerAuthentication(
@@ -112,10 +122,10 @@ export async function registerAuthentication(
     if (
       access === 'v1' &&
       listener === 'loopback' &&
-      (noAuth || request.headers.authorization === undefined)
+      !noAuth &&
+      request.headers.authorization === undefined
     ) {
-      if (!can(auth.workstation.shop, V1_CLIENT, 'shop.view'))
-        throw new HttpError(401, 'Open access to the original API is turned off in Settings.', CHALLENGE);
+      if (!(await isV1Open(auth))) throw new HttpError(401, V1_HELP, CHALLENGE);
       request.workstation = authorize(auth.workstation, V1_CLIENT);
       return;
     }

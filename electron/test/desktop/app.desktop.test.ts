@@ -6,6 +6,7 @@ import { runApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 it('starts with a window and a workstation, and exits cleanly on SIGTERM', async () => {
   const [http, peerPort] = await freePorts(2);
@@ -19,7 +20,7 @@ it('starts with a window and a workstation, and exits cleanly on SIGTERM', async
   await app.ready();
 
   const printers = await until('an empty list of printers', async () => {
-    const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`);
+    const response = await fetchAsOwner(`http://127.0.0.1:${http}/api/v1/printers`);
     return response.ok && (response.json() as Promise<unknown>);
   });
   expect(await runCli(`127.0.0.1:${http}`, ['lan'])).toMatchObject({ code: 0, stderr: '' });

@@ -10,6 +10,7 @@ import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { evalInMain } from '../../desktop/testing/main-process.ts';
 import { showPrinters } from '../../desktop/testing/solo-app.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
@@ -83,7 +84,7 @@ describe('leader clock set back by a day', () => {
 
 async function waitForPrinter(number: number, id: string): Promise<void> {
   await until(`${id} at ${number}`, async () => {
-    const response = await fetch(`${shop.url(number)}/api/v1/printers`);
+    const response = await fetchAsOwner(`${shop.url(number)}/api/v1/printers`);
     return response.ok && ((await response.json()) as { id: string }[]).some((printer) => printer.id === id);
   });
 }

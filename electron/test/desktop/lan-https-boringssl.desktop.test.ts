@@ -9,6 +9,7 @@ import { ELECTRON } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { DIST } from '../support/run-entry.ts';
 import { startShop } from '../support/shop-processes.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 const BROKEN_RECORD = Buffer.concat([Buffer.from([23, 3, 3, 0, 30]), Buffer.alloc(30)]);
 
@@ -38,6 +39,6 @@ it('survives a CONNECT followed by a corrupt TLS record', async () => {
   tls.on('error', () => undefined).write('CONNECT a:1 HTTP/1.1\r\nHost: a\r\n\r\n');
   await new Promise((resolve) => socket.on('close', resolve));
 
-  expect((await fetch(`${shop.url(1)}/NodeStatus`)).status).toBe(200);
+  expect((await fetchAsOwner(`${shop.url(1)}/NodeStatus`)).status).toBe(200);
   expect(shop.isRunning(1)).toBe(true);
 });

@@ -8,6 +8,7 @@ import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 /** The desktop app. Workstations 2 and 3 are headless. */
 const APP = 1;
@@ -37,7 +38,7 @@ async function untilAppLeads(): Promise<void> {
 
 async function printerIdsAt(number: number): Promise<readonly string[]> {
   const rows = await until(`the printers of workstation ${number}`, async () => {
-    const response = await fetch(`${shop.url(number)}/api/v1/printers`);
+    const response = await fetchAsOwner(`${shop.url(number)}/api/v1/printers`);
     return response.ok && ((await response.json()) as { id: string }[]);
   });
   return rows.map(({ id }) => id);

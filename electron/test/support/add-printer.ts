@@ -1,11 +1,12 @@
 import { until } from './until.ts';
+import { fetchAsOwner } from './owner.ts';
 
 /**
  * Adds a printer through `/api/v1` with an idempotency key, so it is safe to retry. Resolves with the HTTP
  * status and rejects on a network error.
  */
 export async function addPrinter(url: string, id: string): Promise<number> {
-  const response = await fetch(`${url}/api/v1/printers`, {
+  const response = await fetchAsOwner(`${url}/api/v1/printers`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': `add ${id}` },
     body: JSON.stringify({ id, company: 'Prusa', model: 'MK4S' }),

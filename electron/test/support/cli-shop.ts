@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import { runCli } from '../../cli/testing/run-cli.ts';
 import { type ShopProcesses, startShop } from './shop-processes.ts';
 import { until } from './until.ts';
+import { fetchAsOwner } from './owner.ts';
 
 /** The shop runs from a file's first test to its last. */
 export function setupCliShop() {
@@ -27,7 +28,7 @@ export function setupCliShop() {
   /** Counts the printers with this ID, using a linearizable read. */
   async function countPrinters(number: number, id: string): Promise<number> {
     const rows = await until(`the printers of workstation ${number}`, async () => {
-      const answer = await fetch(`${shop.url(number)}/api/v1/printers`);
+      const answer = await fetchAsOwner(`${shop.url(number)}/api/v1/printers`);
       return answer.ok && ((await answer.json()) as { id: string }[]);
     });
     return rows.filter((printer) => printer.id === id).length;

@@ -1,4 +1,5 @@
 /** Acts as the owner of any workstation that a test or tool has started, given only a URL on it. */
+import { randomUUID } from 'node:crypto';
 import type { BrowserContext } from 'playwright-core';
 import { SESSION_PATH } from '#shared/contract/access.ts';
 import { seedShop } from '../../cli/demo/demo-fill.ts';
@@ -17,6 +18,16 @@ export const fetchAsOwner = (
   url: string,
   init: Omit<RequestInit, 'headers'> & { headers?: Record<string, string> } = {},
 ): Promise<Response> => fetch(url, { ...init, headers: { ...ownerHeaders(url), ...init.headers } });
+
+/** Lets any local program use `/api/v1` without a token, as an admin can. */
+export async function openV1(url: string): Promise<void> {
+  const response = await fetchAsOwner(`${url}/api/v2/settings`, {
+    method: 'PATCH',
+    headers: { 'content-type': 'application/json', 'idempotency-key': randomUUID() },
+    body: JSON.stringify({ v1Enabled: true }),
+  });
+  if (!response.ok) throw new Error(`Cannot open /api/v1 at ${url}: ${await response.text()}`);
+}
 
 export const seedAsOwner: typeof seedShop = (url, commands, options) =>
   seedShop(url, commands, { ...options, headers: ownerHeaders(url) });

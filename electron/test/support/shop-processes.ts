@@ -10,6 +10,7 @@ import { freePorts } from './free-ports.ts';
 import { runEntry } from './run-entry.ts';
 import { type ExitStatus, RunningProcess } from './running-process.ts';
 import { until } from './until.ts';
+import { fetchAsOwner } from './owner.ts';
 
 export type ShopOptions = Readonly<{
   /** Number of workstations, which are numbered from 1. */
@@ -233,7 +234,7 @@ export class ShopProcesses {
   /** The leader id a workstation reports: null if none, undefined if it does not respond. */
   async #leaderAt(number: number): Promise<string | null | undefined> {
     try {
-      const response = await fetch(`${this.url(number)}/NodeStatus`, {
+      const response = await fetchAsOwner(`${this.url(number)}/NodeStatus`, {
         signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
       });
       return NodeStatus.parse(await response.json()).leader?.node_id ?? null;

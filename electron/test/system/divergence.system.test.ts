@@ -7,6 +7,7 @@ import { openStorage } from '../../cluster/storage/open.ts';
 import { Client } from '../support/load/client.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 /** Number of entries between digest comparisons. */
 const DIGEST_ENTRIES = 1_024;
@@ -23,7 +24,7 @@ it('a diverged node resyncs from the other two while they keep serving', async (
           const body = JSON.stringify({ id: `${name}-${writer}-${n}`, company: 'Prusa', model: 'MK4S' });
           const url = `${shop.url(1 + (writer % 2))}/api/v1/printers`;
           const headers = { 'content-type': 'application/json' };
-          expect((await fetch(url, { method: 'POST', headers, body })).status).toBe(201);
+          expect((await fetchAsOwner(url, { method: 'POST', headers, body })).status).toBe(201);
         }
       }),
     );

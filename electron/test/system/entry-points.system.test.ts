@@ -26,7 +26,7 @@ async function freeAddresses() {
 }
 
 async function printers(url: string): Promise<unknown> {
-  const response = await fetch(`${url}/api/v1/printers`);
+  const response = await fetchAsOwner(`${url}/api/v1/printers`);
   return response.json();
 }
 
@@ -69,14 +69,14 @@ describe('npm start without a window', () => {
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
     expect(await addPrinter(url, 'MK4S-1')).toBe(503);
     expect(await manage(url, createAction('Northside'))).toBe(200);
-    await until('an empty list of printers', async () => (await fetch(`${url}/api/v1/printers`)).ok);
+    await until('an empty list of printers', async () => (await fetchAsOwner(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toEqual([]);
     expect(await addPrinter(url, 'MK4S-1')).toBe(201);
     expect(await first.kill('SIGINT')).toEqual({ code: 0, signal: null });
 
     const second = startEntry('start', args, { env: { ...HEADLESS_ENV, PRINTRAFT_DATA: data } });
     await second.waitForOutput(/Press Ctrl-C to stop/);
-    await until('the printers again', async () => (await fetch(`${url}/api/v1/printers`)).ok);
+    await until('the printers again', async () => (await fetchAsOwner(`${url}/api/v1/printers`)).ok);
     expect(await printers(url)).toMatchObject([{ id: 'MK4S-1' }]);
   });
 
@@ -115,7 +115,7 @@ describe('npm run node', () => {
     const { url, args } = await freeAddresses();
     const node = startEntry('headless', ['--data', data, ...args]);
     await node.waitForOutput(/no shop yet · http:\/\//);
-    const response = await fetch(`${url}/api/v1/printers`);
+    const response = await fetchAsOwner(`${url}/api/v1/printers`);
     expect(response.status).toBe(503);
     expect(await response.json()).toMatchObject({
       success: false,
@@ -204,7 +204,7 @@ describe('data directory', () => {
     const second = startEntry('headless', ['--data', data, ...other.args]);
     expect(await fatalMessage(second)).toBe(`The data folder ${data} is in use by process ${first.pid}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
-    expect((await fetch(`${one.url}/NodeStatus`)).ok).toBe(true);
+    expect((await fetchAsOwner(`${one.url}/NodeStatus`)).ok).toBe(true);
   });
 
   it('cannot be a file', async () => {
@@ -534,7 +534,7 @@ describe('shutdown', () => {
       const { http, url, args } = await freeAddresses();
       const node = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
       await node.waitForOutput(/A · /);
-      await until('a leader', async () => (await fetch(`${url}/api/v1/printers`)).ok);
+      await until('a leader', async () => (await fetchAsOwner(`${url}/api/v1/printers`)).ok);
       const idle = connect(http, '127.0.0.1');
       await once(idle, 'connect');
       idle.on('error', () => undefined);

@@ -40,7 +40,7 @@ async function fatalMessage(entry: RunningEntry): Promise<string> {
 }
 
 async function ids(url: string): Promise<string[]> {
-  const printers = (await (await fetch(`${url}/api/v1/printers`)).json()) as { id: string }[];
+  const printers = (await (await fetchAsOwner(`${url}/api/v1/printers`)).json()) as { id: string }[];
   return printers.map(({ id }) => id);
 }
 
@@ -77,7 +77,10 @@ describe('disk errors', () => {
     expect(acknowledged.length).toBeGreaterThan(3);
     const restarted = await startNode(data);
     await restarted.entry.waitForOutput(/A · /);
-    await until('the stored records', async () => (await fetch(`${restarted.url}/api/v1/printers`)).ok);
+    await until(
+      'the stored records',
+      async () => (await fetchAsOwner(`${restarted.url}/api/v1/printers`)).ok,
+    );
     const present = new Set(await ids(restarted.url));
     expect(acknowledged.filter((id) => !present.has(id))).toEqual([]);
   });
@@ -112,7 +115,7 @@ if (canMount) {
       await expect(writeFile(join(data, 'probe'), 'x'.repeat(8192))).rejects.toThrow(/ENOSPC/);
       const second = await startNode(data);
       await second.entry.waitForOutput(/A · /);
-      await until('the stored records', async () => (await fetch(`${second.url}/api/v1/printers`)).ok);
+      await until('the stored records', async () => (await fetchAsOwner(`${second.url}/api/v1/printers`)).ok);
       expect(await ids(second.url)).toEqual(['P-1']);
       expect(await addPrinter(second.url, 'P-2')).toBe(201);
       expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${second.entry.pid}\n`);

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { startShop } from '../support/shop-processes.ts';
+import { openV1 } from '../support/owner.ts';
 
 /** Just under the connection limit. Node's default backlog is 511. */
 const CONNECTIONS = 1_000;
@@ -14,6 +15,7 @@ it.runIf(process.platform === 'linux')('queues a burst of connections without dr
   const shop = await startShop({ workstations: 1 });
   onTestFinished(() => shop.stopAll());
   const [port = 0] = shop.ports(1);
+  await openV1(shop.url(1));
   shop.signal(1, 'SIGSTOP');
   const sockets = Array.from({ length: CONNECTIONS }, () => connect(port, '127.0.0.1'));
   onTestFinished(() => sockets.forEach((socket) => socket.destroy()));

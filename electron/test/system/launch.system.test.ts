@@ -9,6 +9,7 @@ import { until } from '../support/until.ts';
 import { startMirror } from '../../desktop/launch/testing/mirror.ts';
 import { createProject, nodeScript } from '../../desktop/launch/testing/project.ts';
 import type { Project } from '../../desktop/launch/testing/project.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 const isRunning = (pid: number) => {
   try {
@@ -28,7 +29,7 @@ async function expectFallback({ http, data }: Project, start: RunningProcess): P
   const console = await fetch(`http://127.0.0.1:${http}/`, { headers: { accept: 'text/html' } });
   expect(await console.text()).toContain('<title>PrintRaft');
   const printers = await until('an empty list of printers', async () => {
-    const response = await fetch(`http://127.0.0.1:${http}/api/v1/printers`);
+    const response = await fetchAsOwner(`http://127.0.0.1:${http}/api/v1/printers`);
     return response.ok && (response.json() as Promise<unknown>);
   });
   expect(printers).toEqual([]);

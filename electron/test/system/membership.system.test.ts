@@ -6,6 +6,7 @@ import { runCli } from '../../cli/testing/run-cli.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 type NodeAddresses = Readonly<{ address: string; peerAddress: string }>;
 
@@ -32,7 +33,10 @@ async function json(node: NodeAddresses, ...args: readonly string[]): Promise<un
 async function startOffice(): Promise<NodeAddresses> {
   const node = await startNode('--create', 'Northside', '--name', 'Office');
   // It accepts no requests until it has elected itself.
-  await until('the node to be ready', async () => (await fetch(`http://${node.address}/api/v1/printers`)).ok);
+  await until(
+    'the node to be ready',
+    async () => (await fetchAsOwner(`http://${node.address}/api/v1/printers`)).ok,
+  );
   return node;
 }
 const startJoiner = () => startNode('--name', 'CNC-PC');

@@ -177,7 +177,7 @@ describe('an overloaded workstation', () => {
       [...uiErrors].filter(([, error]) => error.startsWith('unavailable')).map(([model]) => model),
     );
     for (const number of shop.numbers) {
-      const response = await fetch(`${shop.url(number)}/api/v1/printers`);
+      const response = await fetchAsOwner(`${shop.url(number)}/api/v1/printers`);
       const stored = ((await response.json()) as { model: string }[]).map(({ model }) => model);
       expect(stored.filter((model) => responses.has(model)).sort()).toEqual([...responses.keys()].sort());
       expect(stored.filter((model) => refused.has(model))).toEqual([]);

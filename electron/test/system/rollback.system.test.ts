@@ -49,7 +49,7 @@ async function openShop() {
     /** Resolves with the first linearizable read that succeeds. */
     read: (at: number) =>
       until('a read', async () => {
-        const response = await fetch(`${shop.url(at)}/api/v1/printers`);
+        const response = await fetchAsOwner(`${shop.url(at)}/api/v1/printers`);
         const text = await response.text();
         return response.ok && text;
       }),

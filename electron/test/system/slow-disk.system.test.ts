@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 const SLOW = {
   NODE_OPTIONS: `--import ${new URL('../support/slow-sync.mjs', import.meta.url).href}`,
@@ -20,7 +21,7 @@ it('a three-node shop survives losing its leader while one follower has a very s
 
   await shop.kill(leader);
   await addPrinterWithRetry(shop.url(other), 'afterwards');
-  expect(await (await fetch(`${shop.url(other)}/api/v1/printers`)).json()).toMatchObject([
+  expect(await (await fetchAsOwner(`${shop.url(other)}/api/v1/printers`)).json()).toMatchObject([
     { id: 'afterwards' },
   ]);
 });

@@ -29,6 +29,7 @@ import { freePorts } from '../support/free-ports.ts';
 import { startEntry } from '../support/fixtures.ts';
 import { type Milestone, tlsFaults, hostileRequests, fuzzConnection } from '../support/tls-fuzzer.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
+import { fetchAsOwner } from '../support/owner.ts';
 
 const CONCURRENCY = 8;
 /** Non-member addresses, spread out to stay below the pre-TLS rate limit. */
@@ -48,7 +49,7 @@ async function workstation(...flags: string[]): Promise<ShopProcesses> {
 
 /** Avoids `addPrinter`, whose keep-alive connection would look like a leak. */
 const write = (shop: ShopProcesses) =>
-  fetch(`${shop.url(1)}/api/v1/printers`, {
+  fetchAsOwner(`${shop.url(1)}/api/v1/printers`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', connection: 'close' },
     body: JSON.stringify({ id: crypto.randomUUID(), company: 'Prusa', model: 'MK4S' }),

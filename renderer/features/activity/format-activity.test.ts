@@ -261,11 +261,11 @@ describe('formatActivity', () => {
       { type: 'secret.deleteAll' },
       { type: 'settings.edit', approvalRequired: true, v1Enabled: false },
       { type: 'settings.edit', approvalRequired: false, v1Enabled: true },
+      { type: 'settings.edit', v1Enabled: false },
     ).archive;
     expect(Array.from({ length: activity.length }, (_, n) => formatAction(ENGLISH, activity.at(n)!))).toEqual(
       [
         'added Ada as Admin',
-        'turned off the v1 API',
         'added Ben as Viewer',
         'renamed a person: Ben → Bo',
         'changed the role of Bo to Operator',
@@ -282,6 +282,7 @@ describe('formatActivity', () => {
         'turned on job approval',
         'turned off job approval',
         'turned on the v1 API',
+        'turned off the v1 API',
       ],
     );
   });

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { runCli } from '#electron/cli/testing/run-cli.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
-import { signInAsOwner } from '#electron/test/support/owner.ts';
+import { openV1, signInAsOwner } from '#electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { fetchRecords } from '../support/rest-records.ts';
 import { serveThirdPartySite } from '../support/third-party-site.ts';
@@ -75,6 +75,8 @@ const WRITES: readonly Call[] = (
     ['text/plain', 'cors'],
   ] as const
 ).map(([type, mode]) => ({ path: '/api/v1/printers', method: 'POST', type, mode, body }));
+
+beforeEach(() => openV1(fixture().shop.url(1)));
 
 it("allows the UI's own origin to connect and read", async () => {
   const { shop, ui } = fixture();

@@ -170,7 +170,7 @@ it('opens and closes the original API on another workstation', async () => {
   const page = await ui.open(1);
   await openSettings(page, 'integrations');
   await page.getByRole('region', { name: 'API access' }).locator('summary').click();
-  const toggle = page.getByRole('switch', { name: 'Original API' });
+  const toggle = page.getByRole('switch', { name: 'Original API without a token' });
   const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
   await toggle.check();
   await expect.poll(status, { timeout: UI_TIMEOUT_MS }).toBe(200);

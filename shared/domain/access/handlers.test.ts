@@ -107,6 +107,7 @@ it('logs access changes without hashes, and does not undo them', () => {
     token('Script', 'admin'),
     { type: 'token.revoke', id: 'T-0001' },
     { type: 'settings.edit', v1Enabled: true },
+    { type: 'settings.edit', v1Enabled: false },
   );
   expect(fixture.archive.activity.length).toBe(9);
   for (const id of '123456789') {

@@ -3,7 +3,7 @@ import type { CommandInput, InternalCommand } from '../commands.ts';
 import { connect, fileJob } from '../testing/connected.ts';
 import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { token } from '../testing/people.ts';
-import { job, printer, type ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { job, OPEN_V1, printer, type ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { TAG_FIELD } from '../testing/spoolman.ts';
 import { OWNER, type Principal, V1_CLIENT, viaV1 } from '../access/permissions.ts';
 
@@ -17,6 +17,7 @@ const SLICER = tokenOf(4);
 /** P1 waits for work with S1, and P2 holds S2. Both are black PLA, F-0001. The shelf has red ABS, F-0002. */
 const shop = () =>
   automaticShop('P1').do(
+    OPEN_V1,
     printer('Manual'),
     spool('Shelf', {}, { material: 'ABS', colour: 'Red' }),
     token('Scale', 'spoolman'),

@@ -5,7 +5,7 @@ import { settingsOf } from '../settings/schema.ts';
 import { clearPlate, connect, fileJob, reportsOf } from '../testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../testing/dispatch.ts';
 import { file, fileId } from '../testing/files.ts';
-import { job, printer, type ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { job, OPEN_V1, printer, type ShopFixture, spool } from '../testing/shop-fixture.ts';
 
 let shop: ShopFixture;
 const clear = () => clearPlate(shop, 'P1');
@@ -152,7 +152,7 @@ it.each<[string, () => unknown]>([
   [
     'came from /api/v1',
     () => {
-      const other = automaticShop().as(V1_CLIENT).do(job('B'));
+      const other = automaticShop().do(OPEN_V1).as(V1_CLIENT).do(job('B'));
       shop.jobs.set('B', other.job('B'));
     },
   ],

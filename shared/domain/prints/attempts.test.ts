@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { V1_CLIENT } from '../access/permissions.ts';
 import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { file, fileId } from '../testing/files.ts';
-import { job, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { job, OPEN_V1, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import type { Attempt } from './schema.ts';
 
 let shop: ShopFixture;
@@ -213,6 +213,7 @@ it('undo refuses starts and endings, and never clears a plate', () => {
 it('/api/v1 cannot start or end a print, even one that began before the connection', () => {
   shop
     .do(job('K'), job('L'), { type: 'printer.disconnect', id: 'P1' }, { ...START, id: 'K' }, connect('P1'))
+    .do(OPEN_V1)
     .as(V1_CLIENT);
   expect(codeOf({ ...START, id: 'L', printer: 'P2' })).toBe('connectedToV1');
   expect(codeOf({ type: 'job.finish', id: 'K' })).toBe('connectedToV1');

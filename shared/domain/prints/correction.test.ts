@@ -4,7 +4,7 @@ import { RECENT_JOBS } from '../state/archive-append.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { fileId } from '../testing/files.ts';
 import { recount } from '../testing/recount.ts';
-import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { job, OPEN_V1, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import type { Figure, Reading } from './usage-schema.ts';
 import { usageQuestions } from './questions.ts';
 
@@ -121,7 +121,7 @@ describe('print.correct', () => {
     expect(refusal({ usage: [{ spool: 'S9' }] })).toMatchObject({ code: 'notFound' });
     expect(refusal({ usage: [{}, { spool: 'S2' }] })).toMatchObject({ code: 'noSuchFigure' });
     expect(refusal({ usage: [], seen: [] })).toMatchObject({ code: 'changedSince' });
-    shop.as({ kind: 'v1' });
+    shop.do(OPEN_V1).as({ kind: 'v1' });
     expect(refusal({ reviewed: true })).toMatchObject({ code: 'forbidden' });
   });
 

@@ -7,7 +7,9 @@ import { settingsOf } from './schema.ts';
 const withAdmin = () => new ShopFixture().do(user('Ada', 'admin'));
 
 it('turns /api/v1 off with sign-in, but not for a mere name or for a later person', () => {
-  const shop = new ShopFixture().do({ ...user('Ada', 'admin'), passwordHash: null });
+  const shop = new ShopFixture();
+  expect(shop.as(V1_CLIENT).refusal(printer('P'))).toMatchObject({ code: 'forbidden' });
+  shop.as().do({ type: 'settings.edit', v1Enabled: true }, { ...user('Ada', 'admin'), passwordHash: null });
   expect(shop.as(V1_CLIENT).refusal(printer('P'))).toBe('accepted');
   shop.as().do({ type: 'user.setCredentials', id: 'U-0001', pinHash: 'x' });
   expect(shop.as(V1_CLIENT).refusal(printer('Q'))).toMatchObject({ code: 'forbidden' });

@@ -99,7 +99,7 @@ export const settingsFields = {
   rackOrder: input(z.array(Id).max(1_000, 'must be at most 1000').default([]), {
     description: 'The IDs of printers as they stand in the shop. The others follow, by group and name.',
   }),
-  v1Enabled: input(z.boolean().default(true), {
+  v1Enabled: input(z.boolean().default(false), {
     description:
       'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential. Turning on sign-in turns it off.',
   }),

@@ -82,6 +82,9 @@ function required<T>(entity: T | undefined): T {
   return entity;
 }
 
+/** Lets `V1_CLIENT` in. */
+export const OPEN_V1: CommandInput = { type: 'settings.edit', v1Enabled: true };
+
 export const printer = (id: string, overrides: object = {}): CommandInput => ({
   type: 'printer.create',
   id,

@@ -158,9 +158,9 @@ export const account: Translation<typeof english> = {
     submit: 'Widerrufen',
   },
   v1: {
-    name: 'Ursprüngliche API',
+    name: 'Ursprüngliche API ohne Token',
     description:
-      'Jedes Programm an einem Computer darf über /api/v1 ohne Token Einträge lesen und führen. Drucker steuern kann es nicht.',
+      'Jedes Programm an einem Computer darf über /api/v1 Einträge lesen und führen. Drucker steuern kann es nicht.',
   },
   tablets: {
     title: 'Handys und Tablets',

@@ -146,9 +146,9 @@ export const account = {
     submit: 'Revoke',
   },
   v1: {
-    name: 'Original API',
+    name: 'Original API without a token',
     description:
-      'Lets any program on a computer read and keep records through /api/v1 without a token. It cannot control printers.',
+      'Lets any program on a computer read and keep records through /api/v1. It cannot control printers.',
   },
   tablets: {
     title: 'Phones and tablets',

@@ -4,9 +4,10 @@ import type { Migration } from '../types.ts';
 import { markHotendsUnread } from './hotends.ts';
 import { migrateLedger } from './ledger.ts';
 import { archivePersonalised } from './personalised.ts';
+import { keepOpenApi } from './open-api.ts';
 
 export const TO_FORMAT_14: Migration = {
   format: 14,
   previousDefaults,
-  steps: [migrateLedger, markHotendsUnread, archivePersonalised],
+  steps: [migrateLedger, markHotendsUnread, archivePersonalised, keepOpenApi],
 };
