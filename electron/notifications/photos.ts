@@ -3,12 +3,11 @@
  * often follows it.
  */
 import type { Picture } from '#shared/contract/print-files.ts';
-import type { Channel } from '#shared/domain/notifications/schema.ts';
+import { type Channel, KINDS_WITH_PHOTOS } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
 import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';
 
-const KINDS_WITH_PHOTOS: readonly Channel['kind'][] = ['ntfy', 'telegram', 'email', 'discord'];
 /** How long an alarm waits for its photo. That is enough for a stored photo, or a camera that is already connected. */
 const READ_MS = 500;
 /** How long a routine message waits for the photo. */
@@ -48,12 +47,12 @@ async function findPhoto(
 /** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */
 export async function sendWithPhoto(
   ports: PhotoPorts,
-  { kind }: Channel,
+  { kind, settings }: Channel,
   sender: Sender,
   event: Event,
   message: Message,
 ): Promise<void> {
-  if (!KINDS_WITH_PHOTOS.includes(kind)) return sender.send(message);
+  if (!settings.photos || !KINDS_WITH_PHOTOS.includes(kind)) return sender.send(message);
   const arriving = isPictured(event) ? findPhoto(ports, event).catch(() => null) : null;
   const fallback = ports.platePicture(event);
   // The wait counts from the event, so that dead cameras do not add up in a backlog.

@@ -61,8 +61,8 @@ export type NotificationPorts = Pick<
   }>;
 
 /** Identifies a channel's worker by the settings that it was created with, so that a change replaces the worker. */
-const workerKey = ({ secretName, settings }: Channel) =>
-  `${secretName} ${settings.language} ${settings.topicPrefix} ${settings.homeAssistant} ${settings.discoveryPrefix}`;
+const workerKey = ({ secretName, settings: { name, events, ...used } }: Channel) =>
+  JSON.stringify([secretName, used]);
 
 /** Returns an event for each task that is due, under an id that is new each time it becomes due. */
 function dueMaintenance(shop: State, now: number): (readonly [string, NewEvent])[] {

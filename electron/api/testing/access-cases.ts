@@ -167,6 +167,7 @@ const CASES: Cases = {
         events: [],
         language: 'en',
         topicPrefix: id,
+        photos: false,
         homeAssistant: false,
         discoveryPrefix: id,
       },

@@ -327,6 +327,7 @@ function loggedOrder(change: Fields): Fields {
 const after13 = ({ name }: Fixture): Differences => ({
   settings: [set('postageCents', null), set('packaging', [])],
   jobs: [set('handedOverAt', null)],
+  channels: [set('settings.photos', true)],
   prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs')],
   parts: [
     ...['printed', 'printCost'].map(dropped),

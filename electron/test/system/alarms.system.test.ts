@@ -16,7 +16,7 @@ it('sends a thermal runaway from the last workstation, and not again when the ot
     [openPrinterShop(), startReceiver()],
   );
   const destination = { kind: 'ntfy', url: `${target.url}/shop` };
-  await send('PUT', '/channels/phones', { name: 'Phones', events: EVENT_TYPES, destination });
+  await send('PUT', '/channels/phones', { name: 'Phones', events: EVENT_TYPES, photos: true, destination });
   const add = async (name: string) => {
     const simulated = await startSimulatedPrinter('moonraker', { printMs: 600_000 });
     onTestFinished(() => simulated.close());

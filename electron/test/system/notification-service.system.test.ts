@@ -244,7 +244,10 @@ describe('photos', () => {
   ) {
     const { shop, add, tick, view } = setUp({ picture: () => picture, photo: () => picture });
     const target = Object.assign(await startReceiver(), { takesPhotos });
-    await add('a', `${target.url}/x`, destination, { events: ['print.finished', 'print.failed'] });
+    await add('a', `${target.url}/x`, destination, {
+      events: ['print.finished', 'print.failed'],
+      photos: true,
+    });
     shop.do(printer('MK4'), spool('S'), job('A'), { type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' });
     shop.do({ type: ending, id: 'A' });
     await tick(0, 2);
@@ -260,6 +263,33 @@ describe('photos', () => {
     const [request, ...more] = await endPrint('job.finish', destination, Promise.resolve(JPEG));
     expect([request!.path, request!.bytes.includes(JPEG.bytes), more]).toEqual([path, true, []]);
     expect(request!.body).toMatch(body);
+  });
+
+  it.each([
+    ['job.finish', 'print.finished'],
+    ['job.fail', 'print.failed'],
+  ] as const)('stay at home for %s unless the channel asks for them', async (ending, event) => {
+    const picture = () => Promise.resolve(JPEG);
+    const { shop, service, add, tick } = setUp({ picture, photo: picture });
+    const target = await startReceiver();
+    const print = async (id: string) => {
+      shop.do(printer(id), spool(id), job(id), { type: 'job.start', id, printer: id, spool: id });
+      shop.do({ type: ending, id });
+      await tick(0, 2);
+    };
+    const setPhotos = (photos: boolean) =>
+      service.manage({
+        action: 'save',
+        id: 'a',
+        channel: ChannelInput.parse({ name: 'a', events: [event], photos }),
+      });
+    await add('a', `${target.url}/x`, { kind: 'ntfy' }, { events: [event] });
+    await print('New');
+    await setPhotos(true);
+    await print('On');
+    await setPhotos(false);
+    await print('Off');
+    expect(target.requests.map(({ bytes }) => bytes.includes(JPEG.bytes))).toEqual([false, true, false]);
   });
 
   it('are left out if they are refused', async () => {
@@ -304,7 +334,7 @@ describe("the plate's picture", () => {
   ) {
     const { shop, add, tick, view } = setUp({ ...showing(Promise.resolve(PNG)), ...ports });
     const target = Object.assign(await startReceiver(), { takesPhotos });
-    await add('a', `${target.url}/x`, destination, { events: [type] });
+    await add('a', `${target.url}/x`, destination, { events: [type], photos: true });
     const thumbnails = [{ plateIndex: 1, hash: fileId('picture'), type: PNG.type, sizeBytes: 7 }];
     shop.do(printer('MK4'), spool('S'), { ...file('A.gcode'), thumbnails });
     shop.do(job('A', { fileId: fileId('A.gcode'), plateIndex: 1 }), START);

@@ -12,6 +12,7 @@ import {
   ChannelSettings,
   EVENT_TYPES,
   type EventType,
+  KINDS_WITH_PHOTOS,
 } from '#shared/domain/notifications/schema.ts';
 import { LANGUAGES } from '#shared/i18n/language.ts';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
@@ -48,6 +49,7 @@ const ChannelForm = z.custom<Values>().transform((values, context): ChannelInput
     name,
     language,
     events,
+    photos: values.photos === 'yes',
     ...(kind === 'mqtt' && { topicPrefix, homeAssistant, ...(homeAssistant && { discoveryPrefix }) }),
   });
   const destination = Destination.optional().safeParse(
@@ -100,6 +102,7 @@ export function ChannelDialog({ channel, send, onClose }: ChannelDialogProps) {
     ...(channel && { name: channel.name, kind: channel.kind, language: channel.language }),
     replace: channel === undefined || channel.error?.code === 'secretMissing' ? 'yes' : '',
     url: '',
+    photos: channel?.photos ? 'yes' : '',
     [secretField('webhook')]: newSigningSecret(),
     topicPrefix: channel?.kind === 'mqtt' ? channel.topicPrefix : suggestPrefix(shop),
     homeAssistant: channel?.homeAssistant === false ? '' : 'yes',
@@ -214,6 +217,9 @@ function ServiceFields() {
             </>
           )}
         </>
+      )}
+      {KINDS_WITH_PHOTOS.includes(kind) && (
+        <CheckboxField name="photos" label={t('channels.fields.photos')} />
       )}
       {kind === 'mqtt' && (
         <>

@@ -9,6 +9,8 @@ import { Id, requiredLine } from '../text.ts';
 
 export const CHANNEL_KINDS = ['ntfy', 'telegram', 'email', 'discord', 'slack', 'webhook', 'mqtt'] as const;
 
+export const KINDS_WITH_PHOTOS: readonly Channel['kind'][] = ['ntfy', 'telegram', 'email', 'discord'];
+
 /** The events that a channel can subscribe to. `events.ts` says which change of a record causes each. */
 export const EVENT_TYPES = [
   'print.started',
@@ -108,6 +110,9 @@ export const ChannelSettings = z.object({
   enabled: z.boolean().default(true).meta({ description: 'Turning a channel off discards its backlog.' }),
   events: z.array(z.enum(EVENT_TYPES)).max(EVENT_TYPES.length),
   language: z.enum(['en', 'de']).default('en'),
+  photos: z.boolean().default(false).meta({
+    description: "For ntfy, Telegram, email and Discord. Adds the camera's photo or the plate's picture.",
+  }),
   topicPrefix: TopicPrefix.default('printraft').meta({ description: 'For MQTT. Give each site its own.' }),
   homeAssistant: z
     .boolean()

@@ -51,6 +51,7 @@ export const channels: Translation<typeof english> = {
     username: 'Benutzername (optional)',
     password: 'Passwort (optional)',
     signingSecret: 'Signaturschlüssel',
+    photos: 'Fotos senden. Der Dienst sieht dann, was gedruckt wird.',
     topicPrefix: 'Topic-Präfix',
     homeAssistant: 'Drucker in Home Assistant anzeigen',
     discoveryPrefix: 'Discovery-Präfix',

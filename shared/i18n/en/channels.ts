@@ -48,6 +48,7 @@ export const channels = {
     username: 'User name (optional)',
     password: 'Password (optional)',
     signingSecret: 'Signing secret',
+    photos: 'Send photos, which show the service what you print',
     topicPrefix: 'Topic prefix',
     homeAssistant: 'Show the printers in Home Assistant',
     discoveryPrefix: 'Discovery prefix',

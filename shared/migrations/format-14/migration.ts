@@ -5,9 +5,10 @@ import { markHotendsUnread } from './hotends.ts';
 import { migrateLedger } from './ledger.ts';
 import { archivePersonalised } from './personalised.ts';
 import { keepOpenApi } from './open-api.ts';
+import { keepSendingPhotos } from './channels.ts';
 
 export const TO_FORMAT_14: Migration = {
   format: 14,
   previousDefaults,
-  steps: [migrateLedger, markHotendsUnread, archivePersonalised, keepOpenApi],
+  steps: [migrateLedger, markHotendsUnread, archivePersonalised, keepOpenApi, keepSendingPhotos],
 };

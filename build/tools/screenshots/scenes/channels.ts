@@ -12,6 +12,7 @@ const PHONES: ChannelView = {
   events: ['print.failed'],
   language: 'en',
   topicPrefix: 'printraft',
+  photos: false,
   homeAssistant: false,
   discoveryPrefix: 'homeassistant',
   backlog: 0,

@@ -505,6 +505,7 @@ it('keeps undelivered notifications across a snapshot', () => {
         events: ['maintenance.due'],
         language: 'en',
         topicPrefix: 'p',
+        photos: false,
         homeAssistant: false,
         discoveryPrefix: 'h',
       },

@@ -92,6 +92,7 @@ describe.skipIf(lacksServer('aiosmtpd'))('email', () => {
     });
     const test = async (url: string, more: object = {}) => {
       const channel = ChannelInput.parse({
+        photos: true,
         name: 'Mail',
         events: ['print.failed'],
         destination: { ...MAIL, url, ...more },
