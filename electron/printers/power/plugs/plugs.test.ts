@@ -148,6 +148,16 @@ it.each([
   expect(relays.map(({ on, counterWh }) => [on, counterWh])).toEqual(expected);
 });
 
+it('reads and switches a Tasmota plug under a name that it does not know', async () => {
+  const relay = new SimulatedRelay();
+  const server = await servePlug('tasmota', { mac: MAC, relays: [relay] }, '');
+  onTestFinished(() => server.close());
+  const client = await open('tasmota', server.url.replace('127.0.0.1', 'localhost'));
+  expect((await client.read()).identity).toBe(MAC);
+  await client.set('1', false, () => true);
+  expect(relay.on).toBe(false);
+});
+
 describe('a Shelly with HTTPS', () => {
   async function serve() {
     const server = await servePlug('shellySecure', { mac: MAC, relays: [new SimulatedRelay()] }, PASSWORD);

@@ -1,6 +1,8 @@
 /** Plugs and relays with Tasmota's firmware. It reveals its MAC address only after the login. */
+import { lookup } from 'node:dns/promises';
 import { z } from 'zod';
 import { readJson } from '../../../platform/json.ts';
+import { guardedHost, networkError } from '../../drivers/address.ts';
 import { DriverError } from '../../drivers/driver.ts';
 import { HttpClient, parseJson } from '../../drivers/http.ts';
 import { normaliseMac, type PlugClient, type PlugOptions, type Relay, splitLogin } from './plug.ts';
@@ -45,9 +47,20 @@ function relaysOf({ StatusSTS, StatusSNS }: z.output<typeof Status>): Relay[] {
   });
 }
 
+/**
+ * With `SetOption128 0`, Tasmota serves only requests that seem to come from its own page. It knows its IP address, but
+ * not a router's name for it, such as plug.fritz.box.
+ */
+async function ownPage({ url, loopbackOnly }: PlugOptions): Promise<string> {
+  const { host } = guardedHost(new URL(url).hostname, loopbackOnly);
+  const { address } = await lookup(host, { order: 'ipv4first' }).catch((error: unknown) => {
+    throw networkError(error);
+  });
+  return `http://${address}/`;
+}
+
 export function connectTasmota(options: PlugOptions): PlugClient {
-  // With `SetOption128 0`, it serves only requests that seem to come from its own page.
-  const http = new HttpClient(options, { Referer: `${options.url}/` });
+  const http = new HttpClient(options);
   const { username, password } = splitLogin(options.secret);
   const login =
     options.secret === ''
@@ -56,6 +69,7 @@ export function connectTasmota(options: PlugOptions): PlugClient {
 
   async function send<T>(command: string, schema: z.ZodType<T>, maySend?: () => boolean): Promise<T> {
     const response = await http.request('GET', `/cm?${login}cmnd=${encodeURIComponent(command)}`, {
+      headers: { Referer: await ownPage(options) },
       maySend,
     });
     if (NeedsLogin.safeParse(readJson(response.body)).success) throw new DriverError('wrongKey');

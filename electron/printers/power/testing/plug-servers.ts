@@ -64,7 +64,10 @@ const shelly2: Firmware = ({ mac, relays }, password, { method, url, headers }) 
   return reply;
 };
 
-const tasmota: Firmware = ({ mac, relays }, password, { url: { searchParams } }) => {
+const tasmota: Firmware = ({ mac, relays }, password, { url: { searchParams }, headers }) => {
+  // Since 15.5, the page that refers to it must be at exactly its IP address or its own name.
+  const referrer = URL.parse(headers.referer ?? '')?.hostname ?? '';
+  if (![HOST, 'tasmota', 'tasmota.local'].includes(referrer)) return { status: 403 };
   if (password !== '' && (searchParams.get('user') !== 'admin' || searchParams.get('password') !== password))
     return { status: 401, body: { WARNING: 'Need user=<username>&password=<password>' } };
   const stateOf = (n: number) => ({
