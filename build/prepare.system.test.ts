@@ -40,6 +40,7 @@ it('gives a working command with --global, also in place of an earlier installat
 
   const options = [
     '--global',
+    '--allow-git=all',
     '--prefix',
     root,
     '--cache',
