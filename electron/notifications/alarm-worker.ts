@@ -5,7 +5,7 @@ import { type Channel, type DeliveryProblem, isForSoftware } from '#shared/domai
 import { AlarmLedger, type DueAlarm, SentAlarm } from './alarm-ledger.ts';
 import type { Alarm } from './alarms.ts';
 import type { Event } from './messages.ts';
-import { type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
+import { delivered, type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
 
 /** How long each workstation waits for the one before it to send an alarm. */
 const TURN_MS = 3_000;
@@ -82,9 +82,10 @@ export class AlarmWorker {
       // A workstation that keeps failing must not keep the others waiting.
       if (this.#failures === 0) this.#broadcast([], ATTEMPT_MS);
       const sender = await open(channel, session.signal);
+      let problem: DeliveryProblem | null = null;
       for (; due !== undefined && !session.signal.aborted; due = this.#next())
-        await this.#deliver(channel, sender, due);
-      this.#ports.report(channel, null);
+        problem = await this.#deliver(channel, sender, due);
+      this.#ports.report(channel, problem);
     } catch (cause) {
       if (!session.signal.aborted && due !== undefined) this.#fail(channel, due, toDeliveryError(cause));
     } finally {
@@ -107,7 +108,7 @@ export class AlarmWorker {
     return this.ledger.due().find(({ dueAt }) => dueAt <= before);
   }
 
-  async #deliver(channel: Channel, sender: Sender, due: DueAlarm): Promise<void> {
+  async #deliver(channel: Channel, sender: Sender, due: DueAlarm): Promise<DeliveryProblem | null> {
     const { alarm } = due;
     const isAlike = (other: Alarm) =>
       other.key !== alarm.key &&
@@ -119,9 +120,10 @@ export class AlarmWorker {
     const stamp = this.#stamps.get(due) ?? { id: `evt_${randomUUID()}`, at: Date.now() };
     this.#stamps.set(due, stamp);
     const data = { ...alarm.event.data, ...(others.length > 0 && { others }) };
-    await this.#ports.send(channel, sender, { ...stamp, ...alarm.event, data });
+    const problem = await delivered(this.#ports.send(channel, sender, { ...stamp, ...alarm.event, data }));
     this.#failures = 0;
     this.#settle([alarm, ...included]);
+    return problem;
   }
 
   #settle(alarms: readonly Alarm[]): void {

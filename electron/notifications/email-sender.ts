@@ -17,12 +17,14 @@ import {
 } from './sender.ts';
 
 const MAX_SUBJECT_LENGTH = 150;
+const MAX_NAMED = 3;
 
 /** Nodemailer's errors: https://nodemailer.com/errors. Their messages can quote addresses. */
 const SmtpError = z.object({
   code: z.string(),
   originalCode: z.string().optional(),
   responseCode: z.number().optional(),
+  response: z.string().optional(),
 });
 
 export function createEmailSender({ destination, loopbackOnly, signal }: SenderOptions): Sender {
@@ -30,7 +32,9 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
   const secure = protocol === 'smtps:';
   const target = { ...guardedHost(hostname, loopbackOnly), port: Number(port || (secure ? 465 : 587)) };
   const login = loginOf(destination);
+  const recipients = splitRecipients(destination.to);
   return {
+    recipients: recipients.length,
     async send(message, photo) {
       signal.throwIfAborted();
       const { id, shop, text, timestamp } = message;
@@ -47,7 +51,7 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
       const messageId = `<${id}@printraft.invalid>`;
       try {
         await once(socket, 'connect');
-        await createTransport({
+        const { rejected } = await createTransport({
           host: target.host,
           port: target.port,
           connection: socket,
@@ -58,7 +62,7 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
           tls: { rejectUnauthorized: secure || login !== null },
         }).sendMail({
           from: { name: shop, address: destination.from },
-          to: splitRecipients(destination.to),
+          to: recipients,
           subject: `${shop}: ${text.replaceAll('\n', ' ')}`.slice(0, MAX_SUBJECT_LENGTH).toWellFormed(),
           text,
           date: new Date(timestamp),
@@ -70,6 +74,7 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
             ? [{ filename: fileNameOf(photo), contentType: photo.type, content: Buffer.from(photo.bytes) }]
             : [],
         });
+        if (rejected.length > 0) throw new DeliveryError('someRecipients', abbreviate(rejected));
       } catch (cause) {
         throw toEmailError(cause, isLate);
       } finally {
@@ -81,14 +86,23 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
   };
 }
 
+/** The recipients are a secret, so ada@example.com is shown as a…@example.com. */
+const abbreviate = (addresses: readonly unknown[]) =>
+  addresses
+    .slice(0, MAX_NAMED)
+    .map((address) => String(address).replace(/(?<=^.).*@/, '…@'))
+    .join(', ');
+
 function toEmailError(cause: unknown, isLate: boolean): DeliveryError {
   if (isLate) return new DeliveryError('timeout');
-  const { code, originalCode, responseCode } = SmtpError.safeParse(cause).data ?? {};
+  const { code, originalCode, responseCode, response = '' } = SmtpError.safeParse(cause).data ?? {};
   if (originalCode) return toDeliveryError(Object.assign(new Error(), { code: originalCode }));
   const detail = responseCode ? `SMTP ${responseCode}` : '';
   if (code === 'ETLS' && responseCode) return new DeliveryError('unencrypted', detail);
   // A status of 4xx is temporary: RFC 5321, 4.2.1.
   if (responseCode && responseCode < 500) return new DeliveryError('badResponse', detail);
+  // Gmail answers 550 5.4.5 once the day's limit is used up, and takes the same message later.
+  if (/^550[ -]5\.4\.5\b/.test(response)) return new DeliveryError('rateLimited', detail);
   if (code === 'EAUTH' || responseCode === 530) return new DeliveryError('unauthorized', detail);
   if (code === 'EENVELOPE') return new DeliveryError('recipient', detail);
   if (code === 'EMESSAGE') return new DeliveryError('rejected', detail);

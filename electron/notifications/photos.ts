@@ -3,7 +3,7 @@
  * often follows it.
  */
 import type { Picture } from '#shared/contract/print-files.ts';
-import { type Channel, KINDS_WITH_PHOTOS } from '#shared/domain/notifications/schema.ts';
+import { type Channel, isPartlyDelivered, KINDS_WITH_PHOTOS } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
 import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';
@@ -44,7 +44,7 @@ async function findPhoto(
   return id === undefined ? null : photo(id);
 }
 
-/** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */
+/** Sends `message`, which was made from `event`. It rejects only if someone has not got the text. */
 export async function sendWithPhoto(
   ports: PhotoPorts,
   { kind, settings }: Channel,
@@ -65,7 +65,7 @@ export async function sendWithPhoto(
     (await sender
       .send(message, { ...picture, isFollowUp: false, timeoutMs })
       .then(() => null, toDeliveryError));
-  if (error !== null && error.retryAfterMs > 0) throw error;
+  if (error !== null && (error.retryAfterMs > 0 || isPartlyDelivered(error.problem))) throw error;
   if (picture === null || error !== null) await sender.send(message);
   const isPhotoOwed = photo === null || (error?.problem.code === 'timeout' && isUrgent(event));
   // A second message would count against ntfy's daily limit.

@@ -2,7 +2,7 @@
 import { unescape } from 'node:querystring';
 import type { Destination } from '#shared/contract/channels.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
-import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
+import { type DeliveryProblem, isPartlyDelivered } from '#shared/domain/notifications/schema.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { isCertificateError, networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
@@ -30,6 +30,8 @@ export const fileNameOf = ({ type }: Picture): string =>
 
 /** Each method resolves once the target has acknowledged. Pass a rejection to `toDeliveryError`. */
 export type Sender = Readonly<{
+  /** How many messages each one counts as against the target's daily limit, if more than one. */
+  recipients?: number;
   send: (message: Message, photo?: Photo) => Promise<void>;
   /** Publishes the retained topics that have changed. An empty value deletes a topic, and so does leaving it out. */
   publishState?: (topics: ReadonlyMap<string, string>) => Promise<void>;
@@ -47,6 +49,16 @@ export class DeliveryError extends Error {
     this.retryAfterMs = retryAfterMs;
   }
 }
+
+/** Resolves once a message has reached anyone, with the reason if it has not reached everyone. */
+export const delivered = (sending: Promise<void>): Promise<DeliveryProblem | null> =>
+  sending.then(
+    () => null,
+    (cause: unknown) => {
+      if (cause instanceof DeliveryError && isPartlyDelivered(cause.problem)) return cause.problem;
+      throw cause;
+    },
+  );
 
 const FIRST_RETRY_MS = 1_000;
 const MAX_RETRY_AFTER_MS = HOUR_MS;

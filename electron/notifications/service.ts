@@ -15,6 +15,7 @@ import { noSuchChannel } from '#shared/domain/notifications/handlers.ts';
 import {
   type Channel,
   type DeliveryProblem,
+  isPartlyDelivered,
   isSubscribed,
   type NewEvent,
 } from '#shared/domain/notifications/schema.ts';
@@ -27,7 +28,7 @@ import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
 import { type AlarmPorts, AlarmService } from './alarm-service.ts';
-import { Allowance } from './allowance.ts';
+import { Allowance, PACES } from './allowance.ts';
 import { discoveryConfigs } from './home-assistant.ts';
 import { createHttpSender } from './http-sender.ts';
 import { type Event, stateTopics, toDigest, toMessage } from './messages.ts';
@@ -79,7 +80,7 @@ function dueMaintenance(shop: State, now: number): (readonly [string, NewEvent])
 export class NotificationService {
   readonly #ports: NotificationPorts;
   readonly #workers = new Map<string, ChannelWorker>();
-  /** By host, because the channels on one ntfy server share its limit. */
+  /** By host, because the channels on one server share its limit. */
   readonly #allowances = new Map<string, Allowance>();
   readonly #alarms: AlarmService;
   readonly #stopping = new AbortController();
@@ -100,7 +101,10 @@ export class NotificationService {
       open: (channel, signal) => this.#open(channel, signal),
       send: (...args) => this.#send(...args),
       report: (channel, problem) => {
-        const isNews = problem === null || (this.#isLeader() && problem.code !== channel.error?.code);
+        // The leader repeats an alarm that has failed elsewhere, but not one that has reached some recipients.
+        const isNews =
+          problem === null ||
+          ((this.#isLeader() || isPartlyDelivered(problem)) && problem.code !== channel.error?.code);
         if (isNews) void this.#report(channel, null, problem);
       },
     });
@@ -289,8 +293,10 @@ export class NotificationService {
       if (!this.#workers.has(key)) this.#workers.set(key, this.#createWorker(channel));
   }
 
-  #allowanceOf({ host }: Channel): Allowance {
-    const allowance = this.#allowances.get(host) ?? new Allowance(this.#ports.now);
+  #allowanceOf({ kind, host }: Channel): Allowance | null {
+    const pace = PACES[kind];
+    if (pace === undefined) return null;
+    const allowance = this.#allowances.get(host) ?? new Allowance(pace, this.#ports.now);
     this.#allowances.set(host, allowance);
     return allowance;
   }
@@ -307,7 +313,7 @@ export class NotificationService {
       open: (signal) => this.#open(channel, signal, clientId),
       send: (sender, event) => this.#send(channel, sender, event),
       sendDigest: (sender, events) => sender.send(toDigest(events, shopName, settings.language)),
-      allowance: channel.kind === 'ntfy' ? this.#allowanceOf(channel) : null,
+      allowance: this.#allowanceOf(channel),
       hasAlarms: () => this.#alarms.backlog(channel) > 0,
       hasSent: (event) => this.#alarms.hasSent(id, event.id),
       state: () =>

@@ -3,12 +3,13 @@ import type { Shop } from '#shared/domain/model.ts';
 import {
   type Channel,
   type DeliveryProblem,
+  isPartlyDelivered,
   outboxId,
   type ShopEvent,
 } from '#shared/domain/notifications/schema.ts';
 import type { Allowance } from './allowance.ts';
 import { isUrgent } from './messages.ts';
-import { type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
+import { delivered, type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
 
 const MAX_RETRY_MS = 5 * 60_000;
 /** An event that the target calls invalid this often is dropped, so that it cannot block the others for ever. */
@@ -46,6 +47,8 @@ export class ChannelWorker {
   #retry: Readonly<{ at: number; deliveredAt: number | null }> | null = null;
   /** The last position that the target acknowledged. It is not sent again if only the commit failed. */
   #sent = -1;
+  /** Why the last message did not reach all of its recipients. */
+  #shortfall: DeliveryProblem | null = null;
 
   constructor(id: string, ports: WorkerPorts) {
     this.#id = id;
@@ -78,8 +81,12 @@ export class ChannelWorker {
     if (channel === undefined) return false;
     const { head, kind, error, deliveredAt } = channel;
     const event = shop().outbox.get(outboxId(this.#id, head))?.event;
-    if (event !== undefined && isUrgent(event) && hasSent(event)) return report(head, null);
-    if (this.#sent >= head) return report(this.#sent, null);
+    if (event !== undefined && isUrgent(event) && hasSent(event))
+      return report(
+        head,
+        error && isPartlyDelivered(error) ? { code: error.code, detail: error.detail } : null,
+      );
+    if (this.#sent >= head) return report(this.#sent, this.#shortfall);
     if (allowance !== null && allowance.left < 1) return false;
     const next = event === undefined || isUrgent(event) || hasAlarms() ? undefined : event;
     try {
@@ -97,7 +104,7 @@ export class ChannelWorker {
         await report(null, null);
       return false;
     }
-    return report(this.#sent, null);
+    return report(this.#sent, this.#shortfall);
   }
 
   /**
@@ -108,13 +115,15 @@ export class ChannelWorker {
     const { shop, send, sendDigest, hasSent, allowance } = this.#ports;
     const events: [ShopEvent, ...ShopEvent[]] = [first];
     let last = head;
-    for (; allowance?.left === 1 && last + 1 < tail; last++) {
+    const { recipients = 1 } = sender;
+    const isLastMessage = allowance !== null && allowance.left <= recipients;
+    for (; isLastMessage && last + 1 < tail; last++) {
       const event = shop().outbox.get(outboxId(this.#id, last + 1))?.event;
       if (event === undefined || (isUrgent(event) && !hasSent(event))) break;
       if (!isUrgent(event)) events.push(event);
     }
-    await (events.length > 1 ? sendDigest(sender, events) : send(sender, first));
-    allowance?.spend();
+    this.#shortfall = await delivered(events.length > 1 ? sendDigest(sender, events) : send(sender, first));
+    allowance?.spend(recipients);
     return last;
   }
 

@@ -5,13 +5,14 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import type { EventType } from '#shared/domain/notifications/schema.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
-import { HOUR_MS } from '#shared/lib/time.ts';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { until } from '../support/until.ts';
 import { signatureHeaders } from '../../notifications/http-sender.ts';
 import type { NotificationPorts } from '../../notifications/service.ts';
 import { SIGNING_SECRET, startReceiver } from '../../notifications/testing/receiver.ts';
 import { createTestService } from '../../notifications/testing/service.ts';
+import { startMailServer } from '../../notifications/testing/mail-server.ts';
 
 function setUp(ports: Partial<NotificationPorts> = {}) {
   const shop = new ShopFixture();
@@ -418,4 +419,55 @@ it('leaves room for alarms in a day of ntfy, and still tells of every event', as
     expect(texts.join().match(/J1\d{3}/g)).toEqual(names);
     expect(view(topic)).toMatchObject({ backlog: 0, dropped: 0 });
   }
+});
+
+describe('email', () => {
+  async function setUpMail(to: string, event: EventType) {
+    const picture = () => Promise.resolve({ type: 'image/jpeg', bytes: Buffer.from('a photo') } as const);
+    const fixture = setUp({ picture, photo: picture });
+    const inbox = await startMailServer();
+    const destination = { kind: 'email', secret: '', from: 'shop@example.com', to };
+    await fixture.add('a', inbox.url, destination, { events: [event], photos: true });
+    fixture.shop.do(printer('MK4'), spool('S'));
+    return { ...fixture, inbox };
+  }
+  const START = { type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' } as const;
+
+  it.each([
+    ['job.finish', 'print.finished'],
+    ['job.fail', 'print.failed'],
+  ] as const)('shows a refused recipient after %s, and mails the others once', async (ending, event) => {
+    const { shop, tick, view, inbox } = await setUpMail('ada@example.com, nobody@example.org', event);
+    shop.do(job('A'), START, { type: ending, id: 'A' });
+    await tick(MINUTE_MS, 5);
+    expect(inbox.mails).toMatchObject([{ to: ['ada@example.com'] }]);
+    const error = { code: 'someRecipients', detail: 'n…@example.org' };
+    expect(view('a')).toMatchObject({ backlog: 0, dropped: 0, error });
+  });
+
+  it("keeps an alarm until the day's limit is over", async () => {
+    const { shop, tick, view, inbox } = await setUpMail('ada@example.com', 'print.failed');
+    inbox.limit = 0;
+    shop.do(job('A'), START, { type: 'job.fail', id: 'A' });
+    await tick(MINUTE_MS, 5);
+    expect(view('a').error).toMatchObject({ code: 'rateLimited' });
+    inbox.limit = 1;
+    await tick(MINUTE_MS, 2);
+    expect(inbox.mails).toMatchObject([{ text: expect.stringContaining('Print failed') as unknown }]);
+  });
+
+  it('counts each recipient, leaves room for alarms, and still tells of every event', async () => {
+    const team = Array.from({ length: 20 }, (_, index) => `person${index}@example.com`);
+    const { shop, tick, view, inbox } = await setUpMail(team.join(), 'job.created');
+    const names = Array.from({ length: 48 }, (_, index) => `J${1000 + index}`);
+    for (const name of names) {
+      shop.do(job(name, { name }));
+      await tick(HOUR_MS / 2);
+    }
+    expect(inbox.mails.length * team.length).toBeLessThanOrEqual(320);
+    await tick(2 * HOUR_MS);
+    const bodies = inbox.mails.map(({ text }) => text.slice(text.indexOf('\n\n')));
+    expect(bodies.join().match(/J1\d{3}/g)).toEqual(names);
+    expect(view('a')).toMatchObject({ backlog: 0, dropped: 0 });
+  });
 });

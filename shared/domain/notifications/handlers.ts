@@ -12,6 +12,7 @@ import {
   ChannelId,
   ChannelSettings,
   DeliveryProblem,
+  isPartlyDelivered,
   NewEvent,
 } from './schema.ts';
 
@@ -61,7 +62,7 @@ export const removeChannel = command({ permission: 'settings.manage' }, ById, (d
 });
 
 /**
- * Records a delivery or a failure. The event at `position` leaves the backlog; with a `problem`, it counts as dropped.
+ * Records a delivery or a failure. The event at `position` leaves the backlog; if nobody got it, it counts as dropped.
  * A report about an earlier destination is refused.
  */
 export const reportDelivery = command(
@@ -76,7 +77,7 @@ export const reportDelivery = command(
       const dropped = channel.dropped + channel.head - before.head;
       draft.put('channels', {
         ...channel,
-        dropped,
+        ...(isPartlyDelivered(problem) ? { deliveredAt: at } : { dropped }),
         error: { ...problem, since: channel.error?.since ?? at },
       });
     }

@@ -80,6 +80,7 @@ export const DeliveryProblem = z.object({
     'unauthorized',
     'notFound',
     'recipient',
+    'someRecipients',
     'redirected',
     'rejected',
     'rateLimited',
@@ -94,6 +95,9 @@ export const DeliveryProblem = z.object({
   }),
 });
 export type DeliveryProblem = z.output<typeof DeliveryProblem>;
+
+/** The message has reached its other recipients, so it is not sent again. */
+export const isPartlyDelivered = ({ code }: DeliveryProblem): boolean => code === 'someRecipients';
 
 export const ChannelId = z
   .string()

@@ -131,6 +131,7 @@ export const channels: Translation<typeof english> = {
     certificate: 'Das Zertifikat des Servers ist nicht vertrauenswürdig.',
     unencrypted: 'Der Server bietet keine Verschlüsselung, daher wurde das Passwort nicht gesendet.',
     recipient: 'Der Server hat den Absender oder den Empfänger abgelehnt.',
+    someRecipients: 'Der Server hat einen Empfänger abgelehnt. Nur die anderen erhalten die Nachrichten.',
     unauthorized: 'Der Server hat die Zugangsdaten abgelehnt.',
     notFound: 'Der Server kennt diese Adresse nicht.',
     redirected: 'Der Server leitet an eine andere Adresse weiter. Stattdessen diese eingeben.',

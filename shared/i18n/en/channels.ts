@@ -124,6 +124,7 @@ export const channels = {
     certificate: 'The server’s certificate is not trusted.',
     unencrypted: 'The server offers no encryption, so the password was not sent.',
     recipient: 'The server refused the sender or the recipient.',
+    someRecipients: 'The server refused a recipient, so only the others get the messages.',
     unauthorized: 'The server refused the credentials.',
     notFound: 'The server does not know this address.',
     redirected: 'The server redirects to another address. Enter that one instead.',
