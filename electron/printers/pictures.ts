@@ -92,14 +92,17 @@ export class Pictures {
     const connection = this.#holders.records.get(id);
     const [node, reading] = this.#holders.bestReading(id) ?? [];
     if (connection === undefined || node === undefined || !reading?.camera) return null;
-    const { url, cameraUrl, cameraSecretName, cameraQuerySecretName = null, revision } = connection;
+    const { url, cameraUrl, cameraSecretName, cameraPathSecretNames = [], revision } = connection;
     const key = `${node} ${revision}`;
     if (node !== this.#ports.self) return { key, peer: node };
     if (cameraUrl !== null) {
       const readLogin = () => readKey(this.#ports, { secretName: cameraSecretName });
-      const readQuery = () => readKey(this.#ports, { secretName: cameraQuerySecretName });
+      const readPath = async () =>
+        (
+          await Promise.all(cameraPathSecretNames.map((secretName) => readKey(this.#ports, { secretName })))
+        ).join('');
       const source = { kind: 'snapshot', url: cameraUrl } as const;
-      return { key, source, configuredUrl: cameraUrl, readQuery, ...(cameraSecretName && { readLogin }) };
+      return { key, source, configuredUrl: cameraUrl, readPath, ...(cameraSecretName && { readLogin }) };
     }
     const driver = this.#holders.connections.get(id)?.session?.driver;
     return driver?.camera ? { key: driver, source: driver.camera, configuredUrl: url } : null;

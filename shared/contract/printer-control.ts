@@ -62,7 +62,7 @@ export const ConnectionInput = z
       .nullish()
       .meta({
         description:
-          'A snapshot, MJPEG or RTSP URL to use instead of the camera that the printer reports. Its user name, password and query are stored as secrets. A query of `***` keeps the stored one, unless the scheme, host or port changes.',
+          'A snapshot, MJPEG or RTSP URL to use instead of the camera that the printer reports. Its user name, password, path and query are stored as secrets. A path of `***` keeps the stored one, and is refused if the scheme, host or port changes.',
       }),
     cameraUser: z
       .string()

@@ -97,7 +97,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   printNotNamed: ({ t }, params) => t('refusals.printNotNamed', params),
   onTrial: ({ t }, params) => t('refusals.onTrial', params),
   plateClear: ({ t }, { printer }) => t('refusals.plateClear', { printer }),
-  badAddress: ({ t }) => t('refusals.badAddress'),
+  badAddress: ({ t }, { field }) => t(field === 'url' ? 'refusals.badAddress' : 'refusals.badCameraAddress'),
   notSamePrinter: ({ t }, params) => t('refusals.notSamePrinter', params),
   plugInUse: ({ t }, params) => t('refusals.plugInUse', params),
   plugNeedsConnection: ({ t }, params) => t('refusals.plugNeedsConnection', params),

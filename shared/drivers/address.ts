@@ -1,6 +1,6 @@
 /** Printer and camera addresses. `URL` is not used, because browsers and Node.js would disagree about some. */
 import { MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
-import { HIDDEN_QUERY } from '../lib/hidden-query.ts';
+import { HIDDEN_PATH, withPath } from '../lib/hidden-path.ts';
 
 export type AddressSyntax = Readonly<{
   /** The default port of each scheme, which a normalised address omits. The first scheme is the default. */
@@ -48,18 +48,23 @@ export function normaliseAddress(syntax: AddressSyntax, text: string): string | 
 }
 
 /**
- * Splits a camera's address into the `url` that anyone may see, and its secrets: the `USER:PASSWORD` and the whole query,
- * since any parameter may be a password. A query that is already hidden is left out. Null if the address is not valid.
+ * Splits a camera's address into the `url` that anyone may see, such as `rtsp://cam/***`, and its secrets: the
+ * `USER:PASSWORD`, and the path with the query, since any part of them may be a token. A path that is already hidden is
+ * left out. Null if the address is not valid.
  */
 export function parseCameraAddress(text: string) {
   const address = text.trim().replace(/#[^@]*$/, '');
   const [, scheme = '', user, password = '', rest = ''] = WITH_LOGIN.exec(address) ?? [];
-  const [, visible = '', query = ''] = WITH_QUERY.exec(rest) ?? [];
+  const [, visible = '', query = ''] = WITH_QUERY.exec(withPath(rest, '')) ?? [];
   const parts = parse(scheme + visible, CAMERA_ADDRESS);
   if (parts === null || /\p{Cs}/u.test(query)) return null;
+  const tail = parts.path + parts.query + query.replace(/[^!-~]+/g, encodeURI);
+  const isHidden = rest.endsWith(HIDDEN_PATH);
+  if (isHidden && tail.length !== 1) return null;
+  const path = tail.slice(1) || undefined;
   return {
-    url: parts.origin + parts.path + parts.query + (query && HIDDEN_QUERY),
-    query: ['', HIDDEN_QUERY].includes(query) ? undefined : query.replace(/[^!-~]+/g, encodeURI),
+    url: parts.origin + tail.charAt(0) + (isHidden || path ? HIDDEN_PATH : ''),
+    path,
     login: user === undefined ? undefined : decodeIfEncoded(`${user}:${password}`),
   };
 }

@@ -115,9 +115,9 @@ export class SecretStore {
     {
       secret,
       cameraLogin,
-      cameraQuery,
+      cameraPath,
       ...settings
-    }: ConnectionSettings & Partial<Record<'secret' | 'cameraLogin' | 'cameraQuery', string | undefined>>,
+    }: ConnectionSettings & Partial<Record<'secret' | 'cameraLogin' | 'cameraPath', string | undefined>>,
     author?: Author,
   ): Promise<CommandResult> {
     const command = { ...settings, type: 'printer.connect' } as const;
@@ -129,12 +129,12 @@ export class SecretStore {
           ...command,
           ...(secret !== undefined && { secret: sealed(secret) }),
           ...(cameraLogin !== undefined && { cameraSecret: sealed(cameraLogin) }),
-          ...(cameraQuery && { cameraQuerySecret: sealed(cameraQuery) }),
+          ...(cameraPath && { cameraPathSecret: sealed(cameraPath) }),
         },
         author,
       );
     };
-    return secret || cameraLogin || cameraQuery ? this.#withKey(submit) : submit();
+    return secret || cameraLogin || cameraPath ? this.#withKey(submit) : submit();
   }
 
   /** Saves or removes a printer's plug together with its login, in the manner of `setConnection`. */

@@ -247,7 +247,9 @@ it.each([
   await upgrade(directory);
 
   const { printers, secrets } = (await readStoredState(directory)).shop;
-  const [name] = [...printers.values()].flatMap(({ connection }) => connection?.cameraQuerySecretName ?? []);
+  const [name] = [...printers.values()].flatMap(
+    ({ connection }) => connection?.cameraPathSecretNames?.at(-1) ?? [],
+  );
   const { id, keyId, ciphertext } = secrets.get(name)!;
   const key = await new KeyFiles(shopKeysDir(directory), undefined, testLogger()).get(keyId);
   expect(decrypt(key!, ciphertext, id).toString()).toBe(KEYS.cameraQuery);

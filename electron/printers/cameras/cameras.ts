@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CameraProblem, CameraSize, CameraView } from '#shared/contract/camera.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
-import { withQuery } from '#shared/lib/hidden-query.ts';
+import { withPath } from '#shared/lib/hidden-path.ts';
 import { networkError } from '../drivers/address.ts';
 import { type CameraSource, DriverError } from '../drivers/driver.ts';
 import { Decoder } from './decoder.ts';
@@ -24,7 +24,7 @@ type LocalRoute = Readonly<{
   /** Reads `USER:PASSWORD` for a camera that has an address and a login of its own. */
   readLogin?: () => Promise<string | null>;
   /** Reads the query that the source's address hides. */
-  readQuery?: () => Promise<string>;
+  readPath?: () => Promise<string>;
 }>;
 
 export type CameraPorts = Readonly<{
@@ -265,14 +265,14 @@ export class Cameras {
 
   async #readOnce(
     feed: Feed,
-    { source, configuredUrl, readLogin, readQuery }: LocalRoute,
+    { source, configuredUrl, readLogin, readPath }: LocalRoute,
     signal: AbortSignal,
     onImage: (bytes: Uint8Array, at?: number) => void,
     onError: (error: unknown) => void,
   ): Promise<void> {
     const policy = { loopbackOnly: this.#ports.loopbackOnly, configuredUrl };
     const login = (await readLogin?.()) ?? null;
-    const url = 'url' in source ? withQuery(source.url, (await readQuery?.()) ?? '') : '';
+    const url = 'url' in source ? withPath(source.url, (await readPath?.()) ?? '') : '';
     signal.throwIfAborted();
     const sample = (open: Parameters<typeof readKeyframes>[0]) =>
       this.#decoder.sample(readKeyframes(open, signal), { size: () => this.#sizeOf(feed), onImage, onError });

@@ -18,7 +18,7 @@ export type SetupPorts = DialerPorts &
   Readonly<{
     submit: (command: CommandInput, author?: Author) => Promise<CommandResult>;
     saveConnection: (
-      settings: ConnectionSettings & { secret?: string; cameraLogin?: string; cameraQuery?: string },
+      settings: ConnectionSettings & { secret?: string; cameraLogin?: string; cameraPath?: string },
       author?: Author,
     ) => Promise<CommandResult>;
   }>;
@@ -44,7 +44,7 @@ export class ConnectionSetup {
     const settings = {
       ...rest,
       cameraLogin: cameraLogin === ':' ? '' : cameraLogin,
-      cameraQuery: typed?.query,
+      cameraPath: typed?.path,
     };
     // Addresses are checked here, not in `apply`: refused commands are logged too, and may contain a password.
     if (url === null || typed === null)

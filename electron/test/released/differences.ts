@@ -328,6 +328,16 @@ const after13 = ({ name }: Fixture): Differences => ({
   settings: [set('postageCents', null), set('packaging', [])],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
+  // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.
+  secrets: [andMore],
+  printers: [
+    dropped('connection.cameraQuerySecretName'),
+    derived('connection.cameraPathSecretNames', ({ cameraUrl }) => (cameraUrl === null ? undefined : ANY)),
+    derived(
+      'connection.cameraUrl',
+      ({ cameraUrl }) => (cameraUrl as string | null)?.replace(/\/snapshot.+/, '/***') ?? null,
+    ),
+  ],
   prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs')],
   parts: [
     ...['printed', 'printCost'].map(dropped),

@@ -145,9 +145,11 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
       new Set(names.filter(Boolean).map((name) => values.get(name)));
     expect(valuesOf(connections.map(({ secretName }) => secretName))).toEqual(new Set([KEYS.printerKey]));
     const cameras = connections.filter(({ cameraUrl }) => cameraUrl !== null);
-    expect(cameras.map(({ cameraQuerySecretName }) => values.get(cameraQuerySecretName))).toEqual(
-      cameras.map(() => KEYS.cameraQuery),
-    );
+    expect(
+      cameras.map(({ cameraPathSecretNames }) =>
+        cameraPathSecretNames?.map((name) => values.get(name)).join(''),
+      ),
+    ).toEqual(cameras.map(() => `snapshot.jpg?${KEYS.cameraQuery}`));
   });
 
   it.runIf(stored)("accepts an admin's token and password", async () => {

@@ -162,9 +162,9 @@ describe('Cameras', () => {
     );
     const url = `${(routes.owner as { configuredUrl: string }).configuredUrl}/snap?***`;
     const route = { source: { kind: 'snapshot', url }, configuredUrl: url } as const;
-    routes.owner = { ...route, key: '2', readQuery: () => Promise.reject(new DriverError('keyMissing')) };
+    routes.owner = { ...route, key: '2', readPath: () => Promise.reject(new DriverError('keyMissing')) };
     expect(await problemOf(owner)).toMatchObject({ code: 'secretMissing' });
-    routes.owner = { ...route, key: '3', readQuery: () => Promise.resolve('pwd=a$&b') };
+    routes.owner = { ...route, key: '3', readPath: () => Promise.resolve('pwd=a$&b') };
     expect((await frameOf(owner, WAIT.timeout))?.bytes).toEqual(jpeg(9));
   });
 
@@ -310,7 +310,7 @@ describe('an RTSP camera', () => {
   it('is sent the stored query', async () => {
     const { owner, routes, camera } = await watch(() => undefined);
     const source = { kind: 'snapshot', url: `${camera.url}?***` } as const;
-    routes.owner = { key: '2', source, configuredUrl: source.url, readQuery: () => Promise.resolve('pwd=x') };
+    routes.owner = { key: '2', source, configuredUrl: source.url, readPath: () => Promise.resolve('pwd=x') };
     await frameOf(owner, 0);
     await expect.poll(() => camera.requests, WAIT).toContain('DESCRIBE /live?pwd=x');
   });

@@ -1,10 +1,13 @@
 /** Camera pictures through real workstations, from Debian's ustreamer and from simulated printers. */
+import { createServer } from 'node:http';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
+import { listen } from '../../cli/testing/run-cli.ts';
+import { findLeaks, readFiles } from '../support/canary.ts';
 
 const WAIT = { timeout: 20_000 };
 const IMAGE = Buffer.concat([
@@ -53,6 +56,22 @@ it.each(WITH_CAMERA)('serves the camera of a %s printer on every workstation', a
   await connect(kind, { kind });
   expect((await pictures(kind)).map((bytes) => bytes.equals(IMAGE))).toEqual([true, true, true]);
   expect((await fetch(`${printerUrl(kind)}/camera`)).status).toBe(401);
+});
+
+it('reads a camera with a token in its path, and shows that to nobody', async () => {
+  const path = '/aB3xToken/snapshot.jpg?size=2';
+  const camera = createServer(({ url }, response) =>
+    response.writeHead(url === path ? 200 : 404, { 'content-type': 'image/jpeg' }).end(IMAGE),
+  );
+  const origin = `http://127.0.0.1:${await listen(camera)}`;
+  await connect('token', { kind: 'moonraker', cameraUrl: origin + path });
+  expect((await pictures('token')).map((bytes) => bytes.equals(IMAGE))).toEqual([true, true, true]);
+  const read = async (list: string) => (await fetchAsOwner(`${shop.url(1)}/api/v2/${list}`)).text();
+  const answers = await Promise.all(['printers', 'printer-statuses', 'activity', 'export'].map(read));
+  expect(answers[0]).toContain(`"${origin}/***"`);
+  expect(
+    findLeaks({ token: 'aB3xToken' }, { ...(await readFiles(shop.root)), answers: answers.join() }),
+  ).toEqual([]);
 });
 
 it.skipIf(lacksServer('ustreamer')).each([

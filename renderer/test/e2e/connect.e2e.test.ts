@@ -176,7 +176,7 @@ it('shows a PNG camera whose password is in its address, and hides that password
     'Edit connection',
     'Connection for MK4-9',
   );
-  expect(await fieldOf(dialog, 'Camera address').inputValue()).toBe(`${origin}/snap.cgi?***`);
+  expect(await fieldOf(dialog, 'Camera address').inputValue()).toBe(`${origin}/***`);
   await submit(dialog, 'Save');
 
   await printerOf(page, 'MK4-9').getByRole('link').first().click();

@@ -37,24 +37,33 @@ it.each([
   expect([connection()?.cameraSecretName, [...shop.secrets.keys()]]).toEqual([names[0] ?? null, names]);
 });
 
-const withQuery = { cameraUrl: 'http://cam/a?***', cameraQuerySecret: { ...secret, id: 'printer.3' } };
+const withPath = { cameraUrl: 'http://cam/***', cameraPathSecret: { ...secret, id: 'printer.3' } };
 
 it.each([
-  [{}, 'http://cam/a?***', ['printer.3']],
-  [{ cameraUrl: 'http://cam/b?***', cameraSecret: null }, 'http://cam/b?***', ['printer.3']],
-  [{ ...withQuery, cameraQuerySecret: { ...secret, id: 'printer.4' } }, 'http://cam/a?***', ['printer.4']],
-  [{ cameraUrl: 'http://cam/a' }, 'http://cam/a', []],
-  [{ cameraUrl: 'http://impostor/a?***' }, 'http://impostor/a?', []],
-  [{ cameraUrl: 'http://cam:81/a?***' }, 'http://cam:81/a?', []],
+  [{}, 'http://cam/***', ['printer.3']],
+  [{ cameraUrl: 'http://cam/***', cameraSecret: null }, 'http://cam/***', ['printer.3']],
+  [{ ...withPath, cameraPathSecret: { ...secret, id: 'printer.4' } }, 'http://cam/***', ['printer.4']],
+  [{ cameraUrl: 'http://cam/' }, 'http://cam/', []],
   [{ cameraUrl: null }, null, []],
-])("keeps a camera's query only for the same camera: %j", (change, url, names) => {
-  shop.do(connect('P1', withQuery), connect('P1', change));
-  expect([connection()?.cameraUrl, connection()?.cameraQuerySecretName]).toEqual([url, names[0]]);
+])("keeps a camera's path only while its address hides one: %j", (change, url, names) => {
+  shop.do(connect('P1', withPath), connect('P1', change));
+  expect([connection()?.cameraUrl, connection()?.cameraPathSecretNames ?? []]).toEqual([url, names]);
   expect([...shop.secrets.keys()]).toEqual(names);
+  expect(JSON.stringify(shop.archive.activity.at(shop.archive.activity.length - 1))).not.toContain('//cam');
 });
 
+it.each(['http://impostor/***', 'http://cam:81/***'])(
+  'asks for the whole address in place of %s',
+  (cameraUrl) => {
+    expect(shop.do(connect('P1', withPath)).refusal(connect('P1', { cameraUrl }))).toEqual({
+      code: 'badAddress',
+      params: { field: 'cameraUrl' },
+    });
+  },
+);
+
 it.each(['printer.disconnect', 'printer.retire'] as const)('%s deletes the keys', (type) => {
-  shop.do(connect('P1', { secret, ...camera, ...withQuery }), { type, id: 'P1' });
+  shop.do(connect('P1', { secret, ...camera, ...withPath }), { type, id: 'P1' });
   expect([connection(), shop.secrets.size]).toEqual([null, 0]);
 });
 

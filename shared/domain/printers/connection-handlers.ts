@@ -11,7 +11,7 @@ import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
-import { HIDDEN_QUERY, withQuery } from '../../lib/hidden-query.ts';
+import { HIDDEN_PATH } from '../../lib/hidden-path.ts';
 import { type Connection, MAX_ADDRESS, Traits } from './connection-schema.ts';
 import { isSameEndpoint, isSameMachine, looksAlike, mergeMarks } from './identity.ts';
 import { Machine, Marks, NO_MARKS, reportedText, UNKNOWN_MACHINE } from '../machines/schema.ts';
@@ -43,7 +43,7 @@ export type ConnectionSettings = z.output<typeof ConnectionSettings>;
 const Connect = ConnectionSettings.extend({
   secret: EncryptedSecret.nullish(),
   cameraSecret: EncryptedSecret.nullish(),
-  cameraQuerySecret: EncryptedSecret.nullish(),
+  cameraPathSecret: EncryptedSecret.nullish(),
 });
 type Connect = z.output<typeof Connect>;
 
@@ -77,7 +77,7 @@ const nextGeneration = (generation: number, { index }: Meta) => Math.max(generat
 
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
 export const connectPrinter = command({ permission: 'printers.manage' }, Connect, (draft, settings, meta) => {
-  const { id, secret, cameraSecret, cameraQuerySecret } = settings;
+  const { id, secret, cameraSecret, cameraPathSecret } = settings;
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
   if (printer.retired) return retired('printers', id);
@@ -94,10 +94,13 @@ export const connectPrinter = command({ permission: 'printers.manage' }, Connect
         other.id !== id && other.connection !== null && isSameEndpoint(other.connection.url, settings.url),
     );
   const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
+  // The stored path never goes to another device, so `rtsp://other/***` names no stream.
+  if (connection.cameraUrl?.endsWith(HIDDEN_PATH) && connection.cameraPathSecretNames === undefined)
+    return refuse({ code: 'badAddress', params: { field: 'cameraUrl' } });
   const names = secretNamesOf(connection);
   deleteKeys(draft, printer, names);
   let refusal = checkUnique(draft, id, connection);
-  for (const one of [secret, cameraSecret, cameraQuerySecret])
+  for (const one of [secret, cameraSecret, cameraPathSecret])
     if (one && names.includes(one.id)) refusal ??= storeSecret(draft, one);
   if (refusal !== null) return refusal;
   const saved = withStartOptions(connection, printer.connection, settings);
@@ -120,7 +123,7 @@ function revise(
   { isPrinting, isSwap }: Readonly<{ isPrinting: boolean; isSwap: boolean }>,
   meta: Meta,
 ) {
-  const { trial, commands, cameraQuerySecretName, ...base } = { ...NEW_CONNECTION, ...old };
+  const { trial, commands, cameraPathSecretNames, ...base } = { ...NEW_CONNECTION, ...old };
   const { kind, traits, url, serial, secret } = settings;
   const hasMoved = old?.kind !== kind || (old.url !== url && settings.provenAt === undefined);
   const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
@@ -160,16 +163,18 @@ const keptTrial = (trial: NonNullable<Connection['trial']>, traits: Traits, isNe
 const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
 const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');
 
-/** Returns the camera's address, and the names of its login and query. Each that is omitted is kept for the same camera. */
+/** Returns the camera's address, and the names of its login and path. Each that is omitted is kept for the same camera. */
 function reviseCamera(old: Connection | null, settings: Connect) {
-  const { cameraUrl = old?.cameraUrl ?? null, cameraSecret, cameraQuerySecret } = settings;
+  const { cameraUrl = old?.cameraUrl ?? null, cameraSecret, cameraPathSecret } = settings;
   if (cameraUrl === null) return { cameraUrl, cameraSecretName: null };
   const kept = isSameCamera(old, settings, cameraUrl) ? old : null;
   const cameraSecretName = (cameraSecret === undefined ? kept?.cameraSecretName : cameraSecret?.id) ?? null;
-  const cameraQuerySecretName = cameraQuerySecret?.id ?? kept?.cameraQuerySecretName;
-  return cameraUrl.endsWith(HIDDEN_QUERY) && cameraQuerySecretName !== undefined
-    ? { cameraUrl, cameraSecretName, cameraQuerySecretName }
-    : { cameraUrl: withQuery(cameraUrl, ''), cameraSecretName };
+  const cameraPathSecretNames = cameraPathSecret ? [cameraPathSecret.id] : kept?.cameraPathSecretNames;
+  return {
+    cameraUrl,
+    cameraSecretName,
+    ...(cameraUrl.endsWith(HIDDEN_PATH) && cameraPathSecretNames && { cameraPathSecretNames }),
+  };
 }
 
 /** Another host or port is another device, unless the camera has moved with a printer that proved who it is. */
@@ -223,7 +228,7 @@ function checkUnique(
 const secretNamesOf = (connection: Connection | null) => [
   connection?.secretName,
   connection?.cameraSecretName,
-  connection?.cameraQuerySecretName,
+  ...(connection?.cameraPathSecretNames ?? []),
   connection?.plug?.secretName,
 ];
 

@@ -193,8 +193,11 @@ export const Connection = z.strictObject({
   kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
   traits: Traits,
   url: z.string(),
-  cameraUrl: z.string().nullable().meta({ description: 'A query is shown as `***`.' }),
-  cameraQuerySecretName: z.string().optional().meta({ description: 'The name of the stored query, if any.' }),
+  cameraUrl: z.string().nullable().meta({ description: 'Its path and query are shown as `***`.' }),
+  cameraPathSecretNames: z
+    .array(z.string())
+    .optional()
+    .meta({ description: 'The names of the secrets that, joined, take the place of `***`.' }),
   cameraSecretName: z
     .string()
     .nullable()

@@ -37,7 +37,7 @@ export const connect: Translation<typeof english> = {
   automatic: 'Wird vom Drucker gelesen',
   cameraUrl: 'Kameraadresse',
   cameraHelp:
-    'Ein rtsp://-Stream in H.264 oder die http://-Adresse eines Bilds oder MJPEG-Streams. Parameter werden geheim gespeichert und als *** angezeigt.',
+    'Ein rtsp://-Stream in H.264 oder die http://-Adresse eines Bilds oder MJPEG-Streams. Was auf den Host folgt, wird geheim gespeichert und als *** angezeigt.',
   cameraUser: 'Benutzername der Kamera',
   cameraPassword: 'Passwort der Kamera',
   retrust: 'Der Drucker wurde ersetzt oder zurückgesetzt. Dem Gerät an dieser Adresse vertrauen.',

@@ -47,7 +47,7 @@ export const forms: Translation<typeof english> = {
     signingSecret: 'whsec_ und danach mindestens 32 Base64-Zeichen eingeben.',
     topic: 'Ein Topic wie printraft/berlin eingeben, ohne + oder #.',
     printerAddress: 'Eine IP-Adresse oder einen Hostnamen eingeben, etwa 192.168.1.50.',
-    cameraAddress: 'Eine Adresse mit rtsp:// oder http:// eingeben.',
+    cameraAddress: 'Die ganze Adresse mit rtsp:// oder http:// eingeben.',
     addressInUse: 'Ein anderer Drucker verwendet diese Adresse bereits.',
     invalid: 'Bitte diese Eingabe prüfen.',
     empty: 'Bitte ausfüllen.',

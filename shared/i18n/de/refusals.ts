@@ -79,6 +79,7 @@ export const refusals: Translation<typeof english> = {
   plateClear: 'Die Platte von {{printer}} ist schon frei.',
   badAddress:
     'Eine Adresse wie 192.168.1.20 oder drucker.local angeben, ohne Benutzername, Passwort oder Schlüssel.',
+  badCameraAddress: 'Die ganze Adresse der Kamera angeben, etwa rtsp://192.168.1.60/stream1.',
   notSamePrinter: '{{printer}} wurde unter dieser Adresse nicht erkannt. Bitte Adresse und Schlüssel prüfen.',
   plugInUse: 'Dieses Relais schaltet bereits {{printer}}. Jeder Drucker braucht ein eigenes.',
   plugNeedsConnection: 'Verbinden Sie zuerst {{printer}}, bevor Sie eine Steckdose hinzufügen.',

@@ -35,7 +35,7 @@ export const connect = {
   automatic: 'Read from the printer',
   cameraUrl: 'Camera address',
   cameraHelp:
-    'An rtsp:// stream in H.264, or the http:// address of a picture or an MJPEG stream. Parameters are saved as a secret, and shown as ***.',
+    'An rtsp:// stream in H.264, or the http:// address of a picture or an MJPEG stream. What follows the host is saved as a secret, and shown as ***.',
   cameraUser: 'Camera user name',
   cameraPassword: 'Camera password',
   retrust: 'I replaced or reset this printer. Trust the device at this address.',

@@ -48,7 +48,7 @@ export const forms = {
     signingSecret: 'Enter whsec_ followed by at least 32 base64 characters.',
     topic: 'Enter a topic like printraft/berlin, without + or #.',
     printerAddress: 'Enter an IP address or host name, such as 192.168.1.50.',
-    cameraAddress: 'Enter an rtsp:// or http:// address.',
+    cameraAddress: 'Enter the whole rtsp:// or http:// address.',
     addressInUse: 'Another printer already uses this address.',
     invalid: 'Check what you entered here.',
     empty: 'Fill this in.',

@@ -68,6 +68,7 @@ export const refusals = {
     'The connection to {{printer}} is experimental. Start one print from PrintRaft by hand. Auto-start is available once it has succeeded.',
   plateClear: 'The plate on {{printer}} is already clear.',
   badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
+  badCameraAddress: 'Enter the camera’s whole address, such as rtsp://192.168.1.60/stream1.',
   notSamePrinter: '{{printer}} was not recognised at that address. Check the address and the key.',
   plugInUse: 'This relay already switches {{printer}}. Each printer needs its own.',
   plugNeedsConnection: 'Connect {{printer}} before you add a plug.',

@@ -6,9 +6,17 @@ import { migrateLedger } from './ledger.ts';
 import { archivePersonalised } from './personalised.ts';
 import { keepOpenApi } from './open-api.ts';
 import { keepSendingPhotos } from './channels.ts';
+import { hideCameraPaths } from './cameras.ts';
 
 export const TO_FORMAT_14: Migration = {
   format: 14,
   previousDefaults,
-  steps: [migrateLedger, markHotendsUnread, archivePersonalised, keepOpenApi, keepSendingPhotos],
+  steps: [
+    migrateLedger,
+    markHotendsUnread,
+    archivePersonalised,
+    keepOpenApi,
+    keepSendingPhotos,
+    hideCameraPaths,
+  ],
 };

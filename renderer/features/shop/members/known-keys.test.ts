@@ -13,7 +13,7 @@ it('names the printers that have a secret of any kind', () => {
     printer('Open', { plug: { secretName: null } }),
     printer('Key', { secretName: 'a' }),
     printer('Camera', { cameraSecretName: 'b' }),
-    printer('Query', { cameraQuerySecretName: 'c' }),
+    printer('Query', { cameraPathSecretNames: ['c'] }),
     printer('Plug', { plug: { secretName: 'd' } }),
   ];
   expect(printersWithKeys(printers)).toEqual(['Key', 'Camera', 'Query', 'Plug']);

@@ -7,7 +7,7 @@ export const printersWithKeys = (printers: Iterable<Pick<Printer, 'name' | 'conn
       ({ connection }) =>
         connection?.secretName ??
         connection?.cameraSecretName ??
-        connection?.cameraQuerySecretName ??
+        connection?.cameraPathSecretNames ??
         connection?.plug?.secretName,
     )
     .map(({ name }) => name);
