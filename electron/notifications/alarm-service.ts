@@ -13,6 +13,7 @@ import { StopWatcher } from '../api/stop-watcher.ts';
 import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
 import { AlarmSync, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
 import { type Alarm, alarmsFor, findAlarms, isStopKey, ownFailure, stopAlarm } from './alarms.ts';
+import { activeChannels } from './active-channels.ts';
 
 /** For this long after the start, the shop's health is incomplete, because the other workstations have yet to report. */
 const STARTUP_MS = 10_000;
@@ -63,7 +64,7 @@ export class AlarmService {
     const now = this.#ports.now();
     if (this.#startedAt === undefined) this.#restore(shop, now);
     const startedAt = (this.#startedAt ??= now);
-    const enabled = new Map([...shop.channels].filter(([, { settings }]) => settings.enabled));
+    const enabled = new Map(activeChannels(shop).map((channel) => [channel.id, channel]));
     if (enabled.size + this.#workers.size === 0) return Promise.resolve();
 
     const health = this.#ports.health();

@@ -35,6 +35,8 @@ import { type Event, stateTopics, toDigest, toMessage } from './messages.ts';
 import { type PhotoPorts, sendWithPhoto } from './photos.ts';
 import { DeliveryError, type Sender, toDeliveryError } from './sender.ts';
 import { ChannelWorker } from './worker.ts';
+import { activeChannels } from './active-channels.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 
 const TICK_MS = 1_000;
 /** How long a workstation that has failed delays its exit to send an alarm about that. */
@@ -211,6 +213,8 @@ export class NotificationService {
     const { shop } = this.#ports;
     const channel = shop().channels.get(id);
     if (channel?.kind !== 'mqtt' || !channel.settings.homeAssistant) return undefined;
+    // A backup that is restored for practice must leave the working shop's devices alone.
+    if (settingsOf(shop()).accessHeld) return undefined;
     const destination = await this.#destinationOf(channel).catch(() => undefined);
     if (destination === undefined) return undefined;
     return async () => {
@@ -280,10 +284,8 @@ export class NotificationService {
 
   #syncWorkers(): void {
     const isActive = this.#isCurrent && !this.#stopping.signal.aborted;
-    const channels = isActive ? [...this.#ports.shop().channels.values()] : [];
-    const wanted = new Map(
-      channels.filter(({ settings }) => settings.enabled).map((one) => [workerKey(one), one]),
-    );
+    const channels = isActive ? activeChannels(this.#ports.shop()) : [];
+    const wanted = new Map(channels.map((channel) => [workerKey(channel), channel]));
     for (const [key, worker] of this.#workers) {
       if (wanted.has(key)) continue;
       worker.stop();

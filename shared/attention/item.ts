@@ -137,6 +137,7 @@ export const ITEM_SCHEMAS = [
     warning: WorkstationWarning,
   }),
   item('joinRequest', ['admit'], 'A computer asks to join the shop.', {}),
+  item('accessHeld', ['reviewAccess'], 'After a restore, people, tokens and channels wait for a review.', {}),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
   item('model', ['setModel'], 'A printer has not reported its model, and nobody has entered it.', {

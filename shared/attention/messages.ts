@@ -162,6 +162,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [t('attention.titles.failures'), t('attention.failures', { count: item.count })];
     case 'identity':
     case 'controlOff':
+    case 'accessHeld':
     case 'dispatchPaused':
     case 'noForecast':
     case 'staffedHours':

@@ -107,6 +107,7 @@ class RestorePlanner {
       approvalRequired: exported.approvalRequired || current.approvalRequired,
       approvalWaived: current.approvalWaived,
       dispatchPaused: current.dispatchPaused,
+      accessHeld: current.accessHeld,
       printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,
     };

@@ -25,18 +25,23 @@ export function addSettingsCommand(program: Command, context: CliContext): void 
       approvalRequired: switchOption('--approval', "whether submitters' jobs need approval"),
       v1Enabled: switchOption('--v1', 'whether /api/v1 works without a token on loopback'),
       printerControl: switchOption('--printer-control', 'whether connected printers are sent commands'),
+      accessHeld: switchOption(
+        '--hold-access',
+        'whether people, tokens and channels wait, as after a restore',
+      ),
     },
     run: async (changes) => {
-      const { timeZone, approvalRequired, v1Enabled, printerControl } = await updateSettings(
+      const { timeZone, approvalRequired, v1Enabled, printerControl, accessHeld } = await updateSettings(
         context,
         changes,
       );
       context.print(
-        { timeZone, approvalRequired, v1Enabled, printerControl },
+        { timeZone, approvalRequired, v1Enabled, printerControl, accessHeld },
         `Time zone: ${escapeText(timeZone)}
 Job approval: ${formatSwitch(approvalRequired)}
 Printer control: ${formatSwitch(printerControl)}
 API v1 without a token: ${formatSwitch(v1Enabled)}
+Access on hold: ${formatSwitch(accessHeld)}
 `,
       );
     },

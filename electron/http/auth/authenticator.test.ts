@@ -177,3 +177,16 @@ describe('sessions', () => {
     expect(await accepted(await start((await setUp()).solo))).toEqual([false, true, false]);
   });
 });
+
+it("holds an earlier session and a slicer's key after a restore, but not the owner", async () => {
+  const { solo, auth } = await setUp();
+  const cookie = await signIn(auth);
+  const { token } = await addToken(auth, 'slicer');
+  await solo.execute({ type: 'settings.edit', accessHeld: true });
+  expect(await auth.fromCookie(cookie, 'loopback')).toBeNull();
+  await expect(auth.fromToken(token, 'lan', 'slicer')).rejects.toMatchObject({
+    status: 403,
+    code: 'accessHeld',
+  });
+  expect((await auth.fromToken(OWNER_TOKEN, 'loopback'))?.isValid()).toBe(true);
+});

@@ -10,6 +10,8 @@ import type { Workstation } from '../../api/workstation-interface.ts';
 import { AttemptLimiter } from './attempts.ts';
 import { digest, PasswordHasher, randomSecret, type ScryptCost } from './hashing.ts';
 import type { Listener, SessionStore } from './session-store.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { authError } from './auth-error.ts';
 
 /** Failed attempts are counted per channel, so nobody on the network can lock a person out of the app window. */
 export type Channel = Listener | 'window';
@@ -47,7 +49,14 @@ export const LINK_MS = 15 * MINUTE_MS;
 /** The longest that authentication waits for the leader or the disk. */
 const MAX_WAIT_MS = 1_000;
 
-const ACCESS_TABLES: ReadonlySet<TableName> = new Set(['users', 'tokens', 'credentials'] as const);
+const ACCESS_TABLES: ReadonlySet<TableName> = new Set([
+  'users',
+  'tokens',
+  'credentials',
+  'settings',
+] as const);
+
+export const HELD: AuthFailure = { ok: false, error: 'accessHeld' };
 
 /** A credential that was verified. `hash` is what the shop stores for it. */
 type Verified = Readonly<{ ok: true; principal: Principal; hash: string }>;
@@ -83,14 +92,17 @@ export class Authenticator {
   }
 
   /**
-   * Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out.
+   * Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out. Rejects with HttpError for one
+   * that waits for a review.
    * @param integration the API being called. Without it, an integration's token is invalid.
    */
   async fromToken(token: string, listener: Listener, integration?: Integration): Promise<Caller | null> {
     const verified = await this.#verifyToken(token, listener, integration);
     if (!verified.ok) return null;
     const { principal, hash } = verified;
-    return { principal, channel: listener, isValid: () => this.#hashOf(principal) === hash };
+    if (this.#isHeld(principal)) throw authError(HELD);
+    const isValid = () => this.#hashOf(principal) === hash && !this.#isHeld(principal);
+    return { principal, channel: listener, isValid };
   }
 
   async fromCookie(cookie: string, listener: Listener): Promise<Caller | null> {
@@ -101,7 +113,7 @@ export class Authenticator {
     const { principal } = session;
     if (principal.kind !== 'owner') await this.#catchUp();
     const current = () => digest(this.#hashOf(principal) ?? '');
-    const isValid = () => find()?.credentials.includes(current()) === true;
+    const isValid = () => find()?.credentials.includes(current()) === true && !this.#isHeld(principal);
     const keepSignedIn = (hash: string) => {
       if (isValid()) this.#sessions.put({ ...session, credentials: [current(), digest(hash)] }, this.#now());
     };
@@ -113,6 +125,7 @@ export class Authenticator {
     const verified = await this.#verify(request, listener);
     if (!verified.ok) return verified;
     const { principal, hash } = verified;
+    if (this.#isHeld(principal)) return HELD;
     const cookie = randomSecret();
     const lifetimeMs = principal.kind === 'token' ? PAIRED_SESSION_MS : SESSION_MS;
     const now = this.#now();
@@ -174,6 +187,11 @@ export class Authenticator {
 
   #notify(): void {
     for (const listener of [...this.#listeners]) listener();
+  }
+
+  /** After a restore, even an admin may be someone who had been removed. */
+  #isHeld({ kind }: Principal): boolean {
+    return kind !== 'owner' && settingsOf(this.workstation.shop).accessHeld;
   }
 
   /** Hashes are salted or random, so unlike ids they never recur, even in another shop. */

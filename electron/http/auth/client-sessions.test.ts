@@ -157,3 +157,14 @@ it('creates a shop and looks for a member without a majority', async () => {
   });
   expect(solo.managed).toHaveLength(2);
 });
+
+it('lets only an admin in while a restored shop waits for its review', async () => {
+  const { solo, auth, signIn } = await openWindow();
+  const ada = await addPerson(auth, 'Ada', 'admin');
+  const bob = await addPerson(auth, 'Bob', 'operator');
+  await solo.execute({ type: 'settings.edit', accessHeld: true });
+  expect(await signIn(bob)).toEqual({ ok: false, error: 'accessHeld' });
+  expect(await signIn(ada)).toMatchObject({ ok: true });
+  await solo.execute({ type: 'settings.edit', accessHeld: false });
+  expect(await signIn(bob)).toMatchObject({ ok: true });
+});

@@ -12,7 +12,8 @@ import type { Shop } from '#shared/domain/model.ts';
 import { Unauthenticated } from '../../api/authorize.ts';
 import type { ClientSession, WindowSession } from '../../api/client-session.ts';
 import { runAccessAction, workstationFor } from './accounts.ts';
-import { type Authenticator, type Caller, ownerCaller } from './authenticator.ts';
+import { type Authenticator, type Caller, HELD, ownerCaller } from './authenticator.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 
 export function identityOf(shop: Shop, principal: Principal): Identity | null {
   const role = roleOf(shop, principal);
@@ -132,6 +133,9 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
         const next = personAtWindow(auth, params.id);
         const failure = await auth.checkSecret(params.id, params.method, params.secret, 'window');
         if (failure !== null) return failure;
+        // An admin who sits at the computer does the review after a restore.
+        const { shop } = workstation;
+        if (settingsOf(shop).accessHeld && roleOf(shop, next.principal) !== 'admin') return HELD;
         switchTo(next);
       }
       return { ok: true, session: state() };

@@ -7,9 +7,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import fastifyCookie from '@fastify/cookie';
 import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { type AuthFailure, formatAuthError, OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
+import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
 import { can, type Permission, V1_CLIENT, viaV1 } from '#shared/domain/access/permissions.ts';
-import { ENGLISH } from '#shared/i18n/translator.ts';
 import { authorize, type AuthorizedWorkstation } from '../../api/authorize.ts';
 import type { ClientSession } from '../../api/client-session.ts';
 import { type Authenticator, type Caller, type NewSession, ownerCaller } from '../auth/authenticator.ts';
@@ -17,6 +16,7 @@ import { createSocketSession } from '../auth/client-sessions.ts';
 import type { Listener } from '../auth/session-store.ts';
 import { CHALLENGE, HttpError } from '../errors.ts';
 import { onResponseClosed } from '../responses.ts';
+import { authError } from '../auth/auth-error.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -171,14 +171,6 @@ export function setAccess(scope: FastifyInstance, access: FastifyContextConfig['
 
 /** The `config` of a route that submitters may use. It must read only through `request.workstation`. */
 export const OWN_RECORDS = { permission: 'own.view' } as const;
-
-/** @param status for a wrong credential */
-export function authError({ error, retryAfterSeconds }: AuthFailure, status: 401 | 422 = 401): HttpError {
-  const message = formatAuthError(ENGLISH, error);
-  return retryAfterSeconds === undefined
-    ? new HttpError(status, message, status === 401 ? CHALLENGE : {}, error)
-    : new HttpError(429, message, { 'retry-after': String(retryAfterSeconds) }, error);
-}
 
 /** Without a matching route there is nothing to protect, so the URL only chooses between 401 and 404 or 405. */
 function accessOf({ is404, routeOptions, url }: FastifyRequest): FastifyContextConfig['access'] {

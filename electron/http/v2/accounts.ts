@@ -14,11 +14,11 @@ import { inIdOrder } from '#shared/domain/text.ts';
 import { runAccessAction } from '../auth/accounts.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import { awaitConsistency } from '../consistency.ts';
-import { authError } from '../plugins/authentication.ts';
 import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
+import { authError } from '../auth/auth-error.ts';
 
 const USERS = '/api/v2/users';
 const TOKENS = '/api/v2/tokens';

@@ -3,9 +3,10 @@ import rateLimit from '@fastify/rate-limit';
 import { BrowserSignIn, Session, SESSION_PATH, SignInLink } from '#shared/contract/access.ts';
 import { requiresSignIn, type Principal } from '#shared/domain/access/permissions.ts';
 import { identityOf } from '../auth/client-sessions.ts';
-import { authError, type HttpAuth } from '../plugins/authentication.ts';
+import { type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';
+import { authError } from '../auth/auth-error.ts';
 
 /**
  * The most password attempts from one address, on top of the limit per account. It stops one password from being tried

@@ -51,6 +51,7 @@ export async function startNewEpoch(
   for await (const record of records) machine.restore(record);
   machine.finishRestore();
   if (withoutSecrets) machine.dropSecrets();
+  machine.holdAccess();
   if (machine.bootstrap === null) throw new StateError('the records belong to no shop');
   const { shop, clusterId } = machine.bootstrap;
   const node = newNodeId();

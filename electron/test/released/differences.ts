@@ -325,7 +325,7 @@ function loggedOrder(change: Fields): Fields {
  * fixture, and `format-14/migration.test.ts` checks the rest.
  */
 const after13 = ({ name }: Fixture): Differences => ({
-  settings: [set('postageCents', null), set('packaging', [])],
+  settings: [set('accessHeld', false), set('postageCents', null), set('packaging', [])],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
   // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.
@@ -410,7 +410,7 @@ const AFTER = new Map<number, (fixture: Fixture) => Differences>([
 
 /** A restored shop runs on a new computer, and must not take over printers from the old one. */
 const ON_RESTORE: Differences = {
-  settings: [set('printerControl', false)],
+  settings: [set('printerControl', false), set('accessHeld', true)],
   printers: [set('connection.owner', null)],
   files: [set('holders', [])],
   '/printers': [unchecked('connection.owner')],

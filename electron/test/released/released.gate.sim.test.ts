@@ -154,6 +154,7 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
 
   it.runIf(stored)("accepts an admin's token and password", async () => {
     const { url } = shop.api;
+    if (kind === 'backup') await shop.api.send('PATCH', '/settings', { accessHeld: false });
     expect(await new ShopApi(url, fixture.token ?? '').list('/users')).not.toEqual([]);
     const response = await fetch(url + SESSION_PATH, {
       method: 'POST',

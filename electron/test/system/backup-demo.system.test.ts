@@ -10,7 +10,9 @@ import { READY, READY_MS, demo } from '../support/demo.ts';
 /** Parses JSON without what a new epoch resets. */
 const parseStable = (text: string): unknown =>
   JSON.parse(text, (key, value: unknown) =>
-    ['holders', 'owner', 'generation', 'printerControl', 'voided'].includes(key) ? undefined : value,
+    ['holders', 'owner', 'generation', 'printerControl', 'accessHeld', 'voided'].includes(key)
+      ? undefined
+      : value,
   );
 
 it('restores the demo’s shop identically from a backup made while it is read-only', async () => {
@@ -47,6 +49,7 @@ it('restores the demo’s shop identically from a backup made while it is read-o
 
   const { key } = (await readKeyFile(restored.data))!;
   expect(findLeaks({ ...CANARIES, key, PASSPHRASE }, { backup: JSON.stringify(before) })).toEqual([]);
+  await cli(restored.url, 'settings', '--hold-access', 'off');
   const signIn = await sendAsOwner(
     restored.url,
     'POST',

@@ -9,7 +9,7 @@ import { FORMAT } from '#shared/contract/format.ts';
 import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../node/backup/archive.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { cli, get, launch, PASSPHRASE, readBackup, setSecret, start } from '../support/backups.ts';
-import { readKeyFile, sendAsOwner } from '../support/canary.ts';
+import { CANARIES, readKeyFile, sendAsOwner } from '../support/canary.ts';
 import { createTempDir, readTree } from '../support/fixtures.ts';
 import { fetchAsOwner } from '../support/owner.ts';
 import { until } from '../support/until.ts';
@@ -134,4 +134,30 @@ it('warns a restored shop while the original is running, and leaves the original
   expect(await (await get(original.url, '/membership')).text()).not.toMatch(/recovered|originalRunning/);
   await original.entry.kill();
   await until('the warning to end', async () => !(await isWarned(restored.url)));
+});
+
+it('lets only the owner into a restored shop until its people and tokens are reviewed', async () => {
+  const original = await start(['--create', 'Northside']);
+  const ada = { name: 'Ada', password: CANARIES.password };
+  await sendAsOwner(original.url, 'POST', '/users', { ...ada, role: 'admin' });
+  const created = await sendAsOwner(original.url, 'POST', '/tokens', { name: 'Script', scope: 'admin' });
+  const { token } = (await created.json()) as { token: string };
+  const file = join(await createTempDir(), 'backup.zip');
+  await cli(original.url, 'backup', 'create', file);
+  await original.entry.kill();
+
+  const { url } = await start(['--restore', file]);
+  const tryBoth = async () => {
+    const answers = [
+      await fetch(`${url}/api/v2/jobs`, { headers: { authorization: `Bearer ${token}` } }),
+      await sendAsOwner(url, 'POST', '/session', { method: 'password', ...ada }, { origin: url }),
+    ];
+    return answers.map(({ status }) => status);
+  };
+  const today = async () => (await get(url, '/attention')).text();
+  await until('the row on Today', async () => (await today()).includes('"accessHeld"'));
+  expect(await tryBoth()).toEqual([403, 403]);
+  await cli(url, 'settings', '--hold-access', 'off');
+  expect(await tryBoth()).toEqual([200, 200]);
+  expect(await today()).not.toContain('accessHeld');
 });

@@ -471,3 +471,16 @@ describe('email', () => {
     expect(view('a')).toMatchObject({ backlog: 0, dropped: 0 });
   });
 });
+
+it('holds events and alarms until a restored shop has been reviewed', async () => {
+  const { shop, add, tick } = setUp();
+  const target = await startReceiver();
+  await add('a', target.url, {}, { events: ['job.created', 'print.failed'] });
+  shop.do({ type: 'settings.edit', accessHeld: true }, printer('MK4'), spool('S'), job('A'));
+  shop.do({ type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' }, { type: 'job.fail', id: 'A' });
+  await tick(MINUTE_MS, 3);
+  expect(target.requests).toEqual([]);
+  shop.do({ type: 'settings.edit', accessHeld: false });
+  await tick(MINUTE_MS, 3);
+  expect(target.requests.map(({ json }) => json.type).sort()).toEqual(['job.created', 'print.failed']);
+});

@@ -261,7 +261,8 @@ describe('formatActivity', () => {
       { type: 'secret.deleteAll' },
       { type: 'settings.edit', approvalRequired: true, v1Enabled: false },
       { type: 'settings.edit', approvalRequired: false, v1Enabled: true },
-      { type: 'settings.edit', v1Enabled: false },
+      { type: 'settings.edit', v1Enabled: false, accessHeld: true },
+      { type: 'settings.edit', accessHeld: false },
     ).archive;
     expect(Array.from({ length: activity.length }, (_, n) => formatAction(ENGLISH, activity.at(n)!))).toEqual(
       [
@@ -283,6 +284,8 @@ describe('formatActivity', () => {
         'turned off job approval',
         'turned on the v1 API',
         'turned off the v1 API',
+        'put people, tokens and channels on hold',
+        'allowed the people, tokens and channels that were on hold',
       ],
     );
   });

@@ -8,7 +8,7 @@ export function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
   if (item.subject.type === 'part') return 'files';
   if (item.subject.type === 'order' || 'orders' in item || kind === 'earlierOrders') return 'orders';
-  if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
+  if (action === 'openSettings' || action === 'reviewAccess' || isAboutComputers(item)) return 'settings';
   if ('source' in item) return 'files';
   if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'stock';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';

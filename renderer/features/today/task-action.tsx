@@ -180,6 +180,12 @@ function Action({ item, roomy = false }: Props): ReactNode {
       );
     case 'maintenance':
       return <CompleteButton task={item.task} />;
+    case 'accessHeld':
+      return (
+        <DialogButton needs="settings.edit" dialog={{ form: 'recovery.reviewAccess' }}>
+          {t('recovery.access.open')}
+        </DialogButton>
+      );
     case 'dispatchPaused':
       return <PauseDispatch />;
     case 'noForecast':

@@ -22,6 +22,8 @@ export const editSettings = command(
       logAccessEvent(draft, meta, next.v1Enabled ? 'v1.enable' : 'v1.disable');
     if (next.printerControl !== current.printerControl)
       logAccessEvent(draft, meta, next.printerControl ? 'control.enable' : 'control.disable');
+    if (next.accessHeld !== current.accessHeld)
+      logAccessEvent(draft, meta, next.accessHeld ? 'access.hold' : 'access.release');
     return accept(current.id);
   },
 );

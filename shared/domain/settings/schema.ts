@@ -38,6 +38,10 @@ export const settingsFields = {
     description:
       'If false, connected printers are only monitored: nothing is uploaded, started, stopped or deleted.',
   }),
+  accessHeld: input(z.boolean().default(false), {
+    description:
+      'If true, as after a restore, tokens and passwords are refused and channels send nothing. The owner still gets in, and so does an admin at the app window.',
+  }),
   anyColour: input(z.boolean().default(false), {
     description:
       "If true, a file's colours are only preferences. It also applies to jobs that have not started, but not to a colour that a person chose.",

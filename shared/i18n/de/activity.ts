@@ -241,6 +241,8 @@ export const activity: Translation<typeof english> = {
       clockConfirm: 'Datum und Uhrzeit bestätigt',
       controlEnable: 'Druckersteuerung eingeschaltet',
       controlDisable: 'Druckersteuerung ausgeschaltet',
+      accessHold: 'Personen, Tokens und Kanäle angehalten',
+      accessRelease: 'die wartenden Personen, Tokens und Kanäle zugelassen',
       v1Enable: 'v1-API eingeschaltet',
       v1Disable: 'v1-API ausgeschaltet',
     },

@@ -60,7 +60,7 @@ export const backups: Translation<typeof english> = {
       'Bei einer täglichen Sicherung stattdessen den Pfad ihrer ZIP-Datei eingeben, damit auch die Dateien daneben wiederhergestellt werden.',
     next: 'Weiter',
     consequences:
-      'Änderungen nach dieser Sicherung fehlen. Die Druckersteuerung bleibt aus, bis sie wieder eingeschaltet wird.',
+      'Änderungen nach dieser Sicherung fehlen. Die Druckersteuerung bleibt aus, bis sie wieder eingeschaltet wird. Personen, Tokens und Benachrichtigungen warten auf die Prüfung unter Heute.',
     withoutSecrets: 'Ohne Passphrase und Druckerschlüssel wiederherstellen',
     submit: 'Wiederherstellen',
   },

@@ -50,6 +50,16 @@ export const recovery: Translation<typeof english> = {
       'Die Warnung verschwindet, und diese Werkstatt kann Drucke starten und Aufträge von Slicern annehmen. Die beiden Werkstätten tauschen nie Änderungen aus. Nur eine von ihnen darf die Drucker steuern.',
     submit: 'Getrennt bleiben',
   },
+  access: {
+    open: 'Prüfen…',
+    description:
+      'Dies ist der Stand der Sicherung, auch bei Rollen und Passwörtern. Eine Liste öffnen, um zu entfernen, was seitdem entfernt wurde.',
+    people: 'Personen',
+    integrations: 'Tokens',
+    notifications: 'Kanäle',
+    none: 'Keine',
+    submit: 'Alle zulassen',
+  },
   control: {
     off: 'Die Druckersteuerung ist aus.',
     help: 'Verbundene Drucker werden nur überwacht, bis ein Admin sie einschaltet.',

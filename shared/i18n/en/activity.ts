@@ -242,6 +242,8 @@ export const activity = {
       clockConfirm: 'confirmed the date and time',
       controlEnable: 'turned on printer control',
       controlDisable: 'turned off printer control',
+      accessHold: 'put people, tokens and channels on hold',
+      accessRelease: 'allowed the people, tokens and channels that were on hold',
       v1Enable: 'turned on the v1 API',
       v1Disable: 'turned off the v1 API',
     },

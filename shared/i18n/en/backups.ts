@@ -54,7 +54,7 @@ export const backups = {
       'For a daily backup, enter the path of its ZIP file instead, so that the files next to it are restored too.',
     next: 'Continue',
     consequences:
-      'Changes made after this backup are not restored. Printer control stays off until you turn it on.',
+      'Changes made after this backup are not restored. Printer control stays off until you turn it on, and people, tokens and notifications wait for your review on Today.',
     withoutSecrets: 'Restore without the passphrase and printer keys',
     submit: 'Restore',
   },

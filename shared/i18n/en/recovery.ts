@@ -44,6 +44,16 @@ export const recovery = {
       'This removes the warning, and this shop can start prints and take jobs from slicers. The two shops will never share changes. Make sure that only one of them controls the printers.',
     submit: 'Stay separate',
   },
+  access: {
+    open: 'Review…',
+    description:
+      'These are as they were in the backup, and so are roles and passwords. Open a list to remove what you had removed since.',
+    people: 'People',
+    integrations: 'Tokens',
+    notifications: 'Channels',
+    none: 'None',
+    submit: 'Allow all of these',
+  },
   control: {
     off: 'Printer control is off.',
     help: 'Connected printers are only monitored until an admin turns it on.',

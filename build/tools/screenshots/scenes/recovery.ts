@@ -76,6 +76,17 @@ export const RECOVERY_FORMS = {
   'recovery.recover': { ...LOST, name: 'recovery-plan', act: previewRecovery },
   'recovery.rejoin': { ...RETURNED, name: 'recovery-rejoin', act: press('Review and rejoin…') },
   'recovery.staySeparate': { ...RETURNED, name: 'recovery-separate', act: press('Stay separate…') },
+  'recovery.reviewAccess': {
+    stage: 'busy',
+    screen: 'today',
+    name: 'recovery-review-access',
+    before: intercept((route, server) =>
+      server.onMessage((message) =>
+        route.send(String(message).replace('"accessHeld":false', '"accessHeld":true')),
+      ),
+    ),
+    act: press('Review…'),
+  },
   'recovery.printerControl': {
     ...CONTROL_OFF,
     name: 'recovery-control-confirm',

@@ -1,6 +1,7 @@
 /** How a shop's records change when it is recovered or restored. Pure. */
 import type { Change, Shop } from '#shared/domain/model.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { requiresSignIn } from '#shared/domain/access/permissions.ts';
 
 /**
  * Turns printer control off, because the previous epoch may still be running somewhere, and drops what the records say
@@ -25,4 +26,12 @@ export function newEpochChanges(shop: Shop, members: ReadonlySet<string>): reado
       });
   }
   return changes;
+}
+
+/** A backup may hold people, tokens and channels that have been removed since, so they wait for an admin's review. */
+export function holdAccessChanges(shop: Shop): readonly Change[] {
+  const hasChannels = [...shop.channels.values()].some(({ settings }) => settings.enabled);
+  if (!requiresSignIn(shop) && shop.tokens.size === 0 && !hasChannels) return [];
+  const settings = { ...settingsOf(shop), accessHeld: true };
+  return [{ table: 'settings', id: settings.id, entity: settings }];
 }

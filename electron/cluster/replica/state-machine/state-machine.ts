@@ -53,7 +53,7 @@ import { parseRecord, recordLines } from '../snapshots/records.ts';
 import { extendLineage, tenureName } from '../rollback/lineage.ts';
 import { RowDigest } from './row-digest.ts';
 import { initialRoster } from './initial-roster.ts';
-import { newEpochChanges } from './new-epoch.ts';
+import { holdAccessChanges, newEpochChanges } from './new-epoch.ts';
 import { type Outcome, Sessions } from './sessions.ts';
 
 /** The effects of applying one entry. `answer` is the outcome for the submitting session. */
@@ -233,6 +233,11 @@ export class StateMachine {
     this.#setBootstrap(bootstrap);
     this.#setRoster(roster);
     this.#commit(newEpochChanges(this.#tables, new Set([...voters, ...learners])));
+  }
+
+  /** For a restore. Never call it on a running replica. */
+  holdAccess(): void {
+    this.#commit(holdAccessChanges(this.#tables));
   }
 
   /** For a restore without the shop key. Printers then ask for their keys. Never call it on a running replica. */
