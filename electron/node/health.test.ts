@@ -214,6 +214,12 @@ describe('a workstation too far behind to accept writes', () => {
   );
 });
 
+it('asks only a shop of one computer for another place for its backups', () => {
+  const warnings = [{ code: 'backupSameDisk' }] as const;
+  expect(computeHealth({ ...inputs(1, 0), warnings }).warnings).toEqual(warnings);
+  expect(computeHealth({ ...inputs(2, 1), warnings }).warnings).toEqual([]);
+});
+
 describe('the warnings of other members', () => {
   const backup = { code: 'backupFailed', reason: 'The folder is gone.' } as const;
   const clock = { code: 'clockImplausible', name: 'N-2', problem: 'unset', leader: true } as const;

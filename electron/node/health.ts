@@ -192,9 +192,10 @@ export const warningsToReport = (inputs: WarningInputs): readonly WorkstationWar
 
 function ownWarnings(inputs: WarningInputs): readonly HealthWarning[] {
   const { diskFull } = inputs.status;
-  const others = inputs.warnings.filter(
-    ({ code }) => code !== 'diskFull' && !(diskFull && code === 'diskLow'),
-  );
+  const others = inputs.warnings
+    .filter(({ code }) => code !== 'diskFull' && !(diskFull && code === 'diskLow'))
+    // Every other computer of the shop has a copy of its own.
+    .filter(({ code }) => code !== 'backupSameDisk' || inputs.members.length === 1);
   return [...(diskFull ? [{ code: 'diskFull' } as const] : []), ...others, ...replicaWarnings(inputs)];
 }
 

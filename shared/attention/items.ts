@@ -45,6 +45,9 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   usage: 'prints.control',
 };
 
+const askedOf = (item: AttentionItem): Permission | undefined =>
+  item.kind === 'warning' && item.warning.code === 'backupSameDisk' ? 'backups.manage' : ASKED_OF[item.kind];
+
 const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
 
 const worstFirst = (a: AttentionItem, b: AttentionItem) =>
@@ -80,6 +83,9 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...personalisedItems(shop, health),
     ...(health ? workstationItems(health) : []),
   ]
-    .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))
+    .filter((item) => {
+      const permission = askedOf(item);
+      return permission === undefined || allows(permission);
+    })
     .sort(worstFirst);
 }

@@ -344,10 +344,20 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
 const WARNING_TITLES: Partial<
   Record<
     string,
-    'backup' | 'channel' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network' | 'alwaysOn'
+    | 'backup'
+    | 'backupPlace'
+    | 'channel'
+    | 'disk'
+    | 'diskLow'
+    | 'diskFull'
+    | 'clock'
+    | 'update'
+    | 'network'
+    | 'alwaysOn'
   >
 > = {
   backupFailed: 'backup',
+  backupSameDisk: 'backupPlace',
   channelFailing: 'channel',
   diskLow: 'diskLow',
   diskFull: 'diskFull',

@@ -47,6 +47,12 @@ export const BackupSettings = z.strictObject({
   enabled: z.boolean(),
   folder: Path.nullable().meta({ description: 'An absolute path, or null for the default.' }),
   keep: z.int().min(1).max(MAX_KEPT_BACKUPS).meta({ description: 'How many backups to keep.' }),
+  copiedElsewhere: z
+    .boolean()
+    .meta({
+      description:
+        'Another program copies the folder off this computer, so Today does not ask for another place.',
+    }),
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;
 

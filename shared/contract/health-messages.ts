@@ -88,6 +88,7 @@ export type HealthWarningText = Readonly<{
 
 /** The warnings about problems that lose no data and stop no work. */
 const MILD: readonly HealthWarning['code'][] = [
+  'backupSameDisk',
   'channelFailing',
   'clockSkew',
   'httpUnavailable',
@@ -223,6 +224,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
       return { message: t('health.warnings.diverged', { name: warning.name, file: warning.file }), help };
     case 'diskLow':
       return { message: t('health.warnings.diskLow', { free: megabytes(warning.freeBytes) }), help };
+    case 'backupSameDisk':
     case 'diskFull':
     case 'diskStalled':
     case 'behind':

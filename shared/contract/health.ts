@@ -82,6 +82,8 @@ export const WorkstationWarning = z.discriminatedUnion('code', [
   z.object({ code: z.enum(['peerOutdated', 'outdated']), names: z.array(z.string()) }),
   /** The notification channel `name` cannot deliver. */
   z.object({ code: z.literal('channelFailing'), id: z.string(), name: z.string() }),
+  /** The shop's only computer keeps its backups on the disk that holds its records. */
+  z.object({ code: z.literal('backupSameDisk') }),
   /** The data disk is nearly full. */
   z.object({ code: z.literal('diskLow'), freeBytes: z.number() }),
   /** The data disk is full, so the workstation is read-only until there is space. */

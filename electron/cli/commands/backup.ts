@@ -61,8 +61,12 @@ export function addBackupCommands(program: Command, context: CliContext): void {
     .option('--folder <dir>', 'where to store them', (text) => resolve(text))
     .addOption(new Option('--default-folder', 'store them in the data folder').conflicts('folder'))
     .option('--keep <count>', 'how many to keep', integerParser('--keep', 1, MAX_KEPT_BACKUPS))
-    .action(({ folder, defaultFolder, keep }: { folder?: string; defaultFolder?: true; keep?: number }) =>
-      configure({ enabled: true, folder: defaultFolder ? null : folder, keep }),
+    .option(
+      '--copied-elsewhere',
+      'another program copies them off this computer, so do not ask for another place',
+    )
+    .action(({ folder, defaultFolder, ...rest }: Partial<BackupSettings> & { defaultFolder?: true }) =>
+      configure({ ...rest, enabled: true, folder: defaultFolder ? null : folder }),
     );
 
   command

@@ -15,7 +15,15 @@ async function setUp() {
   const files = new Map<string, object>();
   const archivedFiles = new Map<string, object>();
   const bootstrap = { shop: 'North/side', clusterId: 'first' };
-  const shop = { files, archivedFiles, jobs: new Map(), secrets: new Map(), archive: { jobs: [] } };
+  const shop = {
+    files,
+    archivedFiles,
+    printers: new Map(),
+    spools: new Map(),
+    jobs: new Map(),
+    secrets: new Map(),
+    archive: { jobs: [] },
+  };
   const state = { shop, bootstrap, freeze: () => ({ records: [] }) };
   const source: BackupSource = {
     state: () => state as unknown as ReturnType<BackupSource['state']>,
@@ -33,6 +41,7 @@ async function setUp() {
       log: testLogger([]),
       now: () => now,
       measure,
+      deviceOf: (path) => Promise.resolve(path.endsWith('drive') ? 2 : 1),
     });
     onTestFinished(() => backups.stop());
     await backups.start();
@@ -152,4 +161,30 @@ it('includes the files of archived orders', async () => {
   const id = await addFile('Emma', archivedFiles);
   const { blobs, summary } = await verifyBackup(await after(1, await start()));
   expect([blobs.map(({ name }) => name), summary.files]).toEqual([[id], 1]);
+});
+
+it("asks for another place while a shop's backups share its disk", async () => {
+  const { start, after, addFile, outside } = await setUp();
+  const backups = await start();
+  const isAsked = (asking = backups) => asking.warnings().some(({ code }) => code === 'backupSameDisk');
+  await after(0, backups);
+  expect(isAsked()).toBe(false);
+  await addFile('hook');
+  expect(isAsked()).toBe(true);
+  await backups.configure({ folder: join(outside, 'drive') });
+  expect(isAsked()).toBe(false);
+  await backups.configure({ folder: join(outside, 'documents') });
+  expect(isAsked(await start())).toBe(true);
+  await backups.configure({ copiedElsewhere: true });
+  await backups.configure({ keep: 3 });
+  expect(isAsked(await start())).toBe(false);
+  await backups.configure({ folder: null });
+  expect(isAsked()).toBe(true);
+});
+
+it("keeps an earlier release's settings", async () => {
+  const { start, directory, outside } = await setUp();
+  const settings = { enabled: true, folder: outside, keep: 30 };
+  await writeFile(join(directory, 'backups.json'), JSON.stringify({ settings, error: null }));
+  expect((await start()).status()).toMatchObject({ ...settings, copiedElsewhere: false });
 });

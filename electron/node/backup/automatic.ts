@@ -1,6 +1,6 @@
 /** Schedules daily backups. Their settings and last result are local to the workstation, in `backups.json`. */
 import { randomBytes } from 'node:crypto';
-import { access, mkdtemp, rmdir } from 'node:fs/promises';
+import { access, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { BackupFile, BackupSettings, type BackupStatus } from '#shared/contract/backups.ts';
@@ -23,7 +23,13 @@ const CHECK_MS = 2 * MINUTE_MS;
 const RETRY_MS = HOUR_MS;
 
 const Saved = z.object({
-  settings: BackupSettings.default({ enabled: true, folder: null, keep: 14 }),
+  settings: BackupSettings.extend({ copiedElsewhere: z.boolean().default(false) }).prefault({
+    enabled: true,
+    folder: null,
+    keep: 14,
+  }),
+  /** Whether a chosen folder was on the data folder's disk when it was last used. */
+  sharesDisk: z.boolean().default(false),
   /** Separates workstations that share a folder. Unlike the node ID, it outlasts a restore or a rejoin. */
   id: z.hex().default(() => randomBytes(3).toString('hex')),
   last: z.object({ clusterId: z.string(), backup: BackupFile }).nullable().default(null),
@@ -39,6 +45,7 @@ export type AutomaticOptions = Readonly<{
   log: Logger;
   now?: () => number;
   measure?: typeof measureDisk;
+  deviceOf?: (path: string) => Promise<number>;
 }>;
 
 export class AutomaticBackups {
@@ -53,7 +60,12 @@ export class AutomaticBackups {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: AutomaticOptions) {
-    this.#options = { now: Date.now, measure: measureDisk, ...options };
+    this.#options = {
+      now: Date.now,
+      measure: measureDisk,
+      deviceOf: async (path) => (await stat(path)).dev,
+      ...options,
+    };
     this.#path = join(options.directory, 'backups.json');
     this.#defaultFolder = resolve(options.directory, 'backups');
   }
@@ -92,19 +104,26 @@ export class AutomaticBackups {
   }
 
   warnings(): readonly HealthWarning[] {
-    const { settings, error } = this.#saved;
-    if (!settings.enabled || error === null) return [];
-    return [{ code: 'backupFailed', reason: toErrorReport(error).message, error }];
+    const { settings, error, sharesDisk } = this.#saved;
+    if (!settings.enabled) return [];
+    if (error !== null) return [{ code: 'backupFailed', reason: toErrorReport(error).message, error }];
+    const isOnDataDisk = settings.folder === null || sharesDisk;
+    return isOnDataDisk && !settings.copiedElsewhere && this.#hasWork() ? [{ code: 'backupSameDisk' }] : [];
   }
 
   /** Rejects with BackupError. Existing backups stay where they are. */
   async configure(change: Partial<BackupSettings>): Promise<void> {
     const folder = typeof change.folder === 'string' ? await this.#checkFolder(change.folder) : change.folder;
+    const disk = typeof folder === 'string' && { sharesDisk: await this.#sharesDisk(folder) };
     await this.#save(({ settings, error }) => ({
+      ...disk,
       settings: {
         enabled: change.enabled ?? settings.enabled,
         keep: change.keep ?? settings.keep,
         folder: folder === undefined ? settings.folder : folder,
+        copiedElsewhere:
+          change.copiedElsewhere ??
+          (settings.copiedElsewhere && (folder === undefined || folder === settings.folder)),
       },
       error: folder === undefined || folder === settings.folder ? error : null,
     }));
@@ -148,8 +167,9 @@ export class AutomaticBackups {
     const { folder, keep } = this.#saved.settings;
     // Creating the folder again would hide an unplugged drive.
     await access(folder ?? this.#options.directory);
+    const sharesDisk = folder !== null && (await this.#sharesDisk(folder));
     // The folder's name contains the ID, so it must be saved first.
-    await this.#save(() => ({}));
+    await this.#save(() => ({ sharesDisk }));
     const path = this.#directoryFor(shop);
     const { signal } = this.#stopping;
     const { backup, isDiskLow } = await addBackup(path, source, { createdAt: now(), keep, signal, measure });
@@ -178,6 +198,18 @@ export class AutomaticBackups {
       await retryWhileLocked(() => rmdir(probe));
     });
     return folder;
+  }
+
+  #sharesDisk(folder: string): Promise<boolean> {
+    const { directory, deviceOf } = this.#options;
+    return withBackupErrors(folder, async () => (await deviceOf(folder)) === (await deviceOf(directory)));
+  }
+
+  /** A shop is asked about its backups once it has one, and something to lose. */
+  #hasWork(): boolean {
+    const shop = this.#options.source()?.state().shop;
+    if (shop === undefined || this.status().lastSuccess === null) return false;
+    return [shop.printers, shop.spools, shop.jobs, shop.files].some(({ size }) => size > 0);
   }
 
   #save(change: (saved: Saved) => Partial<Saved>): Promise<void> {

@@ -42,6 +42,7 @@ import { ModelAnswers } from './model-answers.tsx';
 import { screenOf } from './screen-of.ts';
 import { ShadeButton } from './shade-button.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
+import { BackupPlaceAnswers } from '../backups/place-answers.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -390,6 +391,7 @@ function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'wa
   const allows = useAllows();
   const isOwn = useReplica(({ health }) => health?.members.find(({ self }) => self)?.id === subject.id);
   if (warning.code === 'channelFailing') return <Open href={settingsHref('notifications')} />;
+  if (warning.code === 'backupSameDisk') return <BackupPlaceAnswers />;
   const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
   const open = <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
   return isOwn ? <WarningCure warning={warning} fallback={open} /> : open;

@@ -143,6 +143,7 @@ export const attention: Translation<typeof english> = {
   warnings: {
     channel: 'Versand gestört',
     backup: 'Sicherung fehlgeschlagen',
+    backupPlace: 'Sicherungen anderswo ablegen',
     disk: 'Datenträgerproblem',
     diskLow: 'Festplatte fast voll',
     diskFull: 'Festplatte voll',

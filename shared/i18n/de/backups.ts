@@ -17,6 +17,7 @@ export const backups: Translation<typeof english> = {
     sameDisk:
       'Fällt dieser Datenträger aus, sind auch die Sicherungen verloren. Besser ein anderes Laufwerk oder einen Netzwerkordner wählen.',
     change: 'Ordner ändern…',
+    copiedElsewhere: 'Ein anderes Programm kopiert sie',
     reset: 'Standard verwenden',
     description:
       'Einen Ordner angeben, in den dieser Computer schreiben darf. Vorhandene Sicherungen bleiben, wo sie sind.',

@@ -146,6 +146,9 @@ export const health: Translation<typeof english> = {
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{reason}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
+    backupSameDisk:
+      'Die Werkstatt und ihre Sicherungen liegen auf einem Datenträger und gingen zusammen verloren.',
+    backupSameDiskHelp: 'Für die Sicherungen ein anderes Laufwerk oder einen Netzwerkordner wählen.',
     maySleep: 'Dieser Computer ist als „Immer an“ markiert, darf aber in den Ruhezustand gehen.',
     maySleepHelp: 'Abhilfe: in seinen Einstellungen „Wach bleiben“ einschalten.',
     noAutostart:

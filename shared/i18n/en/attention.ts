@@ -143,6 +143,7 @@ export const attention = {
   warnings: {
     channel: 'Notifications failing',
     backup: 'Backup failed',
+    backupPlace: 'Keep backups elsewhere',
     disk: 'Disk problem',
     diskLow: 'Disk nearly full',
     diskFull: 'Disk full',

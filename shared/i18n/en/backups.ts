@@ -14,6 +14,7 @@ export const backups = {
     name: 'Backup folder',
     sameDisk: 'If this disk fails, these backups are lost too. Choose another drive or a network folder.',
     change: 'Change folder…',
+    copiedElsewhere: 'Another program copies them',
     reset: 'Use default',
     description: 'Enter a folder that this computer can write to. Existing backups stay where they are.',
     label: 'Full path',

@@ -136,6 +136,8 @@ export const health = {
     channelFailingHelp: 'An admin can see why in Settings.',
     backupFailed: 'The automatic backup failed. {{reason}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
+    backupSameDisk: 'The shop and its backups are on one disk, and would be lost together.',
+    backupSameDiskHelp: 'Choose another drive or a network folder for the backups.',
     maySleep: 'This computer is marked “Always on”, but it may go to sleep.',
     maySleepHelp: 'Turn on “Stay awake” in its settings.',
     noAutostart: 'This computer is marked “Always on”, but PrintRaft will not start after a restart.',

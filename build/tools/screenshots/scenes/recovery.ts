@@ -34,6 +34,7 @@ const FAILING: BackupStatus = {
   folder: FOLDER,
   isDefaultFolder: false,
   keep: 14,
+  copiedElsewhere: false,
   running: false,
   lastSuccess: BACKUP,
   error: toErrorReport(errorDetail('backupNotFound', { path: FOLDER })),
@@ -153,6 +154,12 @@ export const RECOVERY: readonly Scene[] = [
       })),
     })),
     fullPage: true,
+  },
+  {
+    stage: 'busy',
+    screen: 'today',
+    name: 'backups-same-disk',
+    before: overrideHealth((health) => ({ ...health, warnings: [{ code: 'backupSameDisk' }] })),
   },
   {
     ...BACKUPS,
