@@ -18,9 +18,7 @@ async function askPassphrase(): Promise<string> {
     ? await readPassphrase(process.stdin, process.stderr, new AbortController())
     : '';
   if (passphrase !== '') return passphrase;
-  throw new UsageError(
-    'This backup has a passphrase. Set PRINTRAFT_BACKUP_PASSPHRASE, or use --without-secrets.',
-  );
+  throw new UsageError('This backup has a passphrase. Set PRINTRAFT_BACKUP_PASSPHRASE.');
 }
 
 /** Tells systemd that the service is ready. Node cannot write to its datagram socket directly. */

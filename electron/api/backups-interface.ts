@@ -5,6 +5,7 @@ import type {
   BackupSettings,
   BackupStatus,
   BackupSummary,
+  InspectedBackup,
   RestoreRequest,
 } from '#shared/contract/backups.ts';
 import { type ErrorDetail, SystemError } from '#shared/contract/system-errors.ts';
@@ -29,9 +30,9 @@ export interface Backups {
   /** Writes a backup to the workstation's own disk and verifies it. */
   save(path: string, options: BackupOptions): Promise<BackupFile>;
   /** Keeps an uploaded backup until it is restored or replaced. */
-  receive(source: AsyncIterable<Uint8Array>): Promise<BackupFile>;
+  receive(source: AsyncIterable<Uint8Array>): Promise<InspectedBackup>;
   /** Verifies a backup ahead of a restore. */
-  inspect(path: string): Promise<BackupFile>;
+  inspect(path: string): Promise<InspectedBackup>;
   /** Resolves once the restored shop is running. */
   restore(request: RestoreRequest): Promise<BackupFile>;
 }

@@ -5,7 +5,7 @@ import type { ErrorDetail } from './system-errors.ts';
 
 /** `GET` returns the `BackupStatus`. `POST` takes `BackupOptions` and returns a `BackupDownload`. */
 export const BACKUPS_PATH = '/api/v2/backups';
-/** `POST` takes a backup's bytes and returns a `BackupFile` to restore. */
+/** `POST` takes a backup's bytes and returns an `InspectedBackup` to restore. */
 export const BACKUP_UPLOAD_PATH = `${BACKUPS_PATH}/upload`;
 
 export const MIN_PASSPHRASE_LENGTH = 8;
@@ -17,7 +17,7 @@ const Passphrase = z.string().max(1_024);
 export const BackupOptions = z.strictObject({
   passphrase: Passphrase.min(MIN_PASSPHRASE_LENGTH)
     .optional()
-    .meta({ description: 'Includes secrets, such as printer keys. The rest is not encrypted.' }),
+    .meta({ description: 'Encrypts the whole backup, which then includes secrets, such as printer keys.' }),
 });
 export type BackupOptions = z.infer<typeof BackupOptions>;
 
@@ -43,16 +43,21 @@ export type BackupDownload = z.infer<typeof BackupDownload>;
 export const BackupFile = BackupSummary.extend({ path: z.string() });
 export type BackupFile = z.infer<typeof BackupFile>;
 
+/** A backup that is about to be restored. An encrypted one shows only its date. */
+export const InspectedBackup = z.union([
+  BackupFile,
+  BackupFile.pick({ path: true, createdAt: true }).extend({ encrypted: z.literal(true) }),
+]);
+export type InspectedBackup = z.infer<typeof InspectedBackup>;
+
 export const BackupSettings = z.strictObject({
   enabled: z.boolean(),
   folder: Path.nullable().meta({ description: 'An absolute path, or null for the default.' }),
   keep: z.int().min(1).max(MAX_KEPT_BACKUPS).meta({ description: 'How many backups to keep.' }),
-  copiedElsewhere: z
-    .boolean()
-    .meta({
-      description:
-        'Another program copies the folder off this computer, so Today does not ask for another place.',
-    }),
+  copiedElsewhere: z.boolean().meta({
+    description:
+      'Another program copies the folder off this computer, so Today does not ask for another place.',
+  }),
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;
 
@@ -77,7 +82,12 @@ export const RestoreRequest = z.strictObject({
   path: Path,
   name: line(80).optional().meta({ description: "This workstation's name. Defaults to the computer's." }),
   passphrase: Passphrase.optional(),
-  withoutSecrets: z.boolean().optional().meta({ description: 'For when the passphrase is lost.' }),
+  withoutSecrets: z
+    .boolean()
+    .optional()
+    .meta({
+      description: 'Leaves out the secrets. A backup of an earlier release then needs no passphrase.',
+    }),
 });
 export type RestoreRequest = z.infer<typeof RestoreRequest>;
 
@@ -97,7 +107,7 @@ export type BackupAction = z.infer<typeof BackupAction>;
 
 /** `backup` is what was saved, inspected or restored. It is null otherwise, and if the dialog was cancelled. */
 export type BackupResult = Readonly<
-  { ok: true; status: BackupStatus; backup: BackupFile | null } | { ok: false; error: ErrorDetail }
+  { ok: true; status: BackupStatus; backup: InspectedBackup | null } | { ok: false; error: ErrorDetail }
 >;
 
 /** For example `printraft-2027-01-31T18-05-00Z.zip`. Names sort by time. */

@@ -1,7 +1,7 @@
 /** Handles the client protocol's `backup` request. */
 import {
   type BackupAction,
-  type BackupFile,
+  type InspectedBackup,
   backupFileName,
   type BackupResult,
 } from '#shared/contract/backups.ts';
@@ -31,8 +31,8 @@ async function perform(
   backups: Backups,
   params: BackupAction,
   choosePath: PathChooser | undefined,
-): Promise<BackupFile | null> {
-  const withPath = async (request: PathRequest, use: (path: string) => Promise<BackupFile | null>) => {
+): Promise<InspectedBackup | null> {
+  const withPath = async (request: PathRequest, use: (path: string) => Promise<InspectedBackup | null>) => {
     if (choosePath === undefined) throw new BackupError(errorDetail('backupNeedsDialog'));
     const path = await choosePath(request);
     return path === null ? null : use(path);

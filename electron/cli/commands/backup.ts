@@ -35,7 +35,10 @@ export function addBackupCommands(program: Command, context: CliContext): void {
     .command('create')
     .description('Write a verified backup with all records, history, people and files.')
     .argument('<file>', 'ZIP file to create or replace')
-    .option('--passphrase', 'ask for a passphrase and include secrets (or set PRINTRAFT_BACKUP_PASSPHRASE)')
+    .option(
+      '--passphrase',
+      'ask for a passphrase, encrypt the backup and include secrets (or set PRINTRAFT_BACKUP_PASSPHRASE)',
+    )
     .action(async (path: string, { passphrase = false }: { passphrase?: boolean }) =>
       create(context, path, await context.readNewPassphrase(passphrase)),
     );

@@ -10,6 +10,7 @@ import {
   BACKUPS_PATH,
   BackupSettings,
   BackupStatus,
+  InspectedBackup,
   RestoreRequest,
 } from '#shared/contract/backups.ts';
 import type { SystemErrorCode } from '#shared/contract/system-errors.ts';
@@ -141,7 +142,7 @@ function registerRestore(app: ZodApp): void {
         description,
         consumes: [ZIP],
         body: Binary,
-        response,
+        response: { 200: InspectedBackup, ...PROBLEMS },
       },
       handler: ({ workstation, raw }) => {
         allowSlowBody(raw);

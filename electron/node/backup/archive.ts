@@ -16,6 +16,7 @@ import { openZip } from '../../platform/zip.ts';
 import { releaseOfBackup } from '../upgrade/releases.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
+import { Encryption } from './encryption.ts';
 
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
@@ -27,6 +28,9 @@ const MAX_TEXT_BYTES = 128 * MIB;
 const MAX_RATIO = 50;
 
 const Header = z.object({ format: z.int() });
+/** All that can be read of a backup without its passphrase. It takes the place of the manifest. */
+const Cover = Header.extend({ createdAt: z.number(), key: WrappedKey });
+type Cover = z.infer<typeof Cover>;
 const Manifest = Header.extend({
   summary: BackupSummary,
   blobs: z.array(z.object({ name: BlobName, sizeBytes: z.int().nonnegative(), fileName: z.string() })),
@@ -43,20 +47,32 @@ export async function* encodeArchive(
   manifest: Manifest,
   records: Iterable<string>,
   readBlob: (blob: BlobRef) => Bytes,
+  encryption?: Encryption,
 ): AsyncGenerator<Uint8Array> {
   const zip = new ZipFile();
   const output = zip.outputStream.pipe(new PassThrough());
   const fail = (cause: Error) => output.destroy(cause);
   zip.on('error', fail);
   let input: Readable | undefined;
-  const options = { mtime: new Date(manifest.summary.createdAt), mode: 0o100600, compressionLevel: 1 };
-  const add = (name: string, read: () => AsyncIterable<string | Uint8Array> | string) =>
-    zip.addReadStreamLazy(name, options, (provide) => {
+  const {
+    format,
+    summary: { createdAt },
+  } = manifest;
+  const options = { mtime: new Date(createdAt), mode: 0o100600, compressionLevel: encryption ? 0 : 1 };
+  const add = (name: string, read: () => AsyncIterable<string | Uint8Array>) =>
+    zip.addReadStreamLazy(encryption?.storedName(name) ?? name, options, (provide) => {
       if (output.destroyed) return;
-      input = Readable.from(read(), { objectMode: false }).on('error', fail);
+      input = Readable.from(encryption?.encrypt(name, read()) ?? read(), { objectMode: false }).on(
+        'error',
+        fail,
+      );
       provide(null, input);
     });
-  add(MANIFEST, () => JSON.stringify(manifest, null, 2));
+  if (encryption) {
+    const cover: Cover = { format, createdAt, key: encryption.wrappedKey };
+    zip.addBuffer(Buffer.from(JSON.stringify(cover, null, 2)), MANIFEST, options);
+  }
+  add(MANIFEST, () => Readable.from(JSON.stringify(manifest, null, 2)));
   add(RECORDS, () => coalesceChunks(withNewlines(records)));
   if (!manifest.external)
     for (const blob of manifest.blobs) add(`${FILES}/${blob.name}`, () => readBlob(blob));
@@ -98,39 +114,85 @@ export type Archive = Readonly<{
   readBlob: (blob: BlobRef) => Bytes;
 }>;
 
-/** Keeps an archive open during `use`. Does not verify its checksum. Rejects with BackupError or the system error. */
-export async function withArchive<T>(path: string, use: (archive: Archive) => Promise<T> | T): Promise<T> {
+/**
+ * Keeps an archive open during `use`. Does not verify its checksum. Rejects with BackupError or the system error.
+ * @param passphrase needed if it is encrypted
+ */
+export const withArchive = <T>(
+  path: string,
+  use: (archive: Archive) => Promise<T> | T,
+  passphrase = '',
+): Promise<T> =>
+  withEntries(path, async (open) => {
+    const first = await readFirstEntry(open());
+    if ('key' in first && passphrase === '') throw new BackupError(errorDetail('backupNeedsPassphrase'));
+    const entries = open('key' in first ? await Encryption.open(first.key, passphrase) : undefined);
+    return use({
+      manifest: 'key' in first ? await readManifest(entries, Manifest) : first,
+      records: () => splitLines(entries.read(RECORDS), entries.limitOf(RECORDS, 8 * MIB)),
+      readBlob: ({ name, sizeBytes }) => entries.read(`${FILES}/${name}`, sizeBytes),
+    });
+  });
+
+/** Returns the manifest, or the cover of an encrypted archive. Rejects like `withArchive`. */
+export const peekArchive = (path: string): Promise<Manifest | Cover> =>
+  withEntries(path, (open) => readFirstEntry(open()));
+
+type Entries = Readonly<{
+  read: (name: string, maxBytes?: number) => Bytes;
+  /** The most that is parsed in one piece, so that a small file cannot exhaust the memory. */
+  limitOf: (name: string, harmlessBytes: number) => number;
+}>;
+
+async function withEntries<T>(
+  path: string,
+  use: (open: (encryption?: Encryption) => Entries) => Promise<T>,
+): Promise<T> {
   const zip = await openZip(path).catch(rethrowAsDamaged);
   const entries = new Map<string, Entry>();
-  async function* read(name: string, maxBytes = Infinity): AsyncGenerator<Uint8Array> {
-    try {
-      const entry = entries.get(name);
-      if (entry === undefined || entry.uncompressedSize > maxBytes) throw new Error(`no valid ${name}`);
-      yield* (await zip.openReadStreamPromise(entry)) as Bytes;
-    } catch (cause) {
-      rethrowAsDamaged(cause);
-    }
+  const open = (encryption?: Encryption): Entries => {
+    const find = (name: string) => entries.get(encryption?.storedName(name) ?? name);
+    return {
+      async *read(name, maxBytes = Infinity) {
+        try {
+          const entry = find(name);
+          if (entry === undefined) throw new Error(`no ${name}`);
+          const stored = (await zip.openReadStreamPromise(entry)) as Bytes;
+          let size = 0;
+          for await (const chunk of encryption?.decrypt(name, stored) ?? stored) {
+            size += chunk.length;
+            if (size > maxBytes) throw new Error(`${name} is too large`);
+            yield chunk;
+          }
+        } catch (cause) {
+          rethrowAsDamaged(cause);
+        }
+      },
+      limitOf: (name, harmlessBytes) =>
+        Math.min(MAX_TEXT_BYTES, Math.max(harmlessBytes, MAX_RATIO * (find(name)?.compressedSize ?? 0))),
+    };
+  };
+  try {
+    for (const entry of await Array.fromAsync(zip.eachEntry()).catch(rethrowAsDamaged))
+      entries.set(entry.fileName, entry);
+    return await use(open);
+  } finally {
+    zip.close();
   }
-  /** The most that is parsed in one piece, so that a small file cannot exhaust the memory. */
-  const limitOf = (name: string, harmlessBytes: number) =>
-    Math.min(MAX_TEXT_BYTES, Math.max(harmlessBytes, MAX_RATIO * (entries.get(name)?.compressedSize ?? 0)));
-  const readManifest = async () => {
-    for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
+}
+
+const readFirstEntry = (entries: Entries) => readManifest(entries, z.union([Manifest, Cover]));
+
+async function readManifest<T>({ read, limitOf }: Entries, schema: z.ZodType<T>): Promise<T> {
+  try {
     const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
     const { format } = Header.parse(value);
     if (format > FORMAT) throw new BackupError(errorDetail('backupNewer'));
     if (format !== FORMAT && releaseOfBackup(format) === undefined)
       throw new BackupError(errorDetail('backupOlder'));
-    return Manifest.parse(value);
-  };
-  try {
-    return await use({
-      manifest: await readManifest().catch(rethrowAsDamaged),
-      records: () => splitLines(read(RECORDS), limitOf(RECORDS, 8 * MIB)),
-      readBlob: ({ name, sizeBytes }) => read(`${FILES}/${name}`, sizeBytes),
-    });
-  } finally {
-    zip.close();
+    return schema.parse(value);
+  } catch (cause) {
+    rethrowAsDamaged(cause);
   }
 }
 

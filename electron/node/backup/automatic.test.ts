@@ -7,7 +7,7 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { AutomaticBackups } from './automatic.ts';
 import type { BackupSource } from './capture.ts';
-import { verifyBackup } from './restore.ts';
+import { inspectBackup } from './restore.ts';
 
 async function setUp() {
   const directory = await createTempDir();
@@ -112,7 +112,7 @@ it('leaves out files and then stops as the disk fills, keeping the last backup',
   expect(backups.warnings()).toMatchObject([{ error: { code: 'backupDiskLow' } }]);
   disk.freeBytes /= 2;
   expect(await after(24, backups)).toBe(path);
-  expect((await verifyBackup(path)).summary.missingFiles).toMatchObject([{ name: 'large' }]);
+  expect(await inspectBackup(path)).toMatchObject({ missingFiles: [{ name: 'large' }] });
   expect(await readdir(dirname(path))).toHaveLength(2);
 });
 
@@ -137,9 +137,9 @@ it('reports files that have gone from the folder, and refuses an archive without
   const id = await addFile('gone');
   const path = await after(0, await start());
   await rm(join(dirname(path), 'files', id));
-  expect((await verifyBackup(path)).summary).toMatchObject({ files: 0, missingFiles: [{ id }] });
+  expect(await inspectBackup(path)).toMatchObject({ files: 0, missingFiles: [{ id }] });
   await rm(join(dirname(path), 'files'), { recursive: true });
-  await expect(verifyBackup(path)).rejects.toThrow('folder next to it');
+  await expect(inspectBackup(path)).rejects.toThrow('folder next to it');
 });
 
 it('frees the files of older backups on a full disk when fewer are kept', async () => {

@@ -11,6 +11,7 @@ import type { FileLibrary } from '../../files/library/library.ts';
 import type { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
 import { encodeArchive, type Manifest } from './archive.ts';
 import { wrapKey } from './passphrase.ts';
+import { Encryption } from './encryption.ts';
 
 /** What a running member provides for backups. */
 export type BackupSource = Readonly<{
@@ -43,6 +44,7 @@ export async function captureBackup(
   const keyId = shopKeyId(shop.secrets.values());
 
   const shopKey = passphrase === undefined ? null : await wrapKey(await readKey(source, keyId), passphrase);
+  const encryption = passphrase === undefined ? undefined : await Encryption.create(passphrase);
   const open = (blob: BlobRef) =>
     source.library.openBlob(files.get(fileIdOf(blob.name)) as LibraryFile, blob);
   async function* read(blob: BlobRef): AsyncGenerator<Uint8Array> {
@@ -81,7 +83,7 @@ export async function captureBackup(
     external: storeBlob !== undefined,
     blobs,
   };
-  return { summary, stream: () => encodeArchive(manifest, records, read) };
+  return { summary, stream: () => encodeArchive(manifest, records, read, encryption) };
 }
 
 async function readKey(source: BackupSource, id: string | undefined): Promise<Uint8Array> {

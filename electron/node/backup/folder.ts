@@ -7,7 +7,7 @@ import { BackupError } from '../../api/backups-interface.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { BlobStore, type DiskSpace } from '../../files/library/blob-store.ts';
 import { discardFile, fsyncDirectory, listDirectory, makeDirectory } from '../../platform/files.ts';
-import { FILES, saveArchive, withArchive } from './archive.ts';
+import { FILES, peekArchive, saveArchive } from './archive.ts';
 import { type BackupSource, captureBackup } from './capture.ts';
 import { isOutOfSpace } from './errors.ts';
 
@@ -98,12 +98,10 @@ async function pruneBlobs(directory: string, store: BlobStore): Promise<void> {
   const unused = new Set(await store.list());
   // macOS adds a hidden `._NAME` to each file on a FAT drive.
   for (const name of (await listDirectory(directory)).filter((one) => /^[^.].*\.zip$/.test(one))) {
-    const blobs = await withArchive(join(directory, name), ({ manifest }) => manifest.blobs).catch(
-      () => null,
-    );
-    // An archive that cannot be read now may still need any of them.
-    if (blobs === null) return;
-    for (const blob of blobs) unused.delete(blob.name);
+    const manifest = await peekArchive(join(directory, name)).catch(() => null);
+    // An archive that cannot be read now may still need any of them. An encrypted one holds its own.
+    if (manifest === null) return;
+    for (const blob of 'blobs' in manifest ? manifest.blobs : []) unused.delete(blob.name);
   }
   for (const name of unused) await store.remove(name);
 }

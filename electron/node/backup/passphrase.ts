@@ -1,4 +1,4 @@
-/** Encrypts the shop key with a passphrase. */
+/** Encrypts a key with a passphrase. */
 import { randomBytes, scrypt } from 'node:crypto';
 import { z } from 'zod';
 import { errorDetail } from '#shared/contract/system-errors.ts';

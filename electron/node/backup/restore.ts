@@ -1,7 +1,7 @@
 /** Verifies a backup and turns it into a data directory. Every function rejects with BackupError. */
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { BackupFile, RestoreRequest } from '#shared/contract/backups.ts';
+import type { BackupFile, InspectedBackup, RestoreRequest } from '#shared/contract/backups.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import type { InitialMember } from '../../cluster/service/bootstrap.ts';
@@ -19,13 +19,18 @@ import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { fileSize, listDirectory } from '../../platform/files.ts';
 import { releaseOfBackup } from '../upgrade/releases.ts';
 import { upgradeBackup } from '../upgrade/upgrade-backup.ts';
-import { FILES, type Manifest, withArchive } from './archive.ts';
+import { FILES, type Manifest, peekArchive, withArchive } from './archive.ts';
 import { matchesChecksum } from './checksum.ts';
 import { withBackupErrors } from './errors.ts';
 import { unwrapKey } from './passphrase.ts';
 
 /** A verified backup. `key` is null if its secrets will be left out. */
-export type RestorePlan = Readonly<{ backup: BackupFile; blobs: readonly BlobRef[]; key: Uint8Array | null }>;
+export type RestorePlan = Readonly<{
+  backup: BackupFile;
+  blobs: readonly BlobRef[];
+  key: Uint8Array | null;
+  passphrase: string;
+}>;
 
 export type RestoreTarget = Readonly<{ directory: string; keychain?: Keychain; log: Logger }>;
 
@@ -35,12 +40,24 @@ export const assertNoShop = (directory: string): Promise<void> =>
       throw new BackupError(errorDetail('backupInUse', { path: directory }));
   });
 
-/** Files that have gone from an automatic backup's folder are listed as missing, so the rest can still be restored. */
-export const verifyBackup = (path: string): Promise<Manifest> =>
+const verifyArchive = (path: string) =>
   withBackupErrors(path, async () => {
     // The version comes first, because a newer format may have another checksum.
-    const manifest = await withArchive(path, (archive) => archive.manifest);
+    const first = await peekArchive(path);
     if (!(await matchesChecksum(path))) throw new BackupError(errorDetail('backupDamaged'));
+    return first;
+  });
+
+/** Verifies a backup, and tells what can be known of it without a passphrase. */
+export async function inspectBackup(path: string): Promise<InspectedBackup> {
+  const first = await verifyArchive(path);
+  if ('key' in first) return { path, createdAt: first.createdAt, encrypted: true };
+  return { ...(await withPresentFiles(path, first)).summary, path };
+}
+
+/** Files that have gone from an automatic backup's folder are listed as missing, so the rest can still be restored. */
+const withPresentFiles = (path: string, manifest: Manifest): Promise<Manifest> =>
+  withBackupErrors(path, async () => {
     const { external, blobs, summary } = manifest;
     if (!external || blobs.length === 0) return manifest;
     const folder = join(dirname(path), FILES);
@@ -70,47 +87,58 @@ export async function planRestore(
   askPassphrase?: () => Promise<string>,
 ): Promise<RestorePlan> {
   await assertNoShop(directory);
-  const { summary, blobs, shopKey } = await verifyBackup(path);
+  const first = await verifyArchive(path);
+  // An earlier release's passphrase protects only the secrets, so its backup can be restored without both.
+  if ('key' in first || (first.summary.secrets === 'included' && !withoutSecrets)) {
+    passphrase ||= (await askPassphrase?.()) ?? '';
+    if (passphrase === '') throw new BackupError(errorDetail('backupNeedsPassphrase'));
+  }
+  const manifest = await withBackupErrors(path, () =>
+    withArchive(path, (archive) => archive.manifest, passphrase),
+  );
+  const { summary, blobs, shopKey } = await withPresentFiles(path, manifest);
   const needsKey = summary.secrets === 'included' && !withoutSecrets;
-  if (needsKey) passphrase ||= (await askPassphrase?.()) ?? '';
-  if (needsKey && passphrase === '') throw new BackupError(errorDetail('backupNeedsPassphrase'));
   const key =
     shopKey === null || withoutSecrets || passphrase === '' ? null : await unwrapKey(shopKey, passphrase);
   const secrets = needsKey || summary.secrets === 'none' ? summary.secrets : 'omitted';
-  return { backup: { ...summary, secrets, path }, blobs, key: needsKey ? key : null };
+  return { backup: { ...summary, secrets, path }, blobs, key: needsKey ? key : null, passphrase };
 }
 
 /** The caller holds the directory's lock. A failure leaves the directory as it was. */
 export async function restoreBackup(
   { directory, keychain, log }: RestoreTarget,
-  { backup, blobs, key }: RestorePlan,
+  { backup, blobs, key, passphrase }: RestorePlan,
   member: Omit<InitialMember, 'id'>,
 ): Promise<MembershipRecord> {
   await assertNoShop(directory);
   const restore = () =>
-    withArchive(backup.path, async (archive) => {
-      const { external, format } = archive.manifest;
-      const release = releaseOfBackup(format);
-      const { records, key: shopKey } = release
-        ? await upgradeBackup(release, archive.records(), backup.createdAt, key)
-        : { records: archive.records(), key };
-      const pathOf = ({ name }: BlobRef) => join(dirname(backup.path), FILES, name);
-      const read = (blob: BlobRef) => (external ? readFile(pathOf(blob)) : archive.readBlob(blob));
-      const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
-        await saveOriginals(staging, formerMembers);
-        const store = new BlobStore(filesDir(staging));
-        for (const blob of blobs) {
-          if (await store.download(blob, () => read(blob), new AbortController().signal)) continue;
-          throw new BackupError(
-            external
-              ? errorDetail('backupFileDamaged', { path: pathOf(blob) })
-              : errorDetail('backupDamaged'),
-          );
-        }
-        if (shopKey !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(shopKey);
-      };
-      return startNewEpoch(directory, records, member, fill, { withoutSecrets: shopKey === null });
-    });
+    withArchive(
+      backup.path,
+      async (archive) => {
+        const { external, format } = archive.manifest;
+        const release = releaseOfBackup(format);
+        const { records, key: shopKey } = release
+          ? await upgradeBackup(release, archive.records(), backup.createdAt, key)
+          : { records: archive.records(), key };
+        const pathOf = ({ name }: BlobRef) => join(dirname(backup.path), FILES, name);
+        const read = (blob: BlobRef) => (external ? readFile(pathOf(blob)) : archive.readBlob(blob));
+        const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
+          await saveOriginals(staging, formerMembers);
+          const store = new BlobStore(filesDir(staging));
+          for (const blob of blobs) {
+            if (await store.download(blob, () => read(blob), new AbortController().signal)) continue;
+            throw new BackupError(
+              external
+                ? errorDetail('backupFileDamaged', { path: pathOf(blob) })
+                : errorDetail('backupDamaged'),
+            );
+          }
+          if (shopKey !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(shopKey);
+        };
+        return startNewEpoch(directory, records, member, fill, { withoutSecrets: shopKey === null });
+      },
+      passphrase,
+    );
   const membership = await withBackupErrors(directory, () => restore().catch(rethrowStateError));
   log.info(
     `Restored the backup of ${new Date(backup.createdAt).toISOString()}. Printer control is off until you turn it on.`,

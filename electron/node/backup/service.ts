@@ -9,7 +9,7 @@ import { saveArchive } from './archive.ts';
 import { AutomaticBackups, type AutomaticOptions } from './automatic.ts';
 import { captureBackup } from './capture.ts';
 import { withBackupErrors } from './errors.ts';
-import { assertNoShop, planRestore, type RestorePlan, verifyBackup } from './restore.ts';
+import { assertNoShop, inspectBackup, planRestore, type RestorePlan } from './restore.ts';
 import { enteredPath } from '../../platform/paths.ts';
 
 export type BackupServiceOptions = AutomaticOptions &
@@ -51,9 +51,9 @@ export function createBackupService(options: BackupServiceOptions): BackupServic
       try {
         return await withBackupErrors(directory, () =>
           new BlobStore(uploads).withUpload(source, async (upload) => {
-            const { summary } = await verifyBackup(upload.path);
+            const backup = await inspectBackup(upload.path);
             await upload.keep(upload.hash);
-            return { ...summary, path: join(uploads, upload.hash) };
+            return { ...backup, path: join(uploads, upload.hash) };
           }),
         );
       } catch (cause) {
@@ -64,7 +64,7 @@ export function createBackupService(options: BackupServiceOptions): BackupServic
     async inspect(entered) {
       const path = enteredPath(entered);
       await assertNoShop(directory);
-      return { ...(await verifyBackup(path)).summary, path };
+      return inspectBackup(path);
     },
     async restore(request) {
       const plan = await planRestore(directory, { ...request, path: enteredPath(request.path) });

@@ -97,7 +97,10 @@ export function nodeProgram(): Command {
         'restore a backup into a data folder without a shop; asks for its passphrase unless PRINTRAFT_BACKUP_PASSPHRASE is set',
       ).conflicts(['create', 'join', 'key', 'cluster']),
     )
-    .option('--without-secrets', 'restore without the passphrase, and so without printer keys')
+    .option(
+      '--without-secrets',
+      'restore without printer keys; a backup of an earlier release then needs no passphrase',
+    )
     .addHelpText(
       'after',
       `

@@ -37,8 +37,12 @@ export const setSecret = async (url: string) =>
   expect((await sendAsOwner(url, 'PUT', '/secrets/test', { value: CANARIES.secret })).status).toBe(204);
 
 export const readBackup = (path: string) =>
-  withArchive(path, async ({ manifest, records }) => {
-    const lines = [];
-    for await (const line of records()) lines.push(line);
-    return { manifest, lines };
-  });
+  withArchive(
+    path,
+    async ({ manifest, records }) => {
+      const lines = [];
+      for await (const line of records()) lines.push(line);
+      return { manifest, lines };
+    },
+    PASSPHRASE,
+  );

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { BackupFile, BackupStatus } from '#shared/contract/backups.ts';
+import { BackupStatus, InspectedBackup } from '#shared/contract/backups.ts';
 import { FORMAT } from '#shared/contract/format.ts';
 import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../node/backup/archive.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
@@ -39,11 +39,14 @@ it('refuses bad input and changes nothing', async () => {
   const { manifest, lines } = await readBackup(good);
   // These have a valid checksum.
   const forge = (name: string, change: Partial<Manifest>, records = lines) =>
-    withArchive(good, ({ readBlob }) =>
-      saveArchive(
-        join(folder, name),
-        encodeArchive({ ...manifest, ...change }, records, () => readBlob(manifest.blobs[0]!)),
-      ),
+    withArchive(
+      good,
+      ({ readBlob }) =>
+        saveArchive(
+          join(folder, name),
+          encodeArchive({ ...manifest, ...change }, records, () => readBlob(manifest.blobs[0]!)),
+        ),
+      PASSPHRASE,
     );
   await forge('older', { format: 1 });
   await forge('newer', { format: FORMAT + 1 });
@@ -77,7 +80,7 @@ it('refuses bad input and changes nothing', async () => {
     [shop.data, good, PASSPHRASE, /already holds a shop/],
     [fresh.data, good, PASSPHRASE, /in use|already/],
     [absent, good, 'wrong', /passphrase is wrong/],
-    [absent, good, undefined, /--without-secrets/],
+    [absent, good, undefined, /PRINTRAFT_BACKUP_PASSPHRASE/],
     [absent, join(folder, 'truncated'), PASSPHRASE, /incomplete/],
   ] as const) {
     const { entry } = await launch(data, ['--restore', file], passphrase);
@@ -89,7 +92,7 @@ it('refuses bad input and changes nothing', async () => {
     false,
   ]);
 
-  const { path } = BackupFile.parse(await upload(bytes));
+  const { path } = InspectedBackup.parse(await upload(bytes));
   expect(await restore(fresh.url, path)).toMatchObject({ shop: 'Northside', files: 1 });
   expect(await readKeyFile(fresh.data)).toEqual(await readKeyFile(shop.data));
   expect(existsSync(path)).toBe(false);

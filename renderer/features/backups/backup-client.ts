@@ -5,10 +5,10 @@ import {
   BACKUP_UPLOAD_PATH,
   type BackupAction,
   BackupDownload,
-  BackupFile,
   type BackupOptions,
   BACKUPS_PATH,
   type BackupStatus,
+  InspectedBackup,
 } from '#shared/contract/backups.ts';
 import { Problem } from '#shared/contract/problem.ts';
 import { formatErrorDetail, formatErrorReport } from '#shared/contract/system-errors.ts';
@@ -20,7 +20,7 @@ import { useLanguage } from '../../store/preferences/language-store.ts';
 import { useClients } from '../../store/clients.ts';
 
 /** `backup` is null if a native dialog was cancelled. */
-export type BackupAnswer<T = unknown> = Answer<Readonly<{ backup: BackupFile | null }> & T>;
+export type BackupAnswer<T = unknown> = Answer<Readonly<{ backup: InspectedBackup | null }> & T>;
 
 /** No method rejects. */
 export type BackupClient = Readonly<{
@@ -74,7 +74,7 @@ export function createBackupClient(transport: Pick<Transport, 'request'>, inApp:
     inApp,
     send,
     save: inApp ? (options) => send({ action: 'save', ...options }) : download,
-    upload: (file) => post(BACKUP_UPLOAD_PATH, 'application/octet-stream', file, BackupFile),
+    upload: (file) => post(BACKUP_UPLOAD_PATH, 'application/octet-stream', file, InspectedBackup),
   };
 }
 

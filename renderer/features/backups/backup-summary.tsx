@@ -1,11 +1,15 @@
-import type { BackupSummary as Summary } from '#shared/contract/backups.ts';
+import type { BackupSummary as Summary, InspectedBackup } from '#shared/contract/backups.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-type SummaryProps = Readonly<{ backup: Summary }>;
-
 /** What a backup contains and what it lacks. */
-export function BackupSummary({ backup }: SummaryProps) {
+export function BackupSummary({ backup }: Readonly<{ backup: InspectedBackup }>) {
   const { t, dateAndTime, number } = useTranslator();
+  if ('encrypted' in backup)
+    return (
+      <p className="modal-text">
+        {t('backups.summary.encrypted', { moment: dateAndTime(backup.createdAt) })}
+      </p>
+    );
   return (
     <div className="modal-text">
       <dl className="settings-facts card">
@@ -24,7 +28,7 @@ export function BackupSummary({ backup }: SummaryProps) {
   );
 }
 
-export function MissingFiles({ backup: { missingFiles } }: SummaryProps) {
+export function MissingFiles({ backup: { missingFiles } }: Readonly<{ backup: Summary }>) {
   const { t } = useTranslator();
   if (missingFiles.length === 0) return null;
   return (

@@ -1,7 +1,7 @@
 import { FolderOpen } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
-import { type BackupFile, RestoreRequest } from '#shared/contract/backups.ts';
+import { type InspectedBackup, RestoreRequest } from '#shared/contract/backups.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { CheckBox } from '../../components/check-box.tsx';
 import { CredentialField, TextField } from '../../components/forms/fields.tsx';
@@ -25,7 +25,7 @@ type RestoreDialogProps = Readonly<{
 /** Restores a backup on a workstation that has no shop, after showing what it contains. */
 export function RestoreDialog({ name, onClose }: RestoreDialogProps) {
   const { t } = useTranslator();
-  const [backup, setBackup] = useState<BackupFile | null>(null);
+  const [backup, setBackup] = useState<InspectedBackup | null>(null);
   return (
     <Modal
       title={t('backups.restore.title')}
@@ -41,7 +41,10 @@ export function RestoreDialog({ name, onClose }: RestoreDialogProps) {
   );
 }
 
-type ChooseBackupProps = Readonly<{ onChoose: (backup: BackupFile | null) => void; onClose: () => void }>;
+type ChooseBackupProps = Readonly<{
+  onChoose: (backup: InspectedBackup | null) => void;
+  onClose: () => void;
+}>;
 
 function ChooseBackup({ onChoose, onClose }: ChooseBackupProps) {
   const { t, dateAndTime } = useTranslator();
@@ -111,13 +114,18 @@ function ChooseBackup({ onChoose, onClose }: ChooseBackupProps) {
   );
 }
 
-function ConfirmRestore({ backup, name, onClose }: RestoreDialogProps & Readonly<{ backup: BackupFile }>) {
+function ConfirmRestore({
+  backup,
+  name,
+  onClose,
+}: RestoreDialogProps & Readonly<{ backup: InspectedBackup }>) {
   const { t } = useTranslator();
   const { send } = useClients().backups;
   const [withoutSecrets, setWithoutSecrets] = useState(false);
   const step = useRef<HTMLDivElement>(null);
   useEffect(() => step.current?.querySelector<HTMLElement>('input, button')?.focus(), []);
-  const hasSecrets = backup.secrets === 'included';
+  const isEncrypted = 'encrypted' in backup;
+  const hasPassphrase = isEncrypted || backup.secrets === 'included';
   const restore = ({ passphrase = '' }: z.infer<typeof PassphraseForm>) =>
     send({
       action: 'restore',
@@ -133,21 +141,23 @@ function ConfirmRestore({ backup, name, onClose }: RestoreDialogProps & Readonly
         submit={t('backups.restore.submit')}
         schema={PassphraseForm}
         send={restore}
-        retype={hasSecrets && !withoutSecrets ? 'passphrase' : undefined}
+        retype={hasPassphrase && !withoutSecrets ? 'passphrase' : undefined}
         onClose={onClose}
       >
-        {hasSecrets ? (
+        {hasPassphrase ? (
           <>
             {!withoutSecrets && (
               <CredentialField kind="deviceKey" name="passphrase" label={t('backups.passphrase')} />
             )}
-            <div className="field">
-              <CheckBox
-                label={t('backups.restore.withoutSecrets')}
-                checked={withoutSecrets}
-                onChange={setWithoutSecrets}
-              />
-            </div>
+            {!isEncrypted && (
+              <div className="field">
+                <CheckBox
+                  label={t('backups.restore.withoutSecrets')}
+                  checked={withoutSecrets}
+                  onChange={setWithoutSecrets}
+                />
+              </div>
+            )}
           </>
         ) : undefined}
       </AccessForm>

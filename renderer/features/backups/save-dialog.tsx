@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { type BackupFile, BackupOptions, MIN_PASSPHRASE_LENGTH } from '#shared/contract/backups.ts';
+import { BackupOptions, type InspectedBackup, MIN_PASSPHRASE_LENGTH } from '#shared/contract/backups.ts';
 import { CredentialField } from '../../components/forms/fields.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -25,7 +25,7 @@ const SaveForm = z
 export function SaveBackupDialog({ onClose }: Readonly<{ onClose: () => void }>) {
   const { t } = useTranslator();
   const { save } = useClients().backups;
-  const [saved, setSaved] = useState<BackupFile | null>(null);
+  const [saved, setSaved] = useState<InspectedBackup | null>(null);
   if (saved !== null)
     return (
       <Modal title={t('backups.save.done')} description={saved.path} onClose={onClose}>

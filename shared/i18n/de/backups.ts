@@ -34,6 +34,7 @@ export const backups: Translation<typeof english> = {
     shop: 'Werkstatt',
     created: 'Erstellt',
     files: 'Dateien',
+    encrypted: 'Diese Sicherung vom {{moment}} ist verschlüsselt.',
     included: 'Druckerschlüssel sind enthalten und durch die Passphrase geschützt.',
     omitted: 'Druckerschlüssel sind nicht enthalten. Nach dem Wiederherstellen neu eingeben.',
     missing_one: 'Eine Datei war nicht erreichbar und fehlt in dieser Sicherung',
@@ -44,7 +45,7 @@ export const backups: Translation<typeof english> = {
     title: 'Sicherung speichern',
     description:
       'Speichert die ganze Werkstatt in einer Datei. Sicher und getrennt von diesem Computer aufbewahren.',
-    hint: 'Optional, mindestens {{least}} Zeichen. Mit Passphrase werden Druckerschlüssel verschlüsselt mitgesichert. Der Rest der Sicherung ist unverschlüsselt.',
+    hint: 'Optional, mindestens {{least}} Zeichen. Sie verschlüsselt die ganze Sicherung, die dann auch Druckerschlüssel enthält. Ohne sie ist keine Wiederherstellung möglich.',
     repeat: 'Passphrase wiederholen',
     submit: 'Sicherung speichern',
     done: 'Sicherung erstellt',

@@ -95,8 +95,7 @@ export const errors = {
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
   backupFilesMissing:
     'Diese automatische Sicherung braucht den Ordner „files“ daneben. Bitte über ihren Pfad im Sicherungsordner wiederherstellen.',
-  backupNeedsPassphrase:
-    'Diese Sicherung hat eine Passphrase. Bitte eingeben oder ohne Druckerschlüssel und andere Geheimnisse wiederherstellen.',
+  backupNeedsPassphrase: 'Diese Sicherung hat eine Passphrase. Bitte zum Wiederherstellen eingeben.',
   backupWrongPassphrase: 'Die Passphrase ist falsch.',
   backupKeyMissing:
     'Kein erreichbarer Computer kann die Geheimnisse der Werkstatt lesen. Stattdessen ohne Passphrase sichern.',

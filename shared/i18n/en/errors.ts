@@ -92,8 +92,7 @@ export const errors = {
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
   backupFilesMissing:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
-  backupNeedsPassphrase:
-    'This backup has a passphrase. Enter it, or restore without printer keys and other secrets.',
+  backupNeedsPassphrase: 'This backup has a passphrase. Enter it to restore the backup.',
   backupWrongPassphrase: 'The passphrase is wrong.',
   backupKeyMissing:
     'No reachable computer can read the shop’s secrets. Back up without a passphrase instead.',
