@@ -8,6 +8,7 @@ import { createTempDir } from '../../test/support/fixtures.ts';
 import { AutomaticBackups } from './automatic.ts';
 import type { BackupSource } from './capture.ts';
 import { inspectBackup } from './restore.ts';
+import { withArchive } from './archive.ts';
 
 async function setUp() {
   const directory = await createTempDir();
@@ -159,7 +160,7 @@ it('frees the files of older backups on a full disk when fewer are kept', async 
 it('includes the files of archived orders', async () => {
   const { archivedFiles, start, addFile, after } = await setUp();
   const id = await addFile('Emma', archivedFiles);
-  const { blobs, summary } = await verifyBackup(await after(1, await start()));
+  const { blobs, summary } = await withArchive(await after(1, await start()), ({ manifest }) => manifest);
   expect([blobs.map(({ name }) => name), summary.files]).toEqual([[id], 1]);
 });
 
