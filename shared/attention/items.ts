@@ -7,6 +7,7 @@ import { keepsSpools } from '../domain/jobs/allocation.ts';
 import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
 import { compareNatural } from '../lib/strings.ts';
+import { accessItems } from './access.ts';
 import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
 import { modelItems } from './models.ts';
@@ -76,6 +77,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item) && !awaitsModel(item)),
     ...models,
     ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id))), now),
+    ...accessItems(shop),
     ...folderItems(shop, health),
     ...storeItems(shop, now),
     ...orderItems(shop, plan),

@@ -94,9 +94,8 @@ function stockItems(shop: Shop, { stock }: AttentionPlan, now: number): Attentio
 }
 
 function settingsItems(shop: Shop): AttentionItem[] {
-  const { accessHeld, dispatchPaused, printerControl, staffedHours, staffedHoursSet } = settingsOf(shop);
+  const { dispatchPaused, printerControl, staffedHours, staffedHoursSet } = settingsOf(shop);
   const items: AttentionItem[] = [];
-  if (accessHeld) items.push({ ...about('accessHeld', 'task', SHOP), action: 'reviewAccess' });
   if (!printerControl && [...shop.printers.values()].some(({ connection }) => connection !== null))
     items.push({ ...about('controlOff', 'notice', SHOP), action: 'enableControl' });
   if (dispatchPaused) items.push({ ...about('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
