@@ -150,6 +150,9 @@ async function withEntries<T>(
 ): Promise<T> {
   const zip = await openZip(path).catch(rethrowAsDamaged);
   const entries = new Map<string, Entry>();
+  const listEntries = async () => {
+    for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
+  };
   const open = (encryption?: Encryption): Entries => {
     const find = (name: string) => entries.get(encryption?.storedName(name) ?? name);
     return {
@@ -173,8 +176,7 @@ async function withEntries<T>(
     };
   };
   try {
-    for (const entry of await Array.fromAsync(zip.eachEntry()).catch(rethrowAsDamaged))
-      entries.set(entry.fileName, entry);
+    await listEntries().catch(rethrowAsDamaged);
     return await use(open);
   } finally {
     zip.close();

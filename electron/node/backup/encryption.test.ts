@@ -43,7 +43,7 @@ it('shows only the date of a backup without its passphrase, and everything with 
     path,
     async ({ manifest, records, readBlob }) => [
       manifest,
-      await Array.fromAsync(records()),
+      await Readable.from(records()).toArray(),
       CONTENTS.equals(await buffer(readBlob(BLOB))),
     ],
     PASSPHRASE,

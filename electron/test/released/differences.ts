@@ -415,6 +415,8 @@ const ON_RESTORE: Differences = {
   files: [set('holders', [])],
   '/printers': [unchecked('connection.owner')],
   '/files': [unchecked('holders')],
+  // A release tried its channels at once, whereas they now keep the backup's error until the review.
+  '/channels': [unchecked('error')],
 };
 
 /** A new job's rank comes from the log's length, which depends on when files are scanned. */
