@@ -26,10 +26,13 @@ const EXEMPT = [
   'features/labels/print-labels.tsx',
   'features/models/slice-settings.tsx',
   'features/printers/printer-filters.tsx',
+  'features/reports/profit-table.tsx',
   'features/reports/reports-screen.tsx',
   'features/settings/settings-controls.tsx',
   // One pasted address, saved on this computer even while the shop is read-only.
   'features/settings/update-settings.tsx',
+  // The date of a deletion, which must not come back later.
+  'features/personalised/order-files.tsx',
   // One choice from a list, with nothing typed.
   'features/access/token-dialog.tsx',
   'features/settings/shop-settings.tsx',

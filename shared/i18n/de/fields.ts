@@ -25,6 +25,7 @@ export const fields: Translation<typeof english> = {
     priceCents: 'Preis',
     setupCents: 'Einrichtungsgebühr',
     discountCents: 'Rabatt',
+    needsCheck: 'zu prüfen',
     shippingCents: 'berechneter Versand',
     shipments: 'Sendungen',
     returns: 'Rückgaben',

@@ -25,6 +25,7 @@ export const fields = {
     setupCents: 'set-up fee',
     discountCents: 'discount',
     shippingCents: 'shipping charged',
+    needsCheck: 'to be checked',
     shipments: 'shipments',
     returns: 'returns',
     refunds: 'refunded',

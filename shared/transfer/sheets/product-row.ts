@@ -22,17 +22,17 @@ export const HEX_LIST: Codec<readonly string[]> = {
 };
 
 /** Some programs keep `Matte` or `CF` apart from `PLA`. Ignoring it would merge different products. */
-export const VARIANT_COLUMNS = columnsFor({ jobPlate: input(line(40).default(''), { csv: ['JobPlate'] }) });
+export const VARIANT_COLUMNS = columnsFor({ variant: input(line(40).default(''), { csv: ['Variant'] }) });
 
-export type ProductRow = Partial<Product> & Readonly<{ jobPlate?: string }>;
+export type ProductRow = Partial<Product> & Readonly<{ variant?: string }>;
 
-/** Adds the plate to the material, and splits a cell that lists several hex colours. */
+/** Adds the variant to the material, and splits a cell that lists several hex colours. */
 export function normaliseProduct<R extends ProductRow>(row: R): R {
-  const { material, jobPlate = '' } = row;
+  const { material, variant = '' } = row;
   const [hex, ...moreHexes] = row.hex?.split(/[,;]/).map(normaliseHex) ?? [];
   return {
     ...row,
-    ...(material !== undefined && { material: withJobPlate(material, jobPlate) }),
+    ...(material !== undefined && { material: withVariant(material, variant) }),
     ...(hex !== undefined && { hex }),
     ...(moreHexes.length > 0 && { moreHexes }),
   };
@@ -44,8 +44,8 @@ export function withColourName<R extends ProductRow>(row: R): R {
   return typeof hex === 'string' && isHex(hex) ? { ...row, hex, colour: colourName(hex) } : row;
 }
 
-function withJobPlate(material: string, jobPlate: string): string {
+function withVariant(material: string, variant: string): string {
   const contains = (text: string, part: string) => text.toLowerCase().includes(part.toLowerCase());
-  if (contains(material, jobPlate) || /^(?:basic|standard)$/i.test(jobPlate)) return material;
-  return contains(jobPlate, material) ? jobPlate : `${material} ${jobPlate}`;
+  if (contains(material, variant) || /^(?:basic|standard)$/i.test(variant)) return material;
+  return contains(variant, material) ? variant : `${material} ${variant}`;
 }
