@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
+import { suggestionItems } from '../attention/same-part.ts';
 import { withoutHistory } from '../contract/full-export.ts';
 import { Costs, totalOf } from '../domain/costing/costs.ts';
 import type { Order, Part } from '../domain/model.ts';
+import { countOf } from '../domain/parts/stock.ts';
 import { drain } from '../domain/steps.ts';
 import { ledgerViolations, readLedger } from '../domain/testing/ledger-invariants.ts';
-import { BOX, order, OrderShop, product } from '../domain/testing/orders.ts';
+import { fileId } from '../domain/testing/files.ts';
+import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
+import { plateFile } from '../domain/testing/parts.ts';
 import { ShopFixture } from '../domain/testing/shop-fixture.ts';
 import { exportShop } from './export.ts';
 import { planFileSteps } from './import-file.ts';
@@ -135,4 +139,24 @@ it.each<[string, (order: Mutable<Order>) => unknown]>([
   const { into, plan } = imported(sellingShop(), ({ orders: [a] }) => edit(a!));
   expect([...into.orders.keys()]).toEqual(['B', 'C']);
   expect(JSON.stringify(plan.warnings)).toContain('do not match its lines');
+});
+
+it('keeps stock from orders while it awaits the version question, even before its files are added', () => {
+  const fixed = { id: 'PT-0001', fileId: fileId('fixed') };
+  const { into } = imported(
+    new OrderShop().do(
+      plateFile('fixed', { quantity: 4 }),
+      product(),
+      { type: 'part.count', id: 'PT-0001', stock: 4 },
+      { type: 'part.setPlate', ...fixed, replaces: { fileId: LID } },
+      order('A', [{ sku: 'LID', quantity: 2 }]),
+    ),
+  );
+  const held = () => [countOf(into.parts.get('PT-0001')?.stock ?? []), into.orders.get('A')?.state];
+  expect(held()).toEqual([4, 'open']);
+  into.do({ type: 'part.count', id: 'PT-0001', stock: 5 }, plateFile('fixed', { quantity: 4 }));
+  expect(held()).toEqual([5, 'open']);
+  expect(suggestionItems(into)).toMatchObject([{ id: 'samePart/PT-0001/replaced' }]);
+  into.do({ type: 'part.setPlate', ...fixed, sameShape: true });
+  expect(held()).toEqual([3, 'ready']);
 });

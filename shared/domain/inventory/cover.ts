@@ -191,7 +191,7 @@ export function coverPart(
 ): void {
   const { jobs, claims, byJob } = claimsToCover(draft, part, started, added);
   const minimums = new Map<string | null, Claim>();
-  const hasDoubt = isInDoubt(libraryOf(draft), getPart(draft, part));
+  const hasDoubt = isInDoubt(getPart(draft, part));
   const kept = hasDoubt ? doubtfulStock(draft, part) : [];
   const shelf = hasDoubt ? withEntries(stockOf(draft, part), negated(kept)) : stockOf(draft, part);
   for (const [key, { choice, quantity }] of minimumsIn(draft, part)) {

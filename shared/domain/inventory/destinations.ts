@@ -76,7 +76,7 @@ export function destinationsOf(shop: Records, print: Print, badParts = 0): Desti
   const [first] = print.substitute ? [] : claimOf(shop, own, products);
   const kept = keptOf(part, good, first?.lacks ?? 0);
   const forOwn = Math.min(kept, first?.lacks ?? 0);
-  const mayBeOldDesign = isInDoubt(shop, part) && entryOf(part, print)?.mayBeNewVersion !== true;
+  const mayBeOldDesign = isInDoubt(part) && entryOf(part, print)?.mayBeNewVersion !== true;
   const claims =
     forOwn === kept || mayBeOldDesign
       ? []

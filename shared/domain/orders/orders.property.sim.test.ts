@@ -65,7 +65,7 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
     usableBy(shop, item, false, shop.products.values()),
   );
   const part = findPart(shop, item.part);
-  if (job.askedColours.length === 0 && !isInDoubt(shop, part)) expect(part?.stock.filter(usable)).toEqual([]);
+  if (job.askedColours.length === 0 && !isInDoubt(part)) expect(part?.stock.filter(usable)).toEqual([]);
 }
 
 function checkOrders(shop: OrderShop): void {
@@ -93,7 +93,7 @@ function checkPlates(shop: OrderShop): void {
   expect(promised).toBeLessThanOrEqual(sumBy(started, partsOn));
   for (const print of started.filter((one) => !one.substitute && one.outputs.length === 0)) {
     const { part } = shop.job(print.job ?? '');
-    if (isInDoubt(shop, findPart(shop, part))) continue;
+    if (isInDoubt(findPart(shop, part))) continue;
     const suits = (item: OrderItem) =>
       item.part === part &&
       print.madeOf !== null &&

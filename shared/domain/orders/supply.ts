@@ -41,7 +41,7 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
 
 /** No job that is waiting could use these parts, or they would not be on the shelf. */
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
-  if (isInDoubt(libraryOf(draft), getPart(draft, item.part))) return item;
+  if (isInDoubt(getPart(draft, item.part))) return item;
   const count = neededParts(order, item);
   const atLeast = isUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
   const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));

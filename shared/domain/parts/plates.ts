@@ -167,10 +167,12 @@ export function platesOf(library: Library, part: Part | undefined): LibraryPlate
     : plates.map((one) => ({ ...one, file: fileAsSentBy(one.file, submittedBy) }));
 }
 
-/** Whether a person has yet to say if the parts made so far are still good. No order gets one until then. */
-export const isInDoubt = (library: Library, part: Part | undefined): boolean =>
-  part?.plates.some((one) => one.mayBeNewVersion) === true &&
-  platesOf(library, part).some((one) => one.mayBeNewVersion);
+/**
+ * Whether a person has yet to say if the parts made so far are still good. No order gets one until then, even while the
+ * plate's file is not in the library, as after the import of a full export.
+ */
+export const isInDoubt = (part: Part | undefined): boolean =>
+  part?.plates.some((entry) => entry.mayBeNewVersion && isPrintable(part, entry)) === true;
 
 /** The plate itself, unless a revision has replaced it. */
 export function latestRevision<T extends PlateRef>(part: Part | undefined, plate: T): T | FilePlate {
