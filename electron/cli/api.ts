@@ -47,6 +47,8 @@ export type ImportSettings = Readonly<{
   sheet?: string;
   keep?: ImportOptions['keep'];
   confirmWeights?: true;
+  confirmPrices?: true;
+  cancelled?: readonly string[];
 }>;
 
 export type ShopApi = ReturnType<typeof createShopApi>;
@@ -57,7 +59,17 @@ const MEMBERSHIP = '/api/v2/membership';
 const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
 
 function importPath(settings: ImportSettings, dryRun: boolean): string {
-  const { kind, map = [], dateOrder, decimal, sheet, keep, confirmWeights } = settings;
+  const {
+    kind,
+    map = [],
+    dateOrder,
+    decimal,
+    sheet,
+    keep,
+    confirmWeights,
+    confirmPrices,
+    cancelled = [],
+  } = settings;
   const query = new URLSearchParams();
   for (const pair of map) query.append('map', pair);
   if (dateOrder !== undefined) query.set('dateOrder', dateOrder);
@@ -65,6 +77,8 @@ function importPath(settings: ImportSettings, dryRun: boolean): string {
   if (sheet !== undefined) query.set('sheet', sheet);
   if (keep !== undefined) query.set('keep', keep);
   if (confirmWeights) query.set('weights', 'confirmed');
+  if (confirmPrices) query.set('prices', 'confirmed');
+  for (const number of cancelled) query.append('cancelled', number);
   if (dryRun) query.set('dryRun', 'true');
   return `/api/v2/import/${kind ?? 'auto'}${query.size > 0 ? '?' : ''}${query.toString()}`;
 }

@@ -60,6 +60,7 @@ type SimpleIssues = Readonly<{
   tooLarge: CellParams;
   ambiguousNumber: CellParams;
   ambiguousDate: Readonly<{ cell: string; one: string; other: string }>;
+  foreignPrice: Readonly<{ sign: string; currency: string }>;
   notWhole: CellParams;
   tooManyDecimals: Readonly<{ cell: string; places: number }>;
   notList: NoParams;
@@ -78,6 +79,7 @@ type SimpleIssues = Readonly<{
   implausibleRemaining: Readonly<{ total: number; left: number }>;
   noSpools: NoParams;
   footnote: NoParams;
+  totalRow: NoParams;
   slotNeedsPrinter: NoParams;
   spoolLoaded: Readonly<{ printer: string }>;
   jobEnded: Readonly<{ status: string }>;
@@ -90,6 +92,9 @@ type SimpleIssues = Readonly<{
   materialUnknown: Readonly<{ name: string }>;
   filamentSkipped: NoParams;
   initialWeightMissing: NoParams;
+  numberSwapped: Readonly<{ number: string; spare: string; id: string }>;
+  numberInUse: Readonly<{ number: string; spare: string }>;
+  extraLeftOut: Readonly<{ max: number }>;
   idConflict: NoParams;
   filamentExists: Readonly<{ id: string }>;
   /* Orders and products. */
@@ -104,6 +109,9 @@ type SimpleIssues = Readonly<{
   orderConflict: Readonly<{ line: number }>;
   orderDiffers: Readonly<{ number: string; id: string }>;
   orderCancelled: Readonly<{ number: string; id: string }>;
+  lineMissing: Readonly<{ number: string; id: string }>;
+  numberTaken: Readonly<{ number: string; id: string }>;
+  noDueDate: Readonly<{ number: string }>;
   partlyRefunded: Readonly<{ number: string }>;
   buyerMessage: Readonly<{ number: string }>;
   otherCurrency: Readonly<{ currency: string }>;

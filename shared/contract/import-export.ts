@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
-import { MAX_COLUMNS } from './import-limits.ts';
+import { MAX_COLUMNS, MAX_ROWS } from './import-limits.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 import { Sha256 } from '../domain/files/schema.ts';
 import { Placement } from '../domain/parts/schema.ts';
@@ -75,6 +75,16 @@ export const ImportOptions = z.object({
     .literal('confirmed')
     .optional()
     .meta({ description: 'Imports weights that are implausible for a spool.' }),
+  prices: z
+    .literal('confirmed')
+    .optional()
+    .meta({ description: "Takes prices that are marked with another currency to be in the shop's." }),
+  /** The numbers of new orders that are saved as cancelled, and not printed. */
+  cancelled: z
+    .array(z.unknown())
+    .max(MAX_ROWS)
+    .pipe(z.array(z.string().max(200)))
+    .optional(),
 });
 export type ImportOptions = z.output<typeof ImportOptions>;
 
@@ -103,7 +113,8 @@ export type FilePosition = Readonly<{
   path?: string;
 }>;
 export type FileNote = FilePosition & FileMessage;
-export type FileRow = FilePosition & Readonly<{ id: string }>;
+/** `number` is what the file calls a new order. */
+export type FileRow = FilePosition & Readonly<{ id: string; number?: string }>;
 /** A value that an import changes, in the field's stored unit. `cells` has both values as an export writes them. */
 export type ChangedValue = Readonly<{
   field: string;

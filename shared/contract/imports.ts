@@ -13,7 +13,12 @@ const position = {
   path: z.string().optional(),
 };
 /** `generated`: the id shown by a dry run may differ from the one finally assigned. */
-const Row = z.object({ ...position, id: z.string(), generated: z.boolean().optional() });
+const Row = z.object({
+  ...position,
+  id: z.string(),
+  generated: z.boolean().optional(),
+  number: z.string().optional().meta({ description: 'What the file calls a new order.' }),
+});
 const ChangedValue = z.object({
   field: z.string(),
   column: z.string(),

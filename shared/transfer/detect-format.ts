@@ -21,6 +21,7 @@ export const isJson = (content: FileContent): content is string =>
 
 export function detectFormat(content: FileContent, options: ImportOptions = {}): DetectedFormat {
   if (typeof content === 'string' && content.trim() === '') return unrecognised(fileMessage('empty'));
+  if (typeof content === 'string' && content.includes('\0')) return unrecognised(fileMessage('nul'));
   return isJson(content) ? detectJson(content) : detectTable(headerOf(content), options);
 }
 

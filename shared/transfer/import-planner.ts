@@ -1,6 +1,6 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { ChangedRow, FileColumn, ImportOptions } from '../contract/import-export.ts';
+import type { ChangedRow, FileColumn, FileRow, ImportOptions } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';
@@ -16,7 +16,7 @@ import {
 
 export type PlannedRow = Readonly<{ line: number; id: Id }>;
 /** `generated`: the id is assigned automatically, and `id` is the one from the dry run. */
-export type CreatedRow = PlannedRow & Readonly<{ generated: boolean }>;
+export type CreatedRow = PlannedRow & Readonly<{ generated: boolean }> & Pick<FileRow, 'number'>;
 export type ImportPlan = Readonly<{
   creates: readonly CreatedRow[];
   changes: readonly (PlannedRow & Pick<ChangedRow, 'values'>)[];

@@ -227,3 +227,58 @@ it('restores the time zone into a new shop only', () => {
   expect(plan(file).commands).toMatchObject([{ type: 'settings.edit', timeZone: 'Asia/Tokyo' }]);
   expect(plan(file, load(table('Total', '750')).shop).commands).toEqual([]);
 });
+
+it.each([
+  ['Remaining (%)', ['0.75', '1'], [750, 1_000]],
+  ['Remaining (%)', ['1', '1', '0'], [1_000, 1_000, 0]],
+  ['Remaining (%)', ['0.5', '80'], [5, 800]],
+  ['Remaining (%)', ['0.5%', '1%'], [5, 10]],
+  ['Remaining (%)', ['1'], [10]],
+  ['Used (%)', ['0.25', '0'], [750, 1_000]],
+  ['Used (%)', ['25'], [750]],
+])('reads %s of %j', (header, cells, grams) => {
+  const { spools } = load(table(`Weight (g),${header}`, ...cells.map((cell) => `1000,${cell}`)));
+  expect(spools.map(({ remainingMg }) => remainingMg / G)).toEqual(grams);
+});
+
+describe('a price', () => {
+  const shopWith = (currency: string) => shopOf([{ type: 'settings.edit', currency }]);
+  const priced = (header: string, cell: string) => table(`Remaining,${header}`, `750,${cell}`);
+
+  it.each([
+    ['EUR', 'Price', '¥2400'],
+    ['EUR', 'Price (USD)', '2400'],
+    ['EUR', 'Price,Currency', '2400,JPY'],
+    ['CAD', 'Price', 'US$2400'],
+    ['USD', 'Price', '$2400 CAD'],
+  ])('is a question in %s for %s: %s', (currency, header, cell) => {
+    const csv = priced(header, cell);
+    expect(plan(csv, shopWith(currency))).toMatchObject({
+      commands: [],
+      errors: [{ reason: { code: 'foreignPrice' } }],
+    });
+    expect(load(csv, shopWith(currency), { prices: 'confirmed' }).spools).toMatchObject([
+      { priceCents: 240_000 },
+    ]);
+  });
+
+  it.each([
+    ['JPY', '￥2400'],
+    ['CAD', '$2400'],
+    ['AUD', 'A$2400'],
+    ['BRL', 'R$ 2400'],
+    ['DKK', '2400 kr.'],
+    ['CHF', 'Fr. 2400'],
+    ['PLN', '2400 zł'],
+    ['EUR', '2400 Euro'],
+  ])('is no question in %s for %s', (currency, cell) => {
+    expect(load(priced('Price', cell), shopWith(currency)).spools).toMatchObject([{ priceCents: 240_000 }]);
+  });
+
+  it('is a question if a full export goes into a shop that keeps another currency', () => {
+    const file = [...exportShop(shopWith('JPY'))].join('');
+    const { shop } = load(table('Total', '750'), shopWith('EUR'));
+    expect(plan(file, shop).errors).toMatchObject([{ reason: { code: 'foreignPrice' } }]);
+    expect(plan(file, shop, { prices: 'confirmed' }).errors).toEqual([]);
+  });
+});

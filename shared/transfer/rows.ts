@@ -51,7 +51,7 @@ export function* readRows(
     if (needsOwnCommand(sheet, row.given, shop)) newRecords += 1;
     rows.push(row);
   };
-  const items = readSheet(sheet, from, options, settingsOf(shop).timeZone);
+  const items = readSheet(sheet, from, options, settingsOf(shop));
   for (const item of withEditsOnly(sheet, items, shop, { keep: options.keep, maxRows: limits.rows })) {
     if (item.kind === 'overflow') return { ...NONE, overflow: limits.rows };
     if (item.kind === 'warning') warnings.push(item.warning);

@@ -27,6 +27,8 @@ export function tableRows(content: FileContent): Iterable<Line> {
   }
   const [separatorLine = '', separator] = SEPARATOR_LINE.exec(content) ?? [];
   const text = content.slice(separatorLine.length);
+  // No line is then a row, and so none is the header.
+  if (text.includes('\0')) return parseCsv(text);
   const { row, offset = 0 } = findHeader(firstLines(text, separator as Delimiter | undefined)) ?? {};
   const emptied = text.slice(0, offset).replace(/[^\r\n]+/g, ' ');
   return parseCsv(emptied + text.slice(offset), row?.kind === 'row' ? row.delimiter : undefined);

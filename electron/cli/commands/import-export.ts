@@ -53,6 +53,8 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
       ),
     )
     .option('--confirm-weights', 'import weights that are implausible for a spool')
+    .option('--confirm-prices', "take prices in another currency to be in the shop's")
+    .option('--cancelled <numbers...>', 'save these new orders as cancelled, and do not print them')
     .option('--dry-run', 'preview the changes without applying them')
     .addOption(keyOption())
     .action(async (path: string, { dryRun, ...settings }: ImportSettings & { dryRun?: true }) => {

@@ -148,6 +148,19 @@ describe('orders', () => {
     expect((await fetch(`${served.url}/api/v2/orders/O-9/csv`)).status).toBe(404);
   });
 
+  it('saves the orders in `cancelled` as cancelled', async () => {
+    const csv = etsyCsv({ 'Order ID': '1' }, { 'Order ID': '2' }, { 'Order ID': '3' });
+    const { body } = await importFile('auto', csv, '?cancelled=1&cancelled=3');
+    expect(body).toMatchObject({
+      creates: ['1', '2', '3'].map((number) => ({ number, id: `O-000${number}` })),
+    });
+    expect([...served.solo.shop.orders.values()].map(({ state }) => state)).toEqual([
+      'cancelled',
+      'open',
+      'cancelled',
+    ]);
+  });
+
   it('keeps personal details out of responses and records', async () => {
     const bad = await importFile('auto', etsyCsv({}, { Quantity: '1 Secret Lane' }));
     expect(bad).toMatchObject({ status: 422, body: { errors: [{ line: 3, column: 'Quantity' }] } });

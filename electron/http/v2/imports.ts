@@ -29,6 +29,7 @@ const MEDIA_TYPES = [
 
 const ImportParams = z.object({ what: z.enum([...FILE_KINDS, 'auto']) });
 const Mapping = z.string().regex(/^.+=[^=]*$/, 'must be HEADER=FIELD');
+const OrderNumber = z.string().max(200);
 const ImportQuery = z.strictObject({
   dryRun: z.enum(['true', 'false']).default('false'),
   map: z
@@ -39,7 +40,13 @@ const ImportQuery = z.strictObject({
         'Maps a CSV column to a field, as `HEADER=FIELD`. Repeat it for each column. FIELD is a field name or a ' +
         'known header, such as `remainingMg` or `Remaining`. `HEADER=` ignores the column.',
     }),
-  ...ImportOptions.omit({ columns: true }).shape,
+  cancelled: z
+    .union([OrderNumber, z.array(OrderNumber)])
+    .optional()
+    .meta({
+      description: 'The number of a new order to save as cancelled, and not print. Repeat it for each.',
+    }),
+  ...ImportOptions.omit({ columns: true, cancelled: true }).shape,
 });
 const ImportHeaders = WriteHeaders.partial();
 const ImportBody = z
@@ -138,12 +145,17 @@ async function handleImport(request: FastifyRequest<ImportRoute>, reply: Fastify
   return { kind, applied: false, ...toApiSummary(plan) };
 }
 
-function optionsOf({ map = [], dryRun: _, ...options }: z.output<typeof ImportQuery>): ImportOptions {
+function optionsOf({
+  map = [],
+  cancelled,
+  dryRun: _,
+  ...options
+}: z.output<typeof ImportQuery>): ImportOptions {
   const columns = [map].flat().map((pair) => {
     const at = pair.lastIndexOf('=');
     return { header: pair.slice(0, at), field: pair.slice(at + 1).trim() || null };
   });
-  return { columns, ...options };
+  return { columns, ...options, ...(cancelled !== undefined && { cancelled: [cancelled].flat() }) };
 }
 
 /** @throws HttpError 422 if the kind is unknown or ambiguous */

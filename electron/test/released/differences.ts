@@ -355,6 +355,7 @@ const after13 = ({ name }: Fixture): Differences => ({
     set('lines.discountCents', 0),
     set('lines.cancelled', 0),
     set('shippingCents', 0),
+    set('storeRef', null),
     derived('needsCheck', (order) => wasDelivered(order) && order['state'] !== 'delivered'),
     derived(
       'shipments',

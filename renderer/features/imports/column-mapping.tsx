@@ -11,7 +11,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatImportField } from './format-import.ts';
 import { withColumn } from './import-steps.ts';
 
-type MappingProps = Readonly<{
+export type MappingProps = Readonly<{
   planned: ImportPreview;
   options: ImportOptions;
   enabled: boolean;
@@ -148,16 +148,28 @@ export function SheetField({ planned: { sheets = [] }, options, enabled, onChang
   );
 }
 
-/** Lets the user confirm the weights that the preview doubts. */
-export function WeightsField({ planned, options, enabled, onChange }: MappingProps) {
+const CONFIRMATIONS = {
+  weights: { label: 'imports.confirmWeights', issues: ['implausibleTotal', 'implausibleRemaining'] },
+  prices: { label: 'imports.confirmPrices', issues: ['foreignPrice'] },
+} as const;
+
+/** Lets the user confirm the weights or prices that the preview doubts. */
+export function ConfirmationField({
+  name,
+  planned,
+  options,
+  enabled,
+  onChange,
+}: MappingProps & Readonly<{ name: keyof typeof CONFIRMATIONS }>) {
   const { t } = useTranslator();
-  const isConfirmed = options.weights !== undefined;
-  if (!isConfirmed && !hasError(planned, 'implausibleTotal', 'implausibleRemaining')) return null;
+  const { label, issues } = CONFIRMATIONS[name];
+  const isConfirmed = options[name] !== undefined;
+  if (!isConfirmed && !hasError(planned, ...issues)) return null;
   return (
     <CheckBox
-      label={t('imports.confirmWeights')}
+      label={t(label)}
       checked={isConfirmed}
-      onChange={(checked) => enabled && onChange({ ...options, weights: checked ? 'confirmed' : undefined })}
+      onChange={(checked) => enabled && onChange({ ...options, [name]: checked ? 'confirmed' : undefined })}
     />
   );
 }

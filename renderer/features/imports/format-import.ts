@@ -103,7 +103,13 @@ export function formatImportResult(translator: Translator, planned: ImportPrevie
   return withRemainder(translator, planned, t('imports.result.message', { parts: parts.join(', ') }));
 }
 
-export type PreviewRow = Readonly<{ position: string; id: string; isNew: boolean; description: string }>;
+export type PreviewRow = Readonly<{
+  position: string;
+  id: string;
+  number?: string;
+  isNew: boolean;
+  description: string;
+}>;
 
 /** Returns a row for each record to be created or updated, in file order. */
 export function toPreviewRows(
@@ -128,6 +134,7 @@ export function toPreviewRows(
       line: row.line ?? 0,
       position: formatFilePosition(translator, row),
       id: row.id,
+      ...(row.number !== undefined && { number: row.number }),
       isNew,
       description: isNew
         ? describeCreation(translator, rowCommands)

@@ -7,6 +7,7 @@ import {
   type ImportOptions,
   type ImportPreview,
 } from '#shared/contract/import-export.ts';
+import { CheckBox } from '../../components/check-box.tsx';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import {
@@ -16,7 +17,13 @@ import {
   toPreviewRows,
   formatFileError,
 } from './format-import.ts';
-import { ColumnMapping, QuestionField, SheetField, WeightsField } from './column-mapping.tsx';
+import {
+  ColumnMapping,
+  ConfirmationField,
+  type MappingProps,
+  QuestionField,
+  SheetField,
+} from './column-mapping.tsx';
 import type { SelectedFile } from './import-steps.ts';
 
 type PlanViewProps = Readonly<{
@@ -44,7 +51,8 @@ export function PlanView(props: PlanViewProps) {
       <QuestionField name="dateOrder" {...mapping} />
       <QuestionField name="decimal" {...mapping} />
       <QuestionField name="keep" {...mapping} />
-      <WeightsField {...mapping} />
+      <ConfirmationField name="weights" {...mapping} />
+      <ConfirmationField name="prices" {...mapping} />
       <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert size={16} />}
         {formatImportPlan(translator, planned)}
@@ -62,7 +70,7 @@ export function PlanView(props: PlanViewProps) {
           />
         )
       ) : (
-        <Rows planned={planned} />
+        <Rows {...mapping} />
       )}
       {warnings.length > 0 && (
         <Notes title={t('imports.warningsTitle')} notes={warnings} more={counts.warnings - warnings.length} />
@@ -136,40 +144,64 @@ function Notes({ title, notes, more, isError = false }: NotesProps) {
   );
 }
 
-function Rows({ planned }: Readonly<{ planned: ImportPreview }>) {
+function Rows({ planned, options, enabled, onChange }: MappingProps) {
   const translator = useTranslator();
-  const { t, number } = translator;
-  const { creates, changes, counts } = planned;
+  const { t } = translator;
+  const { creates, changes, counts, kind, preset } = planned;
+  const { cancelled = [] } = options;
   const more = counts.creates + counts.changes - creates.length - changes.length;
   if (counts.creates + counts.changes === 0) return null;
+  const tick = (number: string, isTicked: boolean) => {
+    const others = cancelled.filter((other) => other !== number);
+    if (enabled) onChange({ ...options, cancelled: isTicked ? others : [...others, number] });
+  };
   return (
-    <div className="plan-list" tabIndex={0} role="region" aria-label={t('imports.preview')}>
-      <table className="plan-rows">
-        <thead>
-          <tr>
-            <th scope="col">{t('imports.record')}</th>
-            <th scope="col">{t('imports.action')}</th>
-            <th scope="col">{t('imports.source')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {toPreviewRows(translator, planned).map(({ position, id, isNew, description }, n) => (
-            <tr key={`${n} ${id}`}>
-              <th scope="row">
-                <TextWithIds>{id}</TextWithIds>
-              </th>
-              <td>
-                <span className="plan-mark" data-new={isNew}>
-                  {t(isNew ? 'imports.isNew' : 'imports.changes')}
-                </span>{' '}
-                {description}
-              </td>
-              <td className="muted">{position}</td>
+    <>
+      {kind === 'orders' && counts.creates > 0 && (
+        <p className="muted">
+          {preset === 'etsy' && `${t('imports.untickEtsy')} `}
+          {t('imports.untick')}
+        </p>
+      )}
+      <div className="plan-list" tabIndex={0} role="region" aria-label={t('imports.preview')}>
+        <table className="plan-rows">
+          <thead>
+            <tr>
+              <th scope="col">{t('imports.record')}</th>
+              <th scope="col">{t('imports.action')}</th>
+              <th scope="col">{t('imports.source')}</th>
             </tr>
-          ))}
-        </tbody>
-      </table>
-      {more > 0 && <p className="muted">{t('imports.more', { number: number(more) })}</p>}
-    </div>
+          </thead>
+          <tbody>
+            {toPreviewRows(translator, planned).map(({ position, id, number, isNew, description }, n) => {
+              const isCancelled = number !== undefined && cancelled.includes(number);
+              return (
+                <tr key={`${n} ${number ?? id}`}>
+                  <th scope="row">
+                    {number === undefined ? (
+                      <TextWithIds>{id}</TextWithIds>
+                    ) : (
+                      <CheckBox
+                        label={t('imports.printOrder', { number })}
+                        checked={!isCancelled}
+                        onChange={(isTicked) => tick(number, isTicked)}
+                      />
+                    )}
+                  </th>
+                  <td>
+                    <span className="plan-mark" data-new={isNew && !isCancelled}>
+                      {t(isCancelled ? 'imports.isCancelled' : isNew ? 'imports.isNew' : 'imports.changes')}
+                    </span>{' '}
+                    {description}
+                  </td>
+                  <td className="muted">{position}</td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+        {more > 0 && <p className="muted">{t('imports.more', { number: translator.number(more) })}</p>}
+      </div>
+    </>
   );
 }

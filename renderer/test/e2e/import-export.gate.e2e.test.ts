@@ -141,8 +141,9 @@ describe('CSV import', () => {
     await selectFile(dialog, 'printers.csv', 'Maker,Model\nPrusa,XL\n');
     await expectText(dialog, /1 printer will be added/);
     expect(await countStoredFiles(page)).toBe(1);
-    await selectFile(dialog, 'orders_export.csv', shopifyCsv({}, { Name: '#1002' }));
-    await expectText(dialog, /Recognised as a Shopify export/, /2 orders will be added/);
+    await selectFile(dialog, 'orders_export.csv', shopifyCsv({}, { Name: '#1002' }, { Name: '#1003' }));
+    await expectText(dialog, /Recognised as a Shopify export/, /3 orders will be added/);
+    await dialog.getByRole('checkbox', { name: 'Print #1003' }).uncheck();
     expect(await countStoredFiles(page)).toBe(0);
     await button(dialog, 'Import all').click();
     await waitForDetached(dialog);

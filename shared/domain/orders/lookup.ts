@@ -31,6 +31,23 @@ export function shopsExternalId(shop: Draft | State, externalId: string): string
   return order && isSubmitters(draft, order) ? shopsExternalId(draft, `${externalId}+`) : externalId;
 }
 
+/**
+ * The orders that came with one number from different stores, and the external id for the next. The first is
+ * `shopify:#1001`, and the second `shopify:#1001@2`.
+ */
+export function namesakesOf(draft: Draft, externalId: string) {
+  const orders: Order[] = [];
+  for (;;) {
+    const freeId = shopsExternalId(
+      draft,
+      orders.length === 0 ? externalId : `${externalId}@${orders.length + 1}`,
+    );
+    const order = findByExternalId(draft, freeId);
+    if (order === undefined) return { orders, freeId };
+    orders.push(order);
+  }
+}
+
 /** Whether the shop has said that it does not print this, and has not made a product of it since. */
 export const isIgnored = (draft: Draft, sku: string): boolean =>
   draft.settings.ignoredSkus.some((ignored) => sameText(ignored, sku)) &&

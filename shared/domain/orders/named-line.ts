@@ -19,7 +19,9 @@ const wordsOf = (text: string) =>
 const has = (name: string, text: string) => wordsOf(text).trim() !== '' && name.includes(wordsOf(text));
 
 const numbersOf = ({ id, source, externalId }: Order) =>
-  [id, source?.number ?? externalId?.split(':').at(-1) ?? ''].map((one) => one.replace(/^#/, ''));
+  [id, source?.number ?? externalId?.split(':').at(-1) ?? ''].map((number) =>
+    number.replace(/^#|@\d+$/g, ''),
+  );
 
 /** Names are full of short numbers, so one counts only after a word for it, or with the buyer's text. */
 function isNamed(name: string, order: Order, hasText: boolean): boolean {

@@ -149,6 +149,9 @@ export const orderFields = {
     description: "The order's ID in another system. No two orders have the same.",
     csv: ['External ID'],
   }),
+  storeRef: input(requiredLine(64).nullable().default(null), {
+    description: "The `Id` in Shopify's file, which tells apart two stores' orders with the same number.",
+  }),
   priority: input(Priority.default(0), { csv: ['Priority'] }),
   note: input(Note.default(''), { csv: ['Note'] }),
   currency: input(Currency.nullable().default(null), {

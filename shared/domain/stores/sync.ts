@@ -12,7 +12,7 @@ import { accept, command, edit, refuse } from '../handler.ts';
 import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
 import { asCancelled } from '../orders/refunds.ts';
 import { resolveLines } from '../orders/lines.ts';
-import { findByExternalId, shopsExternalId } from '../orders/lookup.ts';
+import { findByExternalId, namesakesOf, shopsExternalId } from '../orders/lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import { readyParcel, readyUnits } from '../orders/parcel.ts';
 import { ship } from '../orders/shipping.ts';
@@ -28,7 +28,7 @@ import type { Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { drain } from '../steps.ts';
 import { bySource } from '../state/keys.ts';
-import { Id } from '../text.ts';
+import { Id, sameText } from '../text.ts';
 import { adoptLines, followLines } from './changes.ts';
 import { noSuchStore } from './handlers.ts';
 import { followPayment } from './price.ts';
@@ -45,20 +45,23 @@ type Outcome = NoticeReason | null | Refusal;
 export function findOrder(
   draft: Draft,
   store: Pick<Store, 'id' | 'kind'>,
-  { ref, number, paidAt, placedAt = 0 }: StoreOrder,
+  { ref, number, customer, paidAt, placedAt = 0 }: StoreOrder,
 ) {
   const plain = shopsExternalId(draft, `${store.kind}:${number}`);
   // Every Shopify store starts at #1001, but no file had an order before it was placed. A store that has been removed may
   // be this one at its former address.
-  const isSame = ({ source, createdAt }: Order) =>
+  const isSame = ({ source, storeRef, createdAt }: Order) =>
     source === null
-      ? placedAt <= createdAt + DAY_MS
+      ? storeRef === ref || (storeRef === null && placedAt <= createdAt + DAY_MS)
       : source.ref === ref && source.paidAt === paidAt && !draft.get('stores', source.store);
-  const namesake = findByExternalId(draft, plain);
+  const { orders } = namesakesOf(draft, `${store.kind}:${number}`);
+  const candidates = orders.filter(isSame);
+  const same =
+    candidates.find((order) => order.storeRef === ref) ??
+    candidates.find((order) => sameText(order.customer, customer)) ??
+    candidates[0];
   const externalId =
-    namesake === undefined || isSame(namesake)
-      ? plain
-      : shopsExternalId(draft, `${plain}@${store.id}/${ref}`);
+    same?.externalId ?? (orders.length === 0 ? plain : shopsExternalId(draft, `${plain}@${store.id}/${ref}`));
   const [linked] = draft.find('orders', bySource(store.id, ref));
   return { externalId, order: linked ?? findByExternalId(draft, externalId) };
 }

@@ -121,6 +121,7 @@ export const fields: Translation<typeof english> = {
     estimateSeconds: 'Druckzeit',
     customer: 'Kunde',
     externalId: 'externe ID',
+    storeRef: 'Shopify-ID',
     lines: 'Positionen',
     sku: 'SKU',
     aliases: 'weitere SKUs',

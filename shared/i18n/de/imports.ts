@@ -24,6 +24,7 @@ export const imports: Translation<typeof english> = {
   checkAgain: 'Erneut prüfen',
   done: 'Fertig',
   confirmWeights: 'Diese Gewichte stimmen',
+  confirmPrices: 'Diese Preise ohne Umrechnung übernehmen',
   sheet: 'Blatt',
   fileType: 'Dateityp',
   notRecognised: 'Nicht erkannt',
@@ -53,6 +54,11 @@ export const imports: Translation<typeof english> = {
   action: 'Aktion',
   source: 'Quelle',
   isNew: 'Neu',
+  isCancelled: 'Storniert',
+  printOrder: '{{number}} drucken',
+  untick:
+    'Eine Bestellung ohne Häkchen wird nicht gedruckt. Sie wird als storniert gespeichert, damit keine spätere Datei sie zurückbringt.',
+  untickEtsy: 'Etsys Datei zeigt nicht, welche Bestellungen storniert sind.',
   changes: 'Ändert',
   more: '… und {{number}} weitere.',
   mapping: {
@@ -69,6 +75,7 @@ export const imports: Translation<typeof english> = {
     count: 'Anzahl',
     grossMg: 'Bruttogewicht',
     remainingPercent: 'Rest (%)',
+    usedPercent: 'Verbraucht (%)',
     spoolName: 'Spulenname',
     order: 'Bestellnummer',
     lastName: 'Nachname',
@@ -316,6 +323,7 @@ export const imports: Translation<typeof english> = {
     tooLarge: '„{{cell}}“ ist zu groß',
     ambiguousNumber: '„{{cell}}“ ist mehrdeutig: Dezimalzeichen wählen',
     ambiguousDate: '„{{cell}}“ kann {{one}} oder {{other}} sein: Datumsreihenfolge wählen',
+    foreignPrice: 'ist in {{sign}} statt in {{currency}}: Preise umrechnen oder unverändert bestätigen',
     notWhole: '„{{cell}}“ muss eine ganze Zahl sein',
     tooManyDecimals: '„{{cell}}“ hat mehr als {{places}} Nachkommastellen',
     notList: 'muss eine Liste sein',
@@ -329,6 +337,7 @@ export const imports: Translation<typeof english> = {
     implausibleRemaining:
       'sind auf einer Spule mit {{total}} g wirklich noch {{left}} g? Korrigieren oder die Gewichte bestätigen',
     footnote: 'ausgelassen: eine Anmerkung unter der Tabelle',
+    totalRow: 'ausgelassen: eine Summe',
     noSpools: 'ausgelassen: die Anzahl ist 0',
     slotNeedsPrinter: 'erfordert einen Drucker',
     spoolLoaded: 'nicht möglich, solange die Spule in {{printer}} eingelegt ist',
@@ -354,6 +363,11 @@ export const imports: Translation<typeof english> = {
     orderConflict: 'weicht von Zeile {{line}} ab, die zur selben Bestellung gehört',
     orderDiffers: '{{number}} wurde mit anderen Angaben als {{id}} importiert und bleibt unverändert',
     orderCancelled: '{{number}} wurde als {{id}} importiert und bleibt hier storniert',
+    lineMissing:
+      'wird nicht gedruckt: {{id}} wurde ohne diese Position von {{number}} oder mit weniger davon importiert: Bestellung bearbeiten',
+    numberTaken:
+      '{{number}} wird als Bestellung eines anderen Shops angelegt, weil {{id}} diese Nummer, aber andere Angaben hat: Häkchen entfernen, falls es dieselbe ist',
+    noDueDate: 'ist kein Datum, daher bekommt {{number}} keinen Termin',
     orderSkipped: 'übersprungen: {{number}} {{state}}',
     orderStillOpen: '{{number}} {{state}}, aber {{id}} ist hier noch offen',
     lineSkipped: 'übersprungen: diese Position von {{number}} {{state}}',
@@ -363,6 +377,10 @@ export const imports: Translation<typeof english> = {
     unknownSku: '„{{sku}}“ ist kein bekanntes Produkt und wartet unter „Heute“',
     unknownValue:
       '„{{name}}“ hat eine ungeklärte Option oder einen ungeklärten Wert und wartet unter „Heute“',
+    numberSwapped: 'behält die Nummer {{number}}: Spoolman-Clients sehen {{id}} künftig als Spule {{spare}}',
+    numberInUse:
+      'ist für Spoolman-Clients Spule {{spare}}, weil {{number}} nicht frei ist: ihr Etikett lässt sich in PrintRaft weiter scannen',
+    extraLeftOut: 'ausgelassen: ein Eintrag kann {{max}} Zusatzfelder mit je 2.048 Zeichen haben',
     initialWeightMissing: 'das Anfangsgewicht der Spule fehlt: in Spoolman angeben',
   },
 };

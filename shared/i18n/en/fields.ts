@@ -120,6 +120,7 @@ export const fields = {
     estimateSeconds: 'print time',
     customer: 'customer',
     externalId: 'external ID',
+    storeRef: 'Shopify ID',
     lines: 'items',
     sku: 'SKU',
     aliases: 'other SKUs',

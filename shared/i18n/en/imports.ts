@@ -22,6 +22,7 @@ export const imports = {
   checkAgain: 'Check again',
   done: 'Done',
   confirmWeights: 'These weights are right',
+  confirmPrices: 'Import these prices as they are, without converting them',
   sheet: 'Sheet',
   fileType: 'File type',
   notRecognised: 'Not recognised',
@@ -51,6 +52,11 @@ export const imports = {
   action: 'Action',
   source: 'Source',
   isNew: 'New',
+  isCancelled: 'Cancelled',
+  printOrder: 'Print {{number}}',
+  untick:
+    'Untick an order that must not be printed. It is saved as cancelled, so no later file brings it back.',
+  untickEtsy: 'Etsy’s file does not say which orders are cancelled.',
   changes: 'Changes',
   more: '… and {{number}} more.',
   mapping: {
@@ -68,6 +74,7 @@ export const imports = {
     count: 'Quantity',
     grossMg: 'Gross weight',
     remainingPercent: 'Remaining (%)',
+    usedPercent: 'Used (%)',
     spoolName: 'Spool name',
     variant: 'Material variant',
     maintenance: 'Maintenance',
@@ -314,6 +321,7 @@ export const imports = {
     tooLarge: '“{{cell}}” is too large',
     ambiguousNumber: '“{{cell}}” is ambiguous: choose the decimal mark',
     ambiguousDate: '“{{cell}}” could be {{one}} or {{other}}: choose the date order',
+    foreignPrice: 'is in {{sign}}, not in {{currency}}: convert the prices, or confirm them as they are',
     notWhole: '“{{cell}}” must be a whole number',
     tooManyDecimals: '“{{cell}}” has more than {{places}} decimal places',
     notList: 'must be a list',
@@ -327,6 +335,7 @@ export const imports = {
     implausibleRemaining:
       'are {{left}} g really left on a spool of {{total}} g? Correct it, or confirm the weights',
     footnote: 'skipped: a note below the table',
+    totalRow: 'skipped: a total',
     noSpools: 'skipped: the quantity is 0',
     slotNeedsPrinter: 'requires a printer',
     spoolLoaded: 'cannot be set while the spool is loaded in {{printer}}',
@@ -351,6 +360,11 @@ export const imports = {
     orderConflict: 'differs from line {{line}}, which belongs to the same order',
     orderDiffers: '{{number}} was imported as {{id}}, which has other details and stays as it is',
     orderCancelled: '{{number}} was imported as {{id}}, which is cancelled and stays so',
+    lineMissing:
+      'not printed: {{id}} was imported without this line of {{number}}, or with less of it: edit that order',
+    numberTaken:
+      '{{number}} is added as another store’s order, because {{id}} has that number but other details: if they are one order, untick it',
+    noDueDate: 'is not a date, so {{number}} gets no due date',
     orderSkipped: 'skipped: {{number}} {{state}}',
     orderStillOpen: '{{number}} {{state}}, but {{id}} is still open here',
     lineSkipped: 'skipped: this line of {{number}} {{state}}',
@@ -359,6 +373,10 @@ export const imports = {
     otherCurrency: 'prices are in {{currency}}: they are not converted, and reports leave them out',
     unknownSku: '“{{sku}}” is not a known product: it will wait in Today',
     unknownValue: '“{{name}}” has an option or a value to explain: it will wait in Today',
+    numberSwapped: 'keeps its number {{number}}: Spoolman clients will see {{id}} as spool {{spare}}',
+    numberInUse:
+      'is spool {{spare}} for Spoolman clients, because {{number}} is not free: its label still scans in PrintRaft',
+    extraLeftOut: 'left out: a record can have {{max}} extra fields of 2,048 characters each',
     initialWeightMissing: 'the spool’s initial weight is missing: set it in Spoolman',
   },
 } as const;

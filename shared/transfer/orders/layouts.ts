@@ -13,7 +13,8 @@ import { distinctBy } from '../../lib/arrays.ts';
 import { isCashOnDelivery } from '../../domain/stores/payment.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
-import { parseDate, provenOrder } from '../sheets/dates.ts';
+import { parseDate } from '../sheets/dates.ts';
+import { plainDigits } from '../sheets/decimals.ts';
 import { headerKey, headerRecogniser } from '../sheets/headers.ts';
 import { columnsFor, type TableLayout } from '../sheets/sheet.ts';
 
@@ -63,7 +64,9 @@ export type OrderRow = Readonly<
     size: string;
     finish: string;
     personalised: string;
-    placedAt: number;
+    /** Null if the cell is not a date. */
+    placedAt: number | null;
+    storeRef: string;
     quantity: number;
     priceCents: number;
     lineDiscount: Reduction;
@@ -81,7 +84,7 @@ export type OrderRow = Readonly<
     lineStatus: Status;
     /** Of the payment method, only whether it is cash on delivery is kept. */
     onDelivery: true;
-    /** Of these columns, only whether the cell is filled in is kept. */
+    /** Of these columns, only a yes is kept, which a date also is. */
     paid: true;
     shipped: true;
     cancelled: true;
@@ -92,7 +95,13 @@ export type OrderRow = Readonly<
 type Reader = Pick<Codec<unknown>, 'read' | 'quantity'>;
 
 const findStatus = (cell: string) =>
-  STATUSES.get(cell.toLowerCase().replace(/^wc-/, '').replace(/[_-]/g, ' '));
+  STATUSES.get(
+    cell
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/^wc-|\.$/g, '')
+      .replace(/[_-]/g, ' '),
+  );
 
 const status: Reader = {
   read(cell) {
@@ -115,18 +124,48 @@ const dueDate: Reader = {
   read: (cell, format) => (cell === '' ? ok(undefined) : parseDate(cell, 'end', format)),
 };
 
-/** Etsy puts the month first in every country. A date that cannot be read only leaves the order without a due date. */
+/** A date that cannot be read only leaves the order without a due date, but one with two readings is a question. */
 const orderDate: Reader = {
+  quantity: 'date',
   read(cell, format) {
-    const result = parseDate(cell, 'start', {
-      ...format,
-      dateOrder: provenOrder(cell) ?? (cell.includes('.') ? 'dmy' : 'mdy'),
-    });
-    return result.ok ? result : ok(undefined);
+    const result = cell === '' ? ok(undefined) : parseDate(cell, 'start', format);
+    return result.ok || result.reason.code === 'ambiguousDate' ? result : ok(null);
   },
 };
 
+/** Only a store's order date decides anything. In other tables, it still shows how their dates are ordered. */
+const unusedDate: Reader = { quantity: 'date', read: () => ok(undefined) };
+
+const NO =
+  /^(?:|n|no|not\b.*|nein|noch nicht|nicht\b.*|false|falsch|[\p{Sc} ]*0(?:[.,]0+)?[\p{Sc} ]*|[☐✗✘❌])$/iu;
+
 const filledIn: Reader = { read: (cell) => ok(/^(?:|no|nein|false|0)$/i.test(cell) ? undefined : true) };
+
+const NOT_YET =
+  /^(?:open|offen|pending|ausstehend|due|overdue|on hold|processing|un(?:paid|shipped|fulfilled|bezahlt))$/i;
+
+/** A date, or a yes or no. */
+const happened: Reader = {
+  quantity: 'date',
+  read: (cell) => ok(NO.test(cell) || NOT_YET.test(cell) ? undefined : true),
+};
+
+/** `Shipped` may also count units or say "partly", and then nobody knows what is left to print. */
+const shipped: Reader = {
+  quantity: 'date',
+  read: (cell, format) =>
+    /^(?!0$|1$)\d{1,4}$|^(?:part|some|teil)|^\d+ (?:of|von) \d+$|^\?+$/i.test(cell)
+      ? fail(fileMessage('notYesNo'))
+      : happened.read(cell, format),
+};
+
+/** A spreadsheet rounds Shopify's 7410991464714 to 7.41099E+12 or 7410990000000, which names no order. */
+const storeRef: Reader = {
+  read(cell) {
+    const digits = plainDigits(cell);
+    return ok(/^\d{1,20}$/.test(digits) && !/^\d{6,}0{6}$/.test(digits) ? digits : undefined);
+  },
+};
 
 /** Does not quote a bad cell, because a row whose cells have shifted may have an address in it. */
 function number(quantity: 'whole' | 'cents'): Reader {
@@ -135,7 +174,7 @@ function number(quantity: 'whole' | 'cents'): Reader {
     quantity,
     read(cell, format) {
       const result = read(cell, format);
-      if (result.ok || result.reason.code === 'ambiguousNumber') return result;
+      if (result.ok || ['ambiguousNumber', 'foreignPrice'].includes(result.reason.code)) return result;
       return fail(fileMessage(quantity === 'whole' ? 'notQuantity' : 'notPrice'));
     },
   };
@@ -171,7 +210,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   dueAt: ['Due', dueDate],
   note: ['Note', nonEmptyText],
   sku: ['SKU', nonEmptyText],
-  listing: ['Listing ID', nonEmptyText],
+  listing: ['Listing ID', { read: (cell) => ok(plainDigits(cell) || undefined) }],
   item: ['Item', nonEmptyText],
   variations: ['Variations', nonEmptyText],
   lineColour: ['Colour', nonEmptyText],
@@ -179,6 +218,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   size: ['Size', nonEmptyText],
   finish: ['Finish', nonEmptyText],
   placedAt: ['Order date', orderDate],
+  storeRef: ['Shopify ID', storeRef],
   quantity: ['Quantity', number('whole')],
   priceCents: ['Unit price', number('cents')],
   lineDiscount: ['Line discount', reduction],
@@ -195,9 +235,9 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   payment: ['Payment status', status],
   onDelivery: ['Payment method', { read: (cell) => ok(isCashOnDelivery(cell) || undefined) }],
   lineStatus: ['Line status', status],
-  paid: ['Date paid', filledIn],
-  shipped: ['Date shipped', filledIn],
-  cancelled: ['Date cancelled', filledIn],
+  paid: ['Date paid', happened],
+  shipped: ['Date shipped', shipped],
+  cancelled: ['Date cancelled', happened],
   personalised: ['Personalisation', nonEmptyText],
   message: ['Message', filledIn],
   physical: ['Requires shipping', yesNo],
@@ -205,19 +245,29 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
 
 /** The columns of an order's own fields. `externalId` is in the column Order, and order files have no priority and no terms of a quote. */
 export const FIELD_COLUMNS = columnsFor(
-  omitFields(orderFields, 'externalId', 'priority', 'currency', 'taxPercent', 'leadDays', 'expiresAt'),
+  omitFields(
+    orderFields,
+    'externalId',
+    'storeRef',
+    'priority',
+    'currency',
+    'taxPercent',
+    'leadDays',
+    'expiresAt',
+  ),
 );
 
 /** The columns of the inputs that `OrderRow` does not name. Their values go to the order as they are. */
 export const OTHER_INPUTS = FIELD_COLUMNS.filter(({ field, computed }) => !computed && !(field in COLUMNS));
 
-function layout(headers: Partial<Record<keyof OrderRow, string>>, readStatus = status): TableLayout {
-  const columns = Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
+type ByField<T> = Partial<Record<keyof OrderRow, T>>;
+
+function layout(headers: ByField<string>, readers: ByField<Reader> = {}): TableLayout {
+  const columns = Object.entries(COLUMNS).map(([field, [header, reader]]) => ({
     field,
     header: headers[field as keyof OrderRow] ?? header,
     aliases: [],
-    read: field === 'status' ? readStatus.read : read,
-    quantity,
+    ...(readers[field as keyof OrderRow] ?? reader),
     computed: false,
     write: () => '',
   }));
@@ -231,14 +281,16 @@ function layout(headers: Partial<Record<keyof OrderRow, string>>, readStatus = s
     incidentalColumns: ['lineMaterial', 'size', 'finish'],
     hasPersonalData: true,
     flagField: 'onDelivery',
+    reportsTotals: true,
   };
 }
 
-export const PLAIN_ORDERS = layout({});
+export const PLAIN_ORDERS = layout({}, { placedAt: unusedDate });
 
 const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
   shopify: layout({
     order: 'Name',
+    storeRef: 'Id',
     placedAt: 'Created at',
     customer: 'Billing Name',
     recipient: 'Shipping Name',
@@ -257,18 +309,21 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     message: 'Notes',
     physical: 'Lineitem requires shipping',
   }),
-  etsy: layout({
-    order: 'Order ID',
-    placedAt: 'Sale Date',
-    customer: 'Buyer',
-    recipient: 'Ship Name',
-    item: 'Item Name',
-    priceCents: 'Price',
-    lineDiscount: 'InPerson Discount',
-    shippingCents: 'Order Shipping',
-    paid: 'Date Paid',
-    shipped: 'Date Shipped',
-  }),
+  etsy: {
+    ...layout({
+      order: 'Order ID',
+      placedAt: 'Sale Date',
+      customer: 'Buyer',
+      recipient: 'Ship Name',
+      item: 'Item Name',
+      priceCents: 'Price',
+      lineDiscount: 'InPerson Discount',
+      shippingCents: 'Order Shipping',
+      paid: 'Date Paid',
+      shipped: 'Date Shipped',
+    }),
+    usualDateOrder: 'mdy',
+  },
   woocommerce: layout(
     {
       order: 'Order Number',
@@ -288,7 +343,7 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
       status: 'Order Status',
       message: 'Customer Note',
     },
-    wooStatus,
+    { status: wooStatus },
   ),
 };
 

@@ -30,7 +30,11 @@ const OPTION_COLUMNS: Readonly<Record<string, string>> = {
 function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine {
   const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
   const item = decode(row.item ?? '');
-  const split = splitName(preset === undefined ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2') : item);
+  const split = splitName(
+    preset === undefined
+      ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2')
+      : item.replace(/ [–—] (?!.* [-–—] )/, ' - '),
+  );
   // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
   const hasVariant =
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
@@ -66,8 +70,11 @@ export function orderLineOf(draft: Draft, row: OrderRow, preset: OrderPreset | u
 }
 
 /** The end of the last day of the shop's lead time. */
-export function dueAfter(placedAt: number | undefined, { leadDays, timeZone }: Settings): number | undefined {
-  if (placedAt === undefined) return undefined;
+export function dueAfter(
+  placedAt: number | null | undefined,
+  { leadDays, timeZone }: Settings,
+): number | undefined {
+  if (placedAt === undefined || placedAt === null) return undefined;
   const day = Date.parse(dayOf(placedAt, timeZone)) + leadDays * DAY_MS;
   return parseZonedTime(dayOf(day, 'UTC'), timeZone, 'end') ?? undefined;
 }

@@ -147,7 +147,7 @@ describe('importing again', () => {
   });
 
   it.each([
-    [{ 'Lineitem quantity': '2' }, /imported as O-0001, which has other details/],
+    [{ 'Lineitem quantity': '2' }, /O-0001 was imported without this line of #1001, or with less of it/],
     [{ 'Billing Name': 'Another Shop' }, /imported as O-0001, which has other details/],
   ])('changes nothing, but warns of %o', (cells, warning) => {
     const shop = newShop();

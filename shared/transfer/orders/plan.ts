@@ -3,18 +3,22 @@
  * import changes only what was refunded. If any row has an error, there are no commands.
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
-import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
+import {
+  type FileColumn,
+  type ImportOptions,
+  MAX_LISTED,
+  type OrderPreset,
+} from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { findByExternalId, isIgnored, shopsExternalId } from '../../domain/orders/lookup.ts';
-import { liveOrArchived } from '../../domain/state/archives.ts';
+import { isIgnored } from '../../domain/orders/lookup.ts';
 import { hasUnknownSku, isActive, isOrdered, soldUnits } from '../../domain/orders/schema.ts';
 import { linePriceOf } from '../../domain/orders/price.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
-import { customerName } from '../../domain/stores/customer.ts';
 import { missingRefunds } from '../../domain/stores/price.ts';
 import { configure, optionContext } from '../../domain/catalogue/configure.ts';
 import { bySku } from '../../domain/state/keys.ts';
+import { customerOf, identify, type Identity } from './identity.ts';
 import { dueAfter, orderLineOf } from './lines.ts';
 import { type Id, sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
@@ -57,14 +61,10 @@ export function* orderSteps(
     return { ...overflowPlan(0), overflow: null, errors: [error] };
   }
   const layout = preset ? presetLayout(preset) : withOptionColumns(shop.products.values());
-  const read = yield* readOrders(layout, content, {
-    ...options,
-    timeZone: settingsOf(shop).timeZone,
-    maxRows: limits.rows,
-  });
+  const read = yield* readOrders(layout, content, settingsOf(shop), { ...options, maxRows: limits.rows });
   if (read === null) return overflowPlan(limits.rows);
   const origin = preset ?? (isOwnExport(headerOf(content)) ? 'own' : undefined);
-  const planner = new OrderPlanner(layout, origin, new DryRun(shop));
+  const planner = new OrderPlanner(layout, origin, new DryRun(shop), options.cancelled);
   // An order with a bad row is incomplete, so anything said about it would mislead.
   const orders = read.errors.length > 0 ? [] : preset ? oldestFirst(read.orders) : read.orders;
   const fitting = yield* rowsThatFit(planner, orders, limits.commands);
@@ -77,7 +77,22 @@ export function* orderSteps(
     yield;
   }
   const plan = planner.result(read.errors, read.columns);
-  return { ...plan, warnings: [...read.warnings, ...plan.warnings], ...(preset && { preset }) };
+  return {
+    ...plan,
+    warnings: unprintedFirst([...read.warnings, ...plan.warnings]),
+    ...(preset && { preset }),
+  };
+}
+
+/** A long list is cut off, so it starts with the rows that are neither printed nor shipped. */
+function unprintedFirst(warnings: readonly LineError[]): readonly LineError[] {
+  const isUnprinted = ({ reason }: LineError) =>
+    reason?.code === 'orderSkipped' || reason?.code === 'lineSkipped'
+      ? reason.params.reason !== 'shipped'
+      : reason?.code === 'lineMissing' || reason?.code === 'orderCancelled';
+  return warnings.length <= MAX_LISTED
+    ? warnings
+    : warnings.toSorted((a, b) => Number(isUnprinted(b)) - Number(isUnprinted(a)));
 }
 
 /** Counts the rows of the first `limit` new orders, without trying any. Null if there are no more than that. */
@@ -115,6 +130,7 @@ class OrderPlanner {
   readonly #origin: Origin;
   readonly #preset: OrderPreset | undefined;
   readonly #dryRun: DryRun;
+  readonly #cancelled: ReadonlySet<string>;
   readonly #creates: CreatedRow[] = [];
   readonly #changes: PlannedRow[] = [];
   readonly #same: PlannedRow[] = [];
@@ -125,7 +141,9 @@ class OrderPlanner {
   /** Warnings that are given once for the whole file. */
   readonly #said = new Set<string>();
 
-  constructor(layout: TableLayout, origin: Origin, dryRun: DryRun) {
+  /** @param cancelled the numbers of the orders that a person has unticked */
+  constructor(layout: TableLayout, origin: Origin, dryRun: DryRun, cancelled: readonly string[] = []) {
+    this.#cancelled = new Set(cancelled);
     this.#layout = layout;
     this.#origin = origin;
     this.#preset = origin === 'own' ? undefined : origin;
@@ -149,14 +167,18 @@ class OrderPlanner {
 
   isNew(order: FileOrder): boolean {
     const reasonOf = this.#skipReasonsOf(order);
-    return order.rows.some(({ given }) => reasonOf(given) === null) && this.#find(order) === undefined;
+    return (
+      order.rows.some(({ given }) => reasonOf(given) === null) &&
+      !identify(this.#dryRun.shop, order, this.#preset).existing
+    );
   }
 
   plan(order: FileOrder): void {
     const { number, rows } = order;
     const reasonOf = this.#skipReasonsOf(order);
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
-    const existing = this.#find(order);
+    const identity = identify(this.#dryRun.shop, order, this.#preset);
+    const { existing } = identity;
     if (existing !== undefined) this.#followRefund(order, existing);
     if (wanted.length === 0) {
       const reasons = rows.flatMap(({ given }) => reasonOf(given) ?? []);
@@ -167,7 +189,7 @@ class OrderPlanner {
         const reason = reasonOf(row.given);
         if (reason !== null) this.#warn(row, null, fileMessage('lineSkipped', { number, reason }));
       }
-      this.#create(order, wanted);
+      this.#create(order, wanted, identity);
     }
   }
 
@@ -198,27 +220,6 @@ class OrderPlanner {
     return missingRefunds({ ...order, lines: keyed }, paymentIn(priced, this.#origin));
   }
 
-  /** A plain file shares its numbers with the REST API and with our own export. */
-  #externalId(order: FileOrder): string {
-    const { shop } = this.#dryRun;
-    const { number } = order;
-    if (this.#preset !== undefined) return shopsExternalId(shop, `${this.#preset}:${number}`);
-    // Our export lists a submitter's order too.
-    const namesake = findByExternalId(shop, number);
-    return namesake && !sameText(namesake.customer, this.#customerOf(order))
-      ? shopsExternalId(shop, number)
-      : number;
-  }
-
-  #find(order: FileOrder): Order | undefined {
-    const { shop } = this.#dryRun;
-    const found = findByExternalId(shop, this.#externalId(order));
-    if (found !== undefined) return found;
-    // Our export gives an order without an external id its own id as the number.
-    const own = this.#preset === undefined ? liveOrArchived(shop, 'orders', order.number) : undefined;
-    return own?.externalId === null ? own : undefined;
-  }
-
   #skip({ number, rows: [first] }: FileOrder, reason: SkipReason, existing: Order | undefined): void {
     if (existing !== undefined && !isActive(existing)) return;
     const message = fileMessage('orderSkipped', { number, reason, ...(existing && { id: existing.id }) });
@@ -226,29 +227,47 @@ class OrderPlanner {
     list.push(rowError(this.#layout, first, null, message));
   }
 
-  /** The order may have been edited since, or a second shop may have used the same number. */
+  /** The order may have been edited since, here or in its store. Each row that it lacks is pointed out. */
   #compare(order: FileOrder, wanted: readonly OrderFileRow[], existing: Order): void {
+    const params = { number: order.number, id: existing.id };
+    if (existing.state === 'cancelled')
+      return this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
     const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
-      sameText(existing.customer, this.#customerOf(order)) &&
+      sameText(existing.customer, customerOf(order)) &&
       (!isActive(existing) ||
         [sumBy(existing.lines, 'quantity'), sumBy(existing.lines, soldUnits)].includes(quantity));
-    const params = { number: order.number, id: existing.id };
-    if (!isSame) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
-    else if (existing.state === 'cancelled')
-      this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
+    const missing = this.#missingRows(wanted, existing);
+    for (const row of missing) this.#warn(row, null, fileMessage('lineMissing', params));
+    if (!isSame && missing.length === 0) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
   }
 
-  #customerOf({ number, rows }: FileOrder): string {
-    const values = rows.map(({ given }) => given);
-    const fullName = [firstOf(values, 'customer'), firstOf(values, 'lastName')].join(' ');
-    return customerName(fullName, firstOf(values, 'recipient')) || number;
+  /** The rows that ask for more of an item than the order has. A line goes by its SKU or its name. */
+  #missingRows(wanted: readonly OrderFileRow[], { lines }: Order): readonly OrderFileRow[] {
+    const draft = new Draft(this.#dryRun.shop);
+    const stock = lines.map(({ sku, name, quantity }) => ({
+      keys: [bySku(sku ?? name), bySku(name)],
+      quantity,
+    }));
+    const byKey = Map.groupBy(
+      stock.flatMap((line) => line.keys.map((key) => ({ key, line }))),
+      ({ key }) => key,
+    );
+    return wanted.filter(({ given }) => {
+      const { sku, name = sku } = orderLineOf(draft, given, this.#preset);
+      let lacking = given.quantity ?? 0;
+      for (const { line } of byKey.get(bySku(sku)) ?? byKey.get(bySku(name)) ?? []) {
+        const units = Math.min(lacking, line.quantity);
+        line.quantity -= units;
+        lacking -= units;
+      }
+      return lacking > 0;
+    });
   }
 
-  #create(order: FileOrder, wanted: readonly OrderFileRow[]): void {
+  #create(order: FileOrder, wanted: readonly OrderFileRow[], { externalId, lookalike }: Identity): void {
     const { shop } = this.#dryRun;
     const values = order.rows.map(({ given }) => given);
-    const externalId = this.#externalId(order);
     const draft = new Draft(shop);
     const ordered = values.map((row) => orderLineOf(draft, row, this.#preset));
     // A percentage needs the price that the line is going to get.
@@ -259,14 +278,16 @@ class OrderPlanner {
     const isWanted = new Set(wanted);
     const positions = order.rows.flatMap((row, position) => (isWanted.has(row) ? position : []));
     const prices = priceInputs(priced, new Set(positions), this.#origin);
-    const result = this.#dryRun.try({
+    const isCancelled = this.#cancelled.has(order.number);
+    const placedAt = firstOf(values, 'placedAt');
+    const command = {
       ...otherInputsOf(values),
       ...prices.order,
-      type: 'order.create',
+      type: 'order.create' as const,
       externalId,
-      customer: this.#customerOf(order),
-      dueAt:
-        firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(firstOf(values, 'placedAt'), settingsOf(shop))),
+      storeRef: firstOf(values, 'storeRef'),
+      customer: customerOf(order),
+      dueAt: firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(placedAt, settingsOf(shop))),
       note: firstOf(values, 'note'),
       lines: wanted.map(({ given }, n) => ({
         ...ordered[positions[n] ?? 0],
@@ -274,12 +295,27 @@ class OrderPlanner {
         discountCents: prices.lines[n]?.discountCents,
         ...(given.lineColour !== undefined && { colour: given.lineColour }),
       })),
-    });
+    };
+    // A later command names the order, and must not reach one that someone else adds in the meantime.
+    const isNamed = isCancelled || [prices, ...prices.lines].some(({ refundedCents }) => refundedCents > 0);
+    const result = this.#dryRun.try(command, isNamed);
     if (!result.ok) {
       for (const error of result.errors) this.#report(order, wanted, error);
       return;
     }
-    this.#creates.push({ line: order.rows[0].line, id: result.id, generated: true });
+    const {
+      number,
+      rows: [first],
+    } = order;
+    this.#creates.push({ line: first.line, id: result.id, generated: true, number });
+    // It is kept, so that the next file does not bring it back.
+    if (isCancelled) {
+      const cancellation = this.#dryRun.try({ type: 'order.cancel', id: result.id });
+      for (const error of cancellation.ok ? [] : cancellation.errors) this.#report(order, wanted, error);
+      return;
+    }
+    if (lookalike) this.#warn(first, null, fileMessage('numberTaken', { number, id: lookalike.id }));
+    if (placedAt === null) this.#warn(first, 'placedAt', fileMessage('noDueDate', { number }));
     this.#refundNew(order, wanted, result.id, prices);
     this.#warnOfOrder(order, values);
     for (const [n, line] of shop.orders.get(result.id)?.lines.entries() ?? []) {

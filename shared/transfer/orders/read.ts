@@ -1,6 +1,7 @@
 /** Reads a file's rows, and groups them into orders. */
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions } from '../../contract/import-export.ts';
+import type { Settings } from '../../domain/settings/schema.ts';
 import { rowError } from '../import-planner.ts';
 import { MAX_ERRORS } from '../limits.ts';
 import { tooManyErrors } from '../rows.ts';
@@ -24,34 +25,44 @@ type OrdersRead = Readonly<{
 export function* readOrders(
   layout: TableLayout,
   content: FileContent,
-  { timeZone, maxRows, ...options }: ImportOptions & Readonly<{ timeZone: string; maxRows: number }>,
+  settings: Settings,
+  { maxRows, ...options }: ImportOptions & Readonly<{ maxRows: number }>,
 ): Generator<undefined, OrdersRead | null> {
-  const orders = new Map<string, FileOrder>();
+  const orders: FileOrder[] = [];
+  const byNumber = new Map<string, FileOrder>();
+  const byRef = new Map<string, FileOrder>();
   const errors: LineError[] = [];
   const warnings: LineError[] = [];
   let columns: readonly FileColumn[] = [];
   let count = 0;
-  for (const item of readSheet(layout, tableRows(content), options, timeZone)) {
+  for (const item of readSheet(layout, tableRows(content), options, settings)) {
     if (item.kind === 'error') errors.push(item.error);
     if (item.kind === 'warning') warnings.push(item.warning);
     if (item.kind === 'columns') columns = item.columns;
     if (item.kind === 'given') {
       if (++count > maxRows) return null;
       const row: OrderFileRow = item;
-      const { order: number = '' } = row.given;
-      const order = orders.get(number);
+      const { order: number = '', storeRef } = row.given;
+      // Two Shopify orders can have one number. Only the first row of each has its id.
+      const latest = byNumber.get(number);
+      const order = storeRef && latest?.rows[0].given.storeRef ? byRef.get(`${storeRef} ${number}`) : latest;
       const issue = checkRow(row.given, columns) ?? (order && findConflict(row.given, order.rows[0]));
       if (issue !== undefined) {
         const { field, ...message } = issue;
         errors.push(rowError(layout, row, field, message));
-      } else if (order === undefined) orders.set(number, { number, rows: [row] });
-      else order.rows.push(row);
+      } else {
+        const own = order ?? { number, rows: [row] };
+        if (order === undefined) orders.push(own);
+        else order.rows.push(row);
+        byNumber.set(number, own);
+        if (storeRef) byRef.set(`${storeRef} ${number}`, own);
+      }
     }
     if (errors.length >= MAX_ERRORS)
       return { orders: [], errors: [...errors, tooManyErrors(errors)], warnings, columns };
     yield;
   }
-  return { orders: [...orders.values()], errors, warnings, columns };
+  return { orders, errors, warnings, columns };
 }
 
 /** What is ordered. A row may leave out trailing cells, but not these. */

@@ -10,6 +10,10 @@ export type CellFormat = Readonly<{
   unit: string;
   /** The shop's time zone. */
   timeZone: string;
+  /** The currency that a price must be in. Without it, any will do. */
+  currency?: string;
+  /** What another cell of the row gives as the currency of its prices. */
+  rowCurrency?: string;
 }>;
 
 export type CellResult<V> =

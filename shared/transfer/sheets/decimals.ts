@@ -3,6 +3,7 @@ import { fileMessage } from '../../contract/file-issues.ts';
 import type { DecimalMark } from '../../contract/import-export.ts';
 import type { Unit } from '../../domain/fields.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
+import { canBeIn, CURRENCY_SIGN } from './currencies.ts';
 
 /** 12500 with 3 places → `12.5`. */
 export function formatDecimal(value: number, places: number): string {
@@ -12,15 +13,17 @@ export function formatDecimal(value: number, places: number): string {
   return `${value < 0 ? '-' : ''}${whole}${places > 0 && fraction !== '' ? `.${fraction}` : ''}`;
 }
 
+/** Undoes a spreadsheet's format on a number that names something: `1,901` and `1901.0` → `1901`. Other text stays. */
+export const plainDigits = (cell: string): string =>
+  /^(?:\d+|[1-9]\d{0,2}([.,'’\s])\d{3}(?:\1\d{3})*)(?:[.,]00?)?$/.test(cell)
+    ? cell.replace(/[.,]00?$/, '').replace(/\D/g, '')
+    : cell;
+
 /** The stored unit of a number. `whole` covers counts, millimetres and degrees. */
 export type Quantity = Exclude<Unit, 'epochMs'> | 'whole' | 'percent';
 
 /** Decimal places between the unit of a cell and the stored unit. */
 export const PLACES = { mg: 3, um: 3, mgPerCm3: 3, cents: 2, seconds: 0, whole: 0, percent: 3 } as const;
-
-/** The shop has one currency, so the sign is dropped. */
-const CURRENCY =
-  /^(?:[a-z]{0,2}\p{Sc}|usd|euro?|gbp|chf|cad|aud|nzd|sek|nok|dkk|pln|czk|huf|ron|jpy|cny|inr|brl|mxn|zar|kr|zł|kč|ft|s?fr|rs?|lei)\.?$/u;
 
 /** The units of each quantity, with their size relative to the first. */
 const UNITS: Readonly<Record<Quantity, readonly (readonly [RegExp, number])[]>> = {
@@ -33,7 +36,7 @@ const UNITS: Readonly<Record<Quantity, readonly (readonly [RegExp, number])[]>> 
   ],
   um: [[/^mm$/, 1]],
   mgPerCm3: [[/^g\/(?:cm\^?[3³]|cc|ml)$/, 1]],
-  cents: [[CURRENCY, 1]],
+  cents: [[CURRENCY_SIGN, 1]],
   seconds: [
     [/^(?:s|secs?|seconds)$/, 1],
     [/^(?:m|mins?|minutes)$/, 60],
@@ -41,7 +44,10 @@ const UNITS: Readonly<Record<Quantity, readonly (readonly [RegExp, number])[]>> 
     [/^(?:d|days?)$/, 86_400],
   ],
   whole: [[/^(?:mm|°?c|[x×]|pcs|spools?|rolls?|stk\.?|stück)$/, 1]],
-  percent: [[/^%$/, 1]],
+  percent: [
+    [/^%$/, 1],
+    [/^share$/, 100],
+  ],
 };
 
 /** The size of a lower-case unit, or undefined if the quantity has no such unit. */
@@ -113,6 +119,15 @@ export function parseAmount(cell: string, quantity: Quantity, format: CellFormat
   const amount = splitAmount(cell);
   const factor = amount === null ? undefined : unitFactor(quantity, amount.unit || format.unit);
   if (amount === null || factor === undefined) return fail(fileMessage('notNumber', { cell }));
+  const { currency } = format;
+  const foreign = [amount.unit || format.unit, format.rowCurrency ?? ''].find(
+    (sign) => quantity === 'cents' && currency !== undefined && !canBeIn(currency, sign),
+  );
+  // A longer text may be an address, in a row whose cells have shifted.
+  if (foreign !== undefined && currency !== undefined)
+    return fail(
+      fileMessage('foreignPrice', { sign: foreign.length > 4 ? '?' : foreign.toUpperCase(), currency }),
+    );
   const mark = provenMark(cell, quantity, format.unit) ?? format.decimal;
   if (mark === undefined && AMBIGUOUS.test(amount.digits))
     return fail(fileMessage('ambiguousNumber', { cell }));

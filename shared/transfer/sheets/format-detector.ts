@@ -40,25 +40,30 @@ export class FormatDetector {
   readonly #likelyMarks = new Set<DecimalMark>();
   /** Whether a number such as `1,234` has a separator that is not the usual decimal mark. */
   #hasUnusualMark = false;
+  #usualOrder: DateOrder | undefined;
 
-  constructor(headers: readonly MatchedHeader[], delimiter: Delimiter) {
+  /** @param usualOrder that of the program that wrote the file, if it has only one */
+  constructor(headers: readonly MatchedHeader[], delimiter: Delimiter, usualOrder?: DateOrder) {
+    this.#usualOrder = usualOrder;
     this.#usualMark = USUAL_MARK[delimiter];
     this.#columns = headers.map((header) => ({
       ...header,
       marks: new Set<DecimalMark | undefined>(),
       orders: new Set<DateOrder | undefined>(),
-      /** The weights of a spool for which neither the cell nor the header gives a unit. */
-      bareWeights: [] as Readonly<{ cell: string; isNumber: boolean }>[],
+      /** The percentages without a sign, and the weights of a spool for which neither cell nor header gives a unit. */
+      bareNumbers: [] as Readonly<{ cell: string; isNumber: boolean }>[],
     }));
   }
 
   add({ cells, types }: CsvRow): void {
-    for (const [i, { column, unit, marks, orders, bareWeights }] of this.#columns.entries()) {
+    for (const [i, { column, unit, marks, orders, bareNumbers }] of this.#columns.entries()) {
       const cell = cells[i]?.trim() ?? '';
       const quantity = column?.quantity;
       const isNumber = types?.[i] === 'number';
-      if (unit === '' && SPOOL_WEIGHTS.has(column?.field) && /^[\d.,]+(?:e[+-]\d+)?$/i.test(cell))
-        bareWeights.push({ cell, isNumber });
+      const mayHaveOtherUnit = quantity === 'percent' || (unit === '' && SPOOL_WEIGHTS.has(column?.field));
+      if (mayHaveOtherUnit && /^[\d.,]+(?:e[+-]\d+)?$/i.test(cell)) bareNumbers.push({ cell, isNumber });
+      // A spreadsheet has rewritten a date such as 03.04.2031.
+      if (quantity === 'date' && /^\d\d?\./.test(cell)) this.#usualOrder = undefined;
       // A workbook's numbers say nothing about how its texts are written.
       if (isNumber) continue;
       // Ignored columns, such as a purchase date, show the order too.
@@ -88,11 +93,28 @@ export class FormatDetector {
     const usual = this.#hasUnusualMark ? [] : [this.#usualMark];
     const formats = this.#columns.map(({ unit, marks, orders }) => ({
       decimal: decimal ?? decide(marks, allMarks, this.#likelyMarks, usual),
-      dateOrder: dateOrder ?? patternOrder(unit) ?? decide(orders, allOrders),
+      dateOrder: dateOrder ?? patternOrder(unit) ?? decide(orders, allOrders, [this.#usualOrder]),
       unit,
       timeZone,
     }));
-    return this.#withKilograms(formats);
+    return this.#withKilograms(formats).map((format, i) =>
+      this.#hasShares(i, format) ? { ...format, unit: 'share' } : format,
+    );
+  }
+
+  /** A column's bare numbers, if they are of this quantity. One that cannot be read is infinite. */
+  #numbersIn(position: number, quantity: 'mg' | 'percent', format: CellFormat): readonly number[] {
+    const { column, bareNumbers = [] } = this.#columns[position] ?? {};
+    return (column?.quantity === quantity ? bareNumbers : []).map(({ cell, isNumber }) => {
+      const read = parseAmount(cell, quantity, isNumber ? { ...format, decimal: 'point' } : format);
+      return read.ok ? (read.value ?? 0) / 1_000 : Infinity;
+    });
+  }
+
+  /** A spreadsheet saves 75% as 0.75 once the cell has lost its format. A lone 1 may be the last 1% of a spool. */
+  #hasShares(position: number, format: CellFormat): boolean {
+    const numbers = this.#numbersIn(position, 'percent', format).filter((number) => number > 0);
+    return numbers.every((number) => number <= 1) && (numbers.length > 1 || (numbers[0] ?? 1) < 1);
   }
 
   /**
@@ -101,11 +123,8 @@ export class FormatDetector {
    */
   #withKilograms(formats: readonly CellFormat[]): readonly CellFormat[] {
     const columns = formats.map((format, i) => {
-      const { column, bareWeights = [] } = this.#columns[i] ?? {};
-      const weights = bareWeights.map(({ cell, isNumber }) => {
-        const read = parseAmount(cell, 'mg', isNumber ? { ...format, decimal: 'point' } : format);
-        return read.ok ? (read.value ?? 0) / 1_000 : Infinity;
-      });
+      const column = this.#columns[i]?.column;
+      const weights = this.#numbersIn(i, 'mg', format);
       const isSmall = weights.some((one) => one > 0) && weights.every((one) => one <= MAX_KILOGRAMS);
       return { format, weights, isSmall, isFull: FULL_WEIGHTS.has(column?.field) };
     });

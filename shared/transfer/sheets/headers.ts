@@ -33,6 +33,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   remainingPercent: 'percent remaining, % remaining, percent left, % left, left, rest',
   usedMg:
     'used weight, weight used, grams used, filament used, amount used, consumed, usage, verbraucht, verbrauch',
+  usedPercent: 'percent used, % used, verbraucht',
   grossMg: 'gross, measured weight, bruttogewicht',
   count: 'qty, count, number of spools, spool count, spools, rolls, anzahl, stück, menge',
   emptyReelMg: 'empty spool weight, empty spool, empty weight, tare weight, tare, leergewicht, tara',
@@ -71,8 +72,10 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   size: 'item size, größe, groesse',
   finish: 'style, ausführung',
   personalised: 'personalization, personalisierung, custom text, engraving, gravur, wunschtext, text',
-  cancelled: 'canceled at, cancelled at',
-  shipped: 'shipped at, shipped on, versanddatum',
+  cancelled: 'canceled at, cancelled at, cancelled, canceled, storniert',
+  paid: 'paid, bezahlt',
+  shipped:
+    'shipped at, shipped on, shipped date, versanddatum, shipped, sent, dispatched, fulfilled, delivered, versendet, versandt, verschickt, geliefert',
   status: 'order status, bestellstatus',
   payment: 'financial status',
   note: 'comments, note text, remarks, description, notiz, bemerkung, kommentar, name',

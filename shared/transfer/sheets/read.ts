@@ -11,9 +11,17 @@ import { type FileColumn, type ImportOptions } from '../../contract/import-expor
 import { MAX_COLUMNS } from '../../contract/import-limits.ts';
 import { type CellFormat, type CellResult, fail } from './cell-format.ts';
 import { amount } from './codecs.ts';
+import { CURRENCY_HEADER } from './currencies.ts';
 import { EXPORT_CODE_HEADER } from './export-code.ts';
 import { FormatDetector } from './format-detector.ts';
-import { cleanHeader, findColumn, headerKey, isDiscarded, matchHeaders } from './headers.ts';
+import {
+  cleanHeader,
+  findColumn,
+  headerKey,
+  isDiscarded,
+  type MatchedHeader,
+  matchHeaders,
+} from './headers.ts';
 import { type Column, type Fields, mappableColumns, type TableLayout } from './sheet.ts';
 import { isRemark, isStray } from './stray-cells.ts';
 import { TotalRows } from './total-rows.ts';
@@ -61,7 +69,7 @@ export function* readSheet(
   sheet: TableLayout,
   rows: Iterable<CsvRow | CsvSyntaxError>,
   options: ImportOptions,
-  timeZone: string,
+  { timeZone, currency }: Readonly<{ timeZone: string; currency: string }>,
 ): Generator<SheetItem, undefined> {
   const iterator = rows[Symbol.iterator]();
   const [first, ...sample] = yield* take(iterator, 1 + SAMPLE_ROWS);
@@ -81,14 +89,14 @@ export function* readSheet(
   }
   const header: CsvRow = { ...first, cells: first.cells.slice(0, MAX_COLUMNS) };
   const matched = matchHeaders(sheet, header.cells, options.columns);
-  const detector = new FormatDetector(matched, header.delimiter);
+  const detector = new FormatDetector(matched, header.delimiter, sheet.usualDateOrder);
   const described = matched.map(({ header, column }) => ({
     header,
     field: column?.field ?? null,
     example: '',
   }));
   const columns = matched.map(({ column }) => column);
-  const totals = new TotalRows(columns);
+  const totals = new TotalRows(sheet, columns);
   const isData = (row: CsvRow) =>
     !isStray(row, header) &&
     !totals.isLabelled(row.cells) &&
@@ -117,12 +125,19 @@ export function* readSheet(
   yield* errors;
   if (errors.length > 0) return;
   const formats = detector.formats(options, timeZone);
+  const currencyOf = currencyReader(matched, currency);
+  const skipTotal = ({ line }: CsvRow) =>
+    sheet.reportsTotals === true ? warning(line, fileMessage('totalRow')) : PAUSE;
   function* read(row: CsvRow): Generator<SheetItem, undefined> {
-    for (const item of readRow(sheet, columns, formats, row)) {
+    const currencies = options.prices === 'confirmed' ? {} : currencyOf(row);
+    const rowFormats = formats.map((format, i) =>
+      columns[i]?.quantity === 'cents' ? { ...format, ...currencies } : format,
+    );
+    for (const item of readRow(sheet, columns, rowFormats, row)) {
       if (item.kind !== 'given') yield item;
       else
         yield totals.isSum(row.cells, item.given)
-          ? PAUSE
+          ? skipTotal(row)
           : { ...item, exportCode: row.cells[codeAt], wasExported: Boolean(row.cells[createdAt]) };
     }
   }
@@ -132,7 +147,7 @@ export function* readSheet(
   for (let batch = sample; batch.length > 0; batch = yield* take(iterator, 1))
     for (const row of batch) {
       if (row.kind === 'fault') yield syntaxError(row);
-      else if (!isData(row)) yield PAUSE;
+      else if (!isData(row)) yield totals.isLabelled(row.cells) ? skipTotal(row) : PAUSE;
       else if (remarks.length < MAX_FOOTNOTES && isRemark(row, header, row.line > lastLine + 1))
         remarks.push(row);
       else {
@@ -140,8 +155,23 @@ export function* readSheet(
         lastLine = row.line;
       }
     }
-  for (const { line } of remarks)
-    yield { kind: 'warning', warning: { line, column: null, character: 1, ...fileMessage('footnote') } };
+  for (const { line } of remarks) yield warning(line, fileMessage('footnote'));
+}
+
+/**
+ * Returns a function that says what the next row's prices must be in. That is the shop's currency, unless the record keeps
+ * its own, as an order does. Shopify names that only in an order's first row.
+ */
+function currencyReader(headers: readonly MatchedHeader[], shopCurrency: string) {
+  const ownAt = headers.findIndex(({ column }) => column?.field === 'currency');
+  const namedAt = headers.findIndex(({ header }) => CURRENCY_HEADER.test(header));
+  let currency = shopCurrency;
+  return ({ cells }: CsvRow): Pick<CellFormat, 'currency' | 'rowCurrency'> => {
+    const own = cells[ownAt]?.trim() ?? '';
+    if (/^[a-z]{3}$/i.test(own)) currency = own.toUpperCase();
+    const named = cells[namedAt]?.trim() ?? '';
+    return { currency, rowCurrency: /^[-–—]?$/.test(named) ? '' : named };
+  };
 }
 
 function addExamples(columns: readonly { example: string }[], cells: readonly string[]): void {
@@ -172,6 +202,11 @@ const error = (
 ): SheetItem => ({
   kind: 'error',
   error: { line, column, character, ...message },
+});
+
+const warning = (line: number, message: FileMessage): SheetItem => ({
+  kind: 'warning',
+  warning: { line, column: null, character: 1, ...message },
 });
 
 const syntaxError = (row: CsvSyntaxError) =>
@@ -241,8 +276,8 @@ function readCell(
   if (type === 'noValue') return fail(fileMessage('noValue'));
   if (type === 'text') return read(text, format);
   // A workbook's number has one reading, and a price that a formula gave is rounded.
-  const isPrice = quantity === 'cents' && Number.isFinite(Number(text));
-  return read(isPrice ? Number(text).toFixed(2) : text, { ...format, decimal: 'point' });
+  const rounded = text.replace(/^-?\d\S*/, (number) => Number(number).toFixed(2));
+  return read(quantity === 'cents' ? rounded : text, { ...format, decimal: 'point' });
 }
 
 const PERCENT = amount('percent');

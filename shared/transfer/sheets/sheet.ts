@@ -1,5 +1,6 @@
 /** A sheet defines how one table is exported to and imported from CSV. */
 import type { FileMessage } from '../../contract/file-issues.ts';
+import type { DateOrder } from '../../contract/import-export.ts';
 import type { CommandType } from '../../domain/commands.ts';
 import type { FieldMap, RecordOf } from '../../domain/fields.ts';
 import type { State } from '../../domain/model.ts';
@@ -65,6 +66,10 @@ export type TableLayout = Readonly<{
   incidentalColumns?: readonly string[];
   /** The one field that may read such a column, because it keeps only a yes or no. */
   flagField?: string;
+  /** How the program that writes this table orders its dates, if it does so in every country. */
+  usualDateOrder?: DateOrder;
+  /** Every row that is left out gets a warning, even a total. */
+  reportsTotals?: boolean;
 }>;
 
 export const readableColumns = ({ columns, importColumns = [] }: TableLayout): readonly Column[] => [

@@ -45,6 +45,7 @@ const importColumns = [
       usedMg: input(Mg, { unit: 'mg', csv: ['Used (g)'] }),
       grossMg: input(Mg, { unit: 'mg', csv: ['Gross weight (g)'] }),
       remainingPercent: input(z.number(), { csv: ['Remaining (%)'] }),
+      usedPercent: input(z.number(), { csv: ['Used (%)'] }),
       count: input(Spools, { csv: ['Quantity'] }),
       spoolName: input(z.string(), { csv: ['Spool name'] }),
       hex,
@@ -55,7 +56,7 @@ const importColumns = [
       bedC,
       article,
     },
-    { moreHexes: HEX_LIST, remainingPercent: amount('percent') },
+    { moreHexes: HEX_LIST, remainingPercent: amount('percent'), usedPercent: amount('percent') },
   ),
   ...VARIANT_COLUMNS,
 ];
@@ -114,6 +115,7 @@ export const spoolSheet: Sheet = {
     remainingPercent: UNKNOWN_LEFT,
     grossMg: UNKNOWN_LEFT,
     usedMg: UNKNOWN,
+    usedPercent: UNKNOWN,
   },
   requiredColumns: [
     ['id'],
@@ -122,7 +124,7 @@ export const spoolSheet: Sheet = {
     ['material', 'hex'],
     ['material', 'spoolName'],
   ],
-  distinctiveColumns: ['remainingMg', 'usedMg', 'grossMg', 'remainingPercent', 'spoolName'],
+  distinctiveColumns: ['remainingMg', 'usedMg', 'grossMg', 'remainingPercent', 'usedPercent', 'spoolName'],
   // Who lists a weight beside each colour is counting stock, unless it is headed as the size of the product.
   isSuggestedBy: (headers) =>
     headers.has('totalMg') &&

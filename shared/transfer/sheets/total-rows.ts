@@ -1,6 +1,6 @@
 /** Recognises the rows of a spreadsheet that add up other rows. */
 import { addTo } from '../../lib/maps.ts';
-import type { Column, Fields } from './sheet.ts';
+import type { Column, Fields, TableLayout } from './sheet.ts';
 
 const WORD =
   '(?:grand |sub-?)?totals?|sum|(?:gesamt|zwischen|end)?summe|(?:ins)?gesamt|(?:gesamt|teil)?ergebnis|σ|∑';
@@ -15,15 +15,28 @@ export class TotalRows {
   /** The sum of each field over the rows so far. */
   readonly #sums = new Map<string, number>();
 
-  constructor(columns: readonly (Column | undefined)[]) {
+  /** The positions of each set of columns that makes a record. */
+  readonly #required: readonly (readonly number[])[];
+
+  constructor({ requiredColumns }: TableLayout, columns: readonly (Column | undefined)[]) {
     this.#columns = columns;
+    this.#required = requiredColumns
+      .filter((fields) => fields.length > 2)
+      .map((fields) => fields.map((field) => columns.findIndex((column) => column?.field === field)));
   }
 
-  /** Whether the row starts with a word for a total, and has only amounts after it. `Total,Kit,12` is a record. */
+  /** Whether the row starts with a word for a total, and has only amounts after it. `Total,Kit,12` is a record, and so is `Sum Ltd,1042,5501,2` under `Customer,Order,SKU,Quantity`. */
   isLabelled(cells: readonly string[]): boolean {
     const filled = cells.map((cell) => cell.trim().slice(0, MAX_CELL)).filter((cell) => cell !== '');
     const [label = '', ...rest] = filled;
-    return LABEL.test(label) && rest.every((cell) => AMOUNT.test(cell) || LABEL.test(cell));
+    const isRecord = ([key = -1, ...others]: readonly number[]) =>
+      [key, ...others].every((at) => cells[at]?.trim()) &&
+      !LABEL.test(cells[key]?.trim().slice(0, MAX_CELL) ?? '');
+    return (
+      LABEL.test(label) &&
+      rest.every((cell) => AMOUNT.test(cell) || LABEL.test(cell)) &&
+      !this.#required.some(isRecord)
+    );
   }
 
   /** Whether the row names nothing, and so cannot be a record. */

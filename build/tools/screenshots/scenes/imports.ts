@@ -56,7 +56,8 @@ export const IMPORTS: readonly Scene[] = [
         { Name: '#1003', 'Financial Status': 'refunded' },
       );
       await uploadFile(driver, 'orders_export.csv', csv);
-      await driver.see('.plan-rows');
+      await driver.page.locator('.plan-rows').getByRole('checkbox').last().uncheck();
+      await driver.see('.plan-mark[data-new=false]');
     },
   },
   {

@@ -95,6 +95,9 @@ describe('a workbook', () => {
     ['spools', 'Remaining', 'General', '<f>500-80</f><v>420</v>', { remainingMg: 420_000 }],
     ['spools', 'Remaining', '0%', '<v>0.29</v>', { remainingMg: 290_000 }],
     ['spools', 'Remaining', '0.0\\ "kg"', '<v>1</v>', { remainingMg: 1_000_000 }],
+    ['spools', 'Remaining', 'General "kg"', '<v>1</v>', { remainingMg: 1_000_000 }],
+    ['spools', 'Remaining', 'General\\ \\k\\g', '<v>1</v>', { remainingMg: 1_000_000 }],
+    ['spools', 'Price', '_-* #,##0.00\\ "€"_-', '<v>2.625</v>', { priceCents: 263 }],
     ['spools', 'Lot', '0000', '<v>42</v>', { lot: '0042' }],
     ['spools', 'Dried', 'd.m.yy h:mm', '<v>46085.5</v>', { driedAt: Date.UTC(2026, 2, 4, 12) }],
     ['jobs', 'Estimate', '[h]:mm', '<v>1.0625</v>', { estimateSeconds: 91_800 }],
@@ -106,12 +109,25 @@ describe('a workbook', () => {
 
   it.each([
     ['<c r="B2"><f>1+1</f></c>', 1],
+    ['<c r="B2"><f t="shared" si="0"/></c>', 1],
+    ['<c r="B2"><f t="shared" si="0"/><v/></c>', 1],
+    ['<c r="B2" t="str"><f>A2</f></c>', 1],
+    ['<c r="B2" t="b"><f>1=1</f></c>', 1],
     ['<c r="B2" t="e"><f>1/0</f><v>#DIV/0!</v></c>', 1],
     ['<c r="B2" t="str"><f>""</f><v></v></c>', 0],
     ['<c r="C2" t="e"><v>#N/A</v></c>', 0],
   ])('does not take %s for an empty cell unless it is one, or is ignored', async (cell, count) => {
     const { errors } = await plan('spools', await withRow(['ID', 'Lot', 'Mood'], text('A2', 'S3') + cell));
     expect(errors.map(({ reason }) => reason?.code)).toEqual(Array(count).fill('noValue'));
+  });
+
+  it.each(['[$¥-411]#,##0', '"$"#,##0.00'])('sees the currency in the format %s', async (format) => {
+    const bytes = await withRow(
+      ['ID', 'Price'],
+      `${text('A2', 'S3')}<c r="B2" s="1"><v>2400</v></c>`,
+      format,
+    );
+    expect((await plan('spools', bytes)).errors).toMatchObject([{ reason: { code: 'foreignPrice' } }]);
   });
 
   it.each([1, 2, 3])('ignores a stray cell at the far end of row %i', async (row) => {

@@ -1,8 +1,9 @@
 /** Reads one sheet of an .xlsx workbook. Formulas give their saved values. */
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { type Cell, isDateFormat, readXlsx, serialToDate, type Sheet } from 'hucre';
 import type { FileIssue } from '#shared/contract/file-issues.ts';
 import { MAX_COLUMNS, MAX_ROWS, MAX_WORKBOOK_MEGABYTES } from '#shared/contract/import-limits.ts';
+import { CURRENCY_SIGN } from '#shared/transfer/sheets/currencies.ts';
 import type { WorkbookCell, Worksheet } from '#shared/transfer/worksheet.ts';
 
 /** `sheets` names the visible sheets that have data. */
@@ -24,8 +25,13 @@ export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<Wo
     const sizes = partSizes(bytes);
     if (!sizes.has('xl/workbook.xml')) return refused({ code: 'notWorkbook', params: {} });
     if (sizes.values().reduce((sum, size) => sum + size) > MAX_UNPACKED_BYTES) return TOO_LARGE;
-    if (hasCutSheet(bytes)) return DAMAGED;
-    workbook = await readXlsx(bytes, {
+    const parts = unzipSync(bytes, { filter: ({ name }) => sizes.has(name) });
+    for (const [path, part] of Object.entries(parts)) {
+      if (!/^xl\/worksheets\/[^/]+\.xml$/.test(path)) continue;
+      if (isCutOff(part)) return DAMAGED;
+      parts[path] = strToU8(withUnsavedAsErrors(strFromU8(part)));
+    }
+    workbook = await readXlsx(zipSync(parts, { level: 0 }), {
       sheets: ({ hidden, veryHidden }) => hidden !== true && veryHidden !== true,
       sparse: true,
       readStyles: true,
@@ -60,12 +66,19 @@ function partSizes(bytes: Uint8Array): ReadonlyMap<string, number> {
 }
 
 /** The reader takes a sheet that breaks off for one with fewer rows. */
-function hasCutSheet(bytes: Uint8Array): boolean {
-  const sheets = unzipSync(bytes, { filter: ({ name }) => /^xl\/worksheets\/[^/]+\.xml$/.test(name) });
-  return Object.values(sheets).some(
-    (xml) => !/<\/(?:\w+:)?worksheet\s*>/.test(strFromU8(xml.subarray(-1_000))),
-  );
-}
+const isCutOff = (xml: Uint8Array) => !/<\/(?:\w+:)?worksheet\s*>/.test(strFromU8(xml.subarray(-1_000)));
+
+/** A cell with a formula, and either no value or an empty one. */
+const WITHOUT_VALUE =
+  /<((?:\w+:)?)c(\s[^<>]*)?>\s*<\1f(?:\s[^<>]*)?(?:\/>|>[^<]*<\/\1f>)\s*(<\1v\s*\/>|<\1v><\/\1v>)?\s*<\/\1c>/g;
+
+/** hucre 1.3 takes a shared formula or a text formula without a saved value for an empty cell (its #676 and #679). */
+const withUnsavedAsErrors = (xml: string) =>
+  xml.replace(WITHOUT_VALUE, (cell, prefix: string, attributes: string | undefined, emptyValue?: string) => {
+    const isEmptyText = emptyValue !== undefined && /\st=["']str["']/.test(attributes ?? '');
+    const untyped = attributes?.replace(/\st=["']\w+["']/, '') ?? '';
+    return isEmptyText ? cell : `<${prefix}c${untyped} t="e"><${prefix}v>#N/A</${prefix}v></${prefix}c>`;
+  });
 
 const isFilled = ({ value, formula }: Cell) => (value === null ? formula !== undefined : value !== '');
 
@@ -118,7 +131,7 @@ function valueOf({ value, type, style }: Cell, is1904: boolean): WorkbookCell {
   const format = style?.numFmt ?? '';
   // Without its quoted text, colour and language: `[h]:mm` of `[Red][h]:mm "hours"`.
   const codes = format.replace(/"[^"]*"|\\.|\[(?![hms]+\])[^\]]*\]/gi, '');
-  if (isDateFormat(format)) {
+  if (!/general/i.test(codes) && isDateFormat(format)) {
     const seconds = Math.round(value * SECONDS_PER_DAY);
     if (!/[dy]/i.test(codes) && /[hs]/i.test(codes))
       return `${Math.floor(seconds / 3_600)}:${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`;
@@ -129,7 +142,16 @@ function valueOf({ value, type, style }: Cell, is1904: boolean): WorkbookCell {
   if (codes.includes('%')) return { number: shown(value * 100), unit: '%' };
   // An article number, such as 0042.
   if (/^00+$/.test(format) && Number.isInteger(value)) return String(value).padStart(format.length, '0');
-  const [, unit = ''] =
-    /[0#][\s\\]*"?\s*(kg|g|lbs?|oz|h|min)\s*"?(?:;|$)/i.exec(format.replaceAll('\\', '')) ?? [];
-  return { number: shown(value), unit };
+  return { number: shown(value), unit: unitIn(format) };
+}
+
+/** The unit or currency that a format shows: `kg` for `General "kg"`, and `¥` for `[$¥-411]#,##0`. */
+function unitIn(format: string): string {
+  const [positive = ''] = format.split(';');
+  const words = positive
+    .replace(/\[\$([^\]-]*)[^\]]*\]/g, ' $1 ')
+    .replace(/\[[^\]]*\]|[_*].|general|["\\]/gi, '')
+    .toLowerCase()
+    .split(/[\s\d#?,.()+-]+/);
+  return words.find((word) => /^(?:kg|g|lbs?|oz|h|min)$/.test(word) || CURRENCY_SIGN.test(word)) ?? '';
 }
