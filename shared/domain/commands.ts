@@ -54,6 +54,7 @@ import { addFile, addHolder, evictFile, removeHolder } from './files/handlers.ts
 import * as folder from './folder/handlers.ts';
 import { deleteField, replaceFields, saveField } from './spoolman/extra-fields.ts';
 import { addFilament, deleteFilament, updateFilament } from './spoolman/filaments.ts';
+import { importSpoolman } from './spoolman/imports.ts';
 import { renameLocation, renameValue } from './spoolman/rename.ts';
 import { saveSetting } from './spoolman/settings.ts';
 import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
@@ -214,6 +215,7 @@ export const COMMANDS = {
   'settings.edit': editShopSettings,
   'settings.correctPrice': correctPrice,
   'settings.deleteOrderFiles': deleteOrderFiles,
+  'settings.importSpoolman': importSpoolman,
 } as const;
 
 export type CommandType = keyof typeof COMMANDS;

@@ -228,6 +228,11 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     type: 'settings.deleteOrderFiles',
     body: { before: Date.UTC(2026, 0, 1) },
   },
+  {
+    summary: 'Give a spool the extra field that it had in Spoolman, as an import does.',
+    type: 'settings.importSpoolman',
+    body: { spools: [{ id: FIRST, extra: [{ key: 'shelf', value: '"B2"' }] }] },
+  },
   { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),

@@ -25,6 +25,7 @@ import { planSteps } from './plan.ts';
 import { type DetectedFormat, detectFormat, isJson } from './detect-format.ts';
 import { orderSteps } from './orders/plan.ts';
 import { restoreSteps } from './restore.ts';
+import type { JsonPlanOptions } from './json-plan.ts';
 import { legacySteps } from './legacy.ts';
 import { SHEETS } from './sheets/index.ts';
 import { spoolmanSteps } from './spoolman.ts';
@@ -99,12 +100,12 @@ function* contentSteps(
     return yield* spoolmanTableSteps(content, state, options);
   if (typeof content !== 'string') return { ...failedFilePlan([fileMessage('notJson')]), overflow: null };
   const stripsHistory = kind === 'everything' && content.startsWith(EXPORT_START);
-  return yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(content) : content, state);
+  return yield* jsonSteps(kind, stripsHistory ? yield* withoutHistory(content) : content, state, options);
 }
 
 const SOURCES = { everything: restoreSteps, spoolman: spoolmanSteps, original: legacySteps } as const;
 
-function* jsonSteps(kind: keyof typeof SOURCES, text: string, state: State) {
+function* jsonSteps(kind: keyof typeof SOURCES, text: string, state: State, options: JsonPlanOptions) {
   if (text.length > MAX_JSON_BYTES) return { ...failedFilePlan([TOO_LONG]), overflow: null };
   if (hasTooManyValues(text)) return { ...failedFilePlan([fileMessage('tooManyValues')]), overflow: null };
   yield;
@@ -115,7 +116,7 @@ function* jsonSteps(kind: keyof typeof SOURCES, text: string, state: State) {
     return { ...failedFilePlan([{ path: '', ...fileMessage('notJson') }]), overflow: null };
   }
   yield;
-  return yield* SOURCES[kind](json, state, { limits: LIMITS });
+  return yield* SOURCES[kind](json, state, options);
 }
 
 /** Detects a file's format, or explains why it cannot be imported. */

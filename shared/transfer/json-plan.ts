@@ -3,7 +3,7 @@
  * of by line.
  */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { Remainder } from '../contract/import-export.ts';
+import type { ImportOptions, Remainder } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun } from './dry-run.ts';
@@ -14,6 +14,8 @@ export type PathNote = Readonly<{ path: string }> & FileMessage;
 export type PlannedRecord = Readonly<{ path: string; id: Id }>;
 export type JsonPlan = Readonly<{
   creates: readonly PlannedRecord[];
+  /** Records that already exist, and get what they lack. */
+  changes: readonly PlannedRecord[];
   /** Records that already exist, by id or as the same product, and are left unchanged. */
   same: readonly PlannedRecord[];
   /** The commands, in execution order. Empty if there are errors. */
@@ -48,6 +50,7 @@ export class JsonPlanBuilder {
   readonly warnings: PathNote[] = [];
   readonly dryRun: DryRun;
   #skipped = 0;
+  #changed: ReadonlySet<Id> = new Set();
 
   constructor(dryRun: DryRun) {
     this.dryRun = dryRun;
@@ -85,6 +88,11 @@ export class JsonPlanBuilder {
     return created;
   }
 
+  /** Those of these records that are listed in `same` count as changed. */
+  markChanged(ids: ReadonlySet<Id>): void {
+    this.#changed = ids;
+  }
+
   /** Leaves a record out, with a warning that says why. */
   skip(path: string, { message, reason }: FileMessage): void {
     this.#skipped += 1;
@@ -98,7 +106,8 @@ export class JsonPlanBuilder {
     const commands = errors.length > 0 ? [] : this.dryRun.commands;
     return {
       creates,
-      same,
+      changes: same.filter(({ id }) => this.#changed.has(id)),
+      same: same.filter(({ id }) => !this.#changed.has(id)),
       errors,
       warnings,
       commands,
@@ -117,6 +126,7 @@ export class JsonPlanBuilder {
 /** A plan that contains only errors. */
 export const failedJsonPlan = (errors: readonly PathNote[]): JsonPlan => ({
   creates: [],
+  changes: [],
   same: [],
   commands: [],
   errors,
@@ -125,4 +135,5 @@ export const failedJsonPlan = (errors: readonly PathNote[]): JsonPlan => ({
 });
 
 /** `limits` caps the commands of a file. Beyond it, the plan reports only the overflow. */
-export type JsonPlanOptions = Readonly<{ limits?: Readonly<{ commands: number }> }>;
+export type JsonPlanOptions = Pick<ImportOptions, 'prices'> &
+  Readonly<{ limits?: Readonly<{ commands: number }> }>;

@@ -10,7 +10,7 @@ import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
-import type { State } from '../domain/model.ts';
+import type { Spool, State } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { canonical } from '../domain/canonical.ts';
 import { usedSecondsOf } from '../domain/maintenance/due.ts';
@@ -22,7 +22,13 @@ import { dealLots } from './restore-lots.ts';
 import { mayLackOldOrders, type OrderRecord, orderRecords, partRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
-import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
+import {
+  failedJsonPlan,
+  formatPath,
+  JsonPlanBuilder,
+  type JsonPlan,
+  type JsonPlanOptions,
+} from './json-plan.ts';
 
 /** Headroom for the commands of one more record. */
 const RECORD_HEADROOM = { commands: 5, bytes: 64 * 1024 } as const;
@@ -46,10 +52,18 @@ const encoder = new TextEncoder();
  * spool is an error, because references to it would resolve to the wrong record or to none.
  * @param json the parsed file
  */
-export function* restoreSteps(json: unknown, shop: State): Generator<undefined, JsonPlan> {
+export function* restoreSteps(
+  json: unknown,
+  shop: State,
+  { prices }: JsonPlanOptions = {},
+): Generator<undefined, JsonPlan> {
   const file = yield* readExport(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
   const planner = new RestorePlanner(shop);
+  const { currency: sign } = settingsOf(file);
+  const { currency } = settingsOf(shop);
+  if (!planner.isNew && file.settings.size > 0 && sign !== currency && prices !== 'confirmed')
+    return failedJsonPlan([{ path: 'settings', ...fileMessage('foreignPrice', { sign, currency }) }]);
   const lots = dealLots(file);
   planner.restoreSettings(file);
   for (const record of partRecords(file, shop, lots)) {
@@ -63,6 +77,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
       yield;
     }
   planner.restoreSpoolsOnOrder(file);
+  yield* planner.restoreExtraFields(file);
   for (const task of file.tasks.values()) {
     planner.restoreTask(task, file);
     yield;
@@ -78,7 +93,11 @@ function restoreOrder(
   { records, rowOf = (record) => record, isFirst = () => false }: Sheet,
   file: State,
 ): readonly Fields[] {
-  const all = Array.from(records(file, false), (record) => rowOf(record, file));
+  // Spools and filaments get their Spoolman numbers again if they are added in that order.
+  const numberOf = (row: Fields) => (row as Partial<Spool>).spoolman?.id ?? 0;
+  const all = Array.from(records(file, false), (record) => rowOf(record, file)).sort(
+    (a, b) => numberOf(a) - numberOf(b),
+  );
   return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))];
 }
 
@@ -93,7 +112,7 @@ class RestorePlanner {
     this.#builder = new JsonPlanBuilder(new DryRun(shop));
   }
 
-  get #isNew(): boolean {
+  get isNew(): boolean {
     return Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
   }
 
@@ -111,7 +130,7 @@ class RestorePlanner {
       printerControl: exported.printerControl && current.printerControl,
       v1Enabled: exported.v1Enabled && current.v1Enabled,
     };
-    if (this.#isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))
+    if (this.isNew && file.settings.size > 0 && canonical(settings) !== canonical(current))
       this.#builder.tryAll('settings', [{ ...settings, type: 'settings.edit' }]);
   }
 
@@ -119,7 +138,7 @@ class RestorePlanner {
   restorePackaging(file: State): void {
     const { parts } = this.#builder.dryRun.shop;
     const packaging = settingsOf(file).packaging.filter(({ part }) => parts.get(part)?.bought);
-    if (this.#isNew && packaging.length > 0)
+    if (this.isNew && packaging.length > 0)
       this.#builder.tryAll('settings', [{ type: 'settings.edit', packaging }]);
   }
 
@@ -143,6 +162,22 @@ class RestorePlanner {
       if (spools > 0 && !this.#shop.filaments.has(id) && this.#builder.dryRun.shop.filaments.has(id))
         this.#addIfItFits(() => void this.#try([{ type: 'filament.markOrdered', id, spools }]));
     }
+  }
+
+  /** Call it after the spools. A record that has extra fields already is left alone. */
+  *restoreExtraFields(file: State): Generator<undefined, undefined> {
+    for (const table of ['filaments', 'spools'] as const)
+      for (const {
+        id,
+        spoolman: { extra },
+      } of file[table].values()) {
+        if (extra.length === 0 || this.#builder.dryRun.shop[table].get(id)?.spoolman.extra.length !== 0)
+          continue;
+        this.#addIfItFits(
+          () => void this.#try([{ type: 'settings.importSpoolman', [table]: [{ id, extra }] }]),
+        );
+        yield;
+      }
   }
 
   /** A task keeps its progress. Its log is history, which is not restored. */

@@ -23,7 +23,13 @@ const timestamp = z
   })
   .nullish();
 
-const vendor = z.object({ id: id.nullish(), name: text, empty_spool_weight: number }, mustBe('record'));
+/** Each value is JSON text. */
+const extra = z.record(z.string(), text, mustBe('record')).nullish();
+
+const vendor = z.object(
+  { id: id.nullish(), name: text, empty_spool_weight: number, extra },
+  mustBe('record'),
+);
 const filament = z.object(
   {
     id,
@@ -42,6 +48,7 @@ const filament = z.object(
     settings_bed_temp: number,
     color_hex: text,
     multi_color_hexes: text,
+    extra,
   },
   mustBe('record'),
 );
@@ -60,6 +67,7 @@ const spool = z.object(
     comment: text,
     first_used: timestamp,
     archived: z.boolean(mustBe('flag')).nullish(),
+    extra,
   },
   mustBe('record'),
 );
@@ -68,8 +76,8 @@ export type SpoolmanFilament = z.output<typeof filament>;
 export type SpoolmanSpool = z.output<typeof spool>;
 export type Located<T> = Readonly<{ path: string; value: T }>;
 export type SpoolmanFile = Readonly<{
-  /** Vendor names by Spoolman id. */
-  vendors: ReadonlyMap<string, string>;
+  /** By Spoolman id. */
+  vendors: ReadonlyMap<string, z.output<typeof vendor>>;
   filaments: readonly Located<SpoolmanFilament>[];
   byId: ReadonlyMap<string, SpoolmanFilament>;
   spools: readonly Located<SpoolmanSpool>[];
@@ -77,17 +85,21 @@ export type SpoolmanFile = Readonly<{
 
 /**
  * `{"filament.vendor.name": 1}` → `{filament: {vendor: {name: 1}}}`.
- * @param within the keys to expand, outermost first; nothing else is traversed
+ * @param within the keys to expand, outermost first; nothing else is traversed, apart from each record's `extra`
  */
-function unflatten(value: unknown, within: readonly string[]): unknown {
-  const [name, ...deeper] = within;
-  if (name === undefined || !isJsonObject(value)) return value;
+function unflatten(value: unknown, [name, ...deeper]: readonly string[]): unknown {
+  const record = expand(value, 'extra', (inner) => inner);
+  return name === undefined ? record : expand(record, name, (inner) => unflatten(inner, deeper));
+}
+
+function expand(value: unknown, name: string, convert: (inner: unknown) => unknown): unknown {
+  if (!isJsonObject(value)) return value;
   const flat = Object.keys(value)
     .filter((key) => key.startsWith(`${name}.`))
     .map((key) => [key.slice(name.length + 1), value[key]] as const);
   const own = value[name];
   const inner = flat.length === 0 ? own : { ...(isJsonObject(own) ? own : {}), ...Object.fromEntries(flat) };
-  return inner === undefined ? value : { ...value, [name]: unflatten(inner, deeper) };
+  return inner === undefined ? value : { ...value, [name]: convert(inner) };
 }
 
 const isSpool = (value: unknown) =>
@@ -136,7 +148,7 @@ export function* readSpoolman(
   const filaments = yield* readList(filament, root['filaments'], from('filaments'), ['vendor']);
   const spools = yield* readList(spool, root['spools'], from('spools'), ['filament', 'vendor']);
   if (errors.length > 0) return { errors };
-  const names = vendors.map(({ value }) => [value.id ?? '', value.name ?? ''] as const);
+  const vendorsById = new Map(vendors.map(({ value }) => [value.id ?? '', value] as const));
   const byId = new Map(filaments.map(({ value }) => [value.id, value] as const));
-  return { vendors: new Map(names), filaments, byId, spools };
+  return { vendors: vendorsById, filaments, byId, spools };
 }

@@ -11,6 +11,7 @@ import {
 import { fileMessage } from '../contract/file-issues.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import type { JsonPlanBuilder } from './json-plan.ts';
+import type { SpoolmanExtras } from './spoolman-extras.ts';
 import type { SpoolmanFilament, SpoolmanFile } from './spoolman-file.ts';
 import { sameText } from '../domain/text.ts';
 import { normaliseHex } from './sheets/product-row.ts';
@@ -76,11 +77,13 @@ function isAnotherProduct(
 /** Imports filaments and maps their Spoolman ids to shop ids. */
 export class SpoolmanProducts {
   readonly #builder: JsonPlanBuilder;
+  readonly #extras: SpoolmanExtras;
   readonly #vendors: SpoolmanFile['vendors'];
   /** Undefined marks a failed import, so that it is reported once and not for each spool. */
   readonly #imported = new Map<string, string | undefined>();
 
-  constructor(builder: JsonPlanBuilder, { vendors }: SpoolmanFile) {
+  constructor(builder: JsonPlanBuilder, extras: SpoolmanExtras, { vendors }: SpoolmanFile) {
+    this.#extras = extras;
     this.#builder = builder;
     this.#vendors = vendors;
   }
@@ -92,6 +95,17 @@ export class SpoolmanProducts {
   add(path: string, filament: SpoolmanFilament): void {
     if (this.#imported.has(filament.id)) return;
     this.#imported.set(filament.id, undefined);
+    this.#import(path, filament);
+    const id = this.idOf(filament.id);
+    if (id !== undefined) this.#extras.addFilament(path, id, filament.extra, this.#vendorOf(filament)?.extra);
+  }
+
+  #vendorOf({ vendor, vendor_id: id }: SpoolmanFilament) {
+    const listed = this.#vendors.get(id ?? '');
+    return vendor?.name ? vendor : (listed ?? vendor);
+  }
+
+  #import(path: string, filament: SpoolmanFilament): void {
     const id = ID_PREFIX + filament.id;
     const { shop } = this.#builder.dryRun;
     const known = shop.filaments.get(id);
@@ -135,7 +149,7 @@ export class SpoolmanProducts {
 
   #product(path: string, filament: SpoolmanFilament) {
     const builder = this.#builder;
-    const vendor = filament.vendor?.name ?? this.#vendors.get(filament.vendor_id ?? '');
+    const vendor = this.#vendorOf(filament)?.name;
     const hexes = [filament.color_hex ?? '', ...(filament.multi_color_hexes ?? '').split(',')]
       .filter((hex) => hex.trim() !== '')
       .map(normaliseHex);

@@ -5,6 +5,7 @@
  */
 import type { ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
 import { failedJsonPlan } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
 import { ok } from './sheets/cell-format.ts';
@@ -14,7 +15,7 @@ import { PLACES, type Quantity } from './sheets/decimals.ts';
 import { type LineError, readSheet } from './sheets/read.ts';
 import type { Fields, TableLayout } from './sheets/sheet.ts';
 import { spoolmanSteps } from './spoolman.ts';
-import { type FileContent, tableRows } from './table.ts';
+import { type FileContent, headerOf, tableRows } from './table.ts';
 
 export const isSpoolmanHeader = (header: readonly string[]): boolean =>
   header.includes('id') &&
@@ -54,15 +55,29 @@ const READERS: readonly (readonly [Reader, names: string])[] = [
   [yesNo, 'archived'],
 ];
 
-const LAYOUT: TableLayout = {
+const column = (reader: Reader, field: string) => ({
+  ...reader,
+  field,
+  header: field,
+  aliases: [],
+  computed: false,
+  write: () => '',
+});
+
+const COLUMNS = READERS.flatMap(([reader, names]) =>
+  names.split(' ').flatMap((name) => [column(reader, name), column(reader, `filament.${name}`)]),
+);
+
+/** Each extra field has a column of its own. */
+const layoutFor = (header: readonly string[]): TableLayout => ({
   requiredColumns: [['id']],
-  columns: READERS.flatMap(([reader, names]) =>
-    names
-      .split(' ')
-      .flatMap((name) => [name, `filament.${name}`])
-      .map((field) => ({ ...reader, field, header: field, aliases: [], computed: false, write: () => '' })),
-  ),
-};
+  columns: [
+    ...COLUMNS,
+    ...header
+      .filter((name) => /^(?:filament\.)?(?:vendor\.)?extra\./.test(name))
+      .map((name) => column(nonEmptyText, name)),
+  ],
+});
 
 /** Plans the import like `spoolmanSteps`, but locates records by line and column. */
 export function* spoolmanTableSteps(
@@ -72,6 +87,7 @@ export function* spoolmanTableSteps(
     limits,
     dateOrder,
     decimal,
+    prices,
   }: ImportOptions & Readonly<{ limits: Readonly<{ commands: number; rows: number }> }>,
 ) {
   const records: Fields[] = [];
@@ -79,7 +95,12 @@ export function* spoolmanTableSteps(
   const errors: LineError[] = [];
   const warnings: LineError[] = [];
   // Spoolman writes UTC without an offset.
-  for (const item of readSheet(LAYOUT, tableRows(content), { dateOrder, decimal }, 'UTC')) {
+  for (const item of readSheet(
+    layoutFor(headerOf(content)),
+    tableRows(content),
+    { dateOrder, decimal, prices },
+    { ...settingsOf(shop), timeZone: 'UTC' },
+  )) {
     if (item.kind === 'error' && errors.push(item.error) >= MAX_ERRORS) break;
     if (item.kind === 'warning') warnings.push(item.warning);
     if (item.kind === 'given') {
@@ -97,6 +118,7 @@ export function* spoolmanTableSteps(
   return {
     ...plan,
     creates: plan.creates.map(locate),
+    changes: plan.changes.map(locate),
     same: plan.same.map(locate),
     errors: plan.errors.map(locate),
     warnings: [...plan.warnings.map(locate), ...warnings],

@@ -202,7 +202,7 @@ describe('an existing product', () => {
   it('is reused, with a warning', () => {
     const { plan, shop } = runImport([spool], existingShop());
     expect(shop.spools.get('S-SM-3')?.filament).toBe('F1');
-    expect(plan.same).toEqual([{ path: '[0].filament', id: 'F1' }]);
+    expect(plan.changes).toEqual([{ path: '[0].filament', id: 'F1' }]);
     expect(plan.warnings).toMatchObject([
       { path: '[0].filament', message: expect.stringContaining('(F1)') as string },
     ]);

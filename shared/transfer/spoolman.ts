@@ -1,12 +1,13 @@
 /**
  * Converts a Spoolman export to commands. Ids are derived from Spoolman's, so a repeated import recognises
- * its records and leaves them unchanged; the shop's versions may be newer.
+ * its records and adds only the extra fields that they lack; the shop's versions may be newer.
  */
 import { fileMessage } from '../contract/file-issues.ts';
 import type { State } from '../domain/model.ts';
 import { DryRun } from './dry-run.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './json-plan.ts';
+import { SpoolmanExtras } from './spoolman-extras.ts';
 import { type Located, readSpoolman, type SpoolmanFile, type SpoolmanSpool } from './spoolman-file.ts';
 import { cents, cleanText, ID_PREFIX, milli, SpoolmanProducts } from './spoolman-products.ts';
 import { MAX_ERRORS } from './limits.ts';
@@ -23,14 +24,19 @@ export function* spoolmanSteps(
   const file = yield* readSpoolman(json);
   if ('errors' in file) return failedJsonPlan(file.errors);
   const builder = new JsonPlanBuilder(new DryRun(shop));
-  const products = new SpoolmanProducts(builder, file);
+  const extras = new SpoolmanExtras(builder);
+  const products = new SpoolmanProducts(builder, extras, file);
   const steps = [
     ...file.filaments.map(
       ({ path, value }) =>
         () =>
           products.add(path, value),
     ),
-    ...file.spools.map((spool) => () => importSpool(builder, products, spool, file)),
+    ...file.spools.map((spool) => () => {
+      importSpool(builder, products, spool, file);
+      extras.addSpool(spool.path, idOf(spool.value), spool.value);
+    }),
+    () => extras.finish(),
   ];
   for (const step of steps) {
     step();
@@ -54,13 +60,15 @@ const NAMES = {
   note: 'comment',
 } as const;
 
+const idOf = ({ id }: SpoolmanSpool) => `S-SM-${id}`;
+
 function importSpool(
   builder: JsonPlanBuilder,
   products: SpoolmanProducts,
   { path, value }: Located<SpoolmanSpool>,
   { byId }: SpoolmanFile,
 ): void {
-  const id = `S-SM-${value.id}`;
+  const id = idOf(value);
   if (value.filament) products.add(`${path}.filament`, value.filament);
   const number = value.filament?.id ?? value.filament_id ?? '';
   const product = products.idOf(number);

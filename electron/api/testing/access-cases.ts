@@ -147,6 +147,7 @@ const CASES: Cases = {
   'settings.edit': ['admin', {}],
   'settings.correctPrice': ['admin', { price: 'filament', of: id, wrong: 2, right: 1 }],
   'settings.deleteOrderFiles': ['admin', { before: 0 }],
+  'settings.importSpoolman': ['operator', {}],
   'user.create': ['admin', user('Eve', 'admin')],
   'user.edit': ['admin', { id }],
   'user.setCredentials': ['admin', { id }],

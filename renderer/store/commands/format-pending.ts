@@ -47,6 +47,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'settings.edit':
     case 'settings.correctPrice':
     case 'settings.deleteOrderFiles':
+    case 'settings.importSpoolman':
       return t('shell.pending.subject.settings');
     case 'part.create':
     case 'part.setPlate':

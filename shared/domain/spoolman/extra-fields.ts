@@ -13,7 +13,7 @@ import {
 
 type Value = z.infer<typeof ExtraValues>[number];
 
-const fieldsIn = (draft: Draft, entity: FieldEntity) => draft.get('extraFields', entity)?.fields ?? [];
+export const fieldsIn = (draft: Draft, entity: FieldEntity) => draft.get('extraFields', entity)?.fields ?? [];
 
 /** Returns undefined if there is no value, or if it is not JSON. */
 export function parseValue(json: string | undefined): unknown {
