@@ -10,13 +10,15 @@ import { readJson } from '../platform/json.ts';
 import type { HttpClient, HttpResponse } from '../printers/drivers/http.ts';
 import type { Pages } from './paging.ts';
 
-/** Pass a rejection to `toDeliveryError`. An order that cannot be translated is no error, but `unreadable`. */
+/** Its orders have yet to be `admitted`. Pass a rejection to `toDeliveryError`. An order that cannot be translated is no error, but `unreadable`. */
 export type Connector = Readonly<{
+  /** How far back the store shows orders, if it hides older ones. */
+  historyMs?: number;
   /** The orders that were modified after this time, in epoch milliseconds. None comes before an earlier one. */
   changedAfter: (time: number) => Pages;
   /** At least the orders that are paid and not shipped. */
   waiting: () => Pages;
-  /** Returns `deleted` if the order is certainly gone, and null if the store does not say. */
+  /** Returns `deleted` if the order is certainly gone, and null if the store does not show it. */
   find: (ref: string) => Promise<StoreOrder | 'deleted' | null>;
   /** Adds a private note or a tag, unless the order has it. It never e-mails the buyer. */
   tell: (ref: string, text: string) => Promise<void>;

@@ -6,7 +6,9 @@ import type { State } from '#shared/domain/model.ts';
 import { isActive } from '#shared/domain/orders/schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
-import { type Store, StoreOrder } from '#shared/domain/stores/schema.ts';
+import { admissionsFor, admitted } from '#shared/domain/stores/admit.ts';
+import { passedLimit } from '#shared/domain/stores/limits.ts';
+import { lastReadAt, type OrderLimit, type Store, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { findOrder, syncOrder } from '#shared/domain/stores/sync.ts';
 import { createTranslator } from '#shared/i18n/translator.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
@@ -36,6 +38,7 @@ type Report = Omit<Extract<InternalCommand, { type: 'store.report' }>, 'type' | 
 export function unknownOrders(shop: State, store: Pick<Store, 'id' | 'kind'>, orders: readonly StoreOrder[]) {
   const draft = new Draft(shop);
   return orders
+    .map((order) => admitted(draft, order))
     .filter(({ status }) => status === 'paid' || status === 'unreadable')
     .filter((order) => findOrder(draft, store, order).order === undefined);
 }
@@ -52,6 +55,8 @@ export class Poller {
   readonly #id: string;
   readonly #secretName: string;
   #auditedAt = -Infinity;
+  /** Those of `admissionsFor` when the last comparison began. */
+  #admissions = new Set<string>();
   /** The cursor, when it was first seen, and whether a whole poll has begun `OVERLAP_MS` after that. */
   #mark = { cursor: -1, at: 0, isSettled: false };
 
@@ -73,12 +78,23 @@ export class Poller {
     const { preexistingOrderRefs, orderRefsToImport } = this.#store;
     if (preexistingOrderRefs === null || orderRefsToImport?.length) await this.#audit(connector);
     await this.#readChanges(connector);
-    if (this.#ports.now() - this.#auditedAt >= AUDIT_MS) await this.#audit(connector);
+    const admitsMore = !this.#currentAdmissions().isSubsetOf(this.#admissions);
+    if (admitsMore || this.#ports.now() - this.#auditedAt >= AUDIT_MS) await this.#audit(connector);
     await this.#writeBack(connector);
   }
 
   async report(report: Report): Promise<void> {
     await this.#ports.submit({ type: 'store.report', id: this.#id, secretName: this.#secretName, ...report });
+  }
+
+  #currentAdmissions(): Set<string> {
+    return new Set(admissionsFor(new Draft(this.#ports.shop()), this.#id));
+  }
+
+  /** Call it before the cursor moves, which would cover up how long the store has not been read. */
+  async #noteReading({ historyMs }: Connector): Promise<void> {
+    if (historyMs !== undefined && Date.now() - lastReadAt(this.#store) >= DAY_MS)
+      await this.report({ historyMs });
   }
 
   async #readChanges(connector: Connector): Promise<void> {
@@ -87,6 +103,7 @@ export class Poller {
     if (cursor !== this.#mark.cursor) this.#mark = { cursor, at: startedAt, isSettled: false };
     const after = this.#mark.isSettled ? cursor : Math.max(0, cursor - OVERLAP_MS);
     for await (const orders of connector.changedAfter(after)) {
+      await this.#noteReading(connector);
       await this.#syncAll(orders);
       // One order that is dated in the future must not hide the changes until then.
       const times = orders
@@ -101,6 +118,7 @@ export class Poller {
   async #audit(connector: Connector): Promise<void> {
     const { shop, now } = this.#ports;
     const { preexistingOrderRefs, orderRefsToImport, connectedAt } = this.#store;
+    const admissions = this.#currentAdmissions();
     const waiting = await readWaiting(connector);
     if (preexistingOrderRefs === null) {
       // A store's times are in whole seconds.
@@ -115,9 +133,11 @@ export class Poller {
     for (const { state, source } of this.#awaitedOrders()) {
       if (!isActive({ state }) || listed.has(source.ref)) continue;
       const found = await connector.find(source.ref).catch(orderFault);
-      if (found !== null && !(found instanceof DeliveryError))
-        await this.#sync(found === 'deleted' ? { ...source, status: 'cancelled', lines: [] } : found);
+      if (found === null || found === 'deleted')
+        await this.#sync({ ...source, status: found === null ? 'hidden' : 'cancelled', lines: [] });
+      else if (!(found instanceof DeliveryError)) await this.#sync(found);
     }
+    this.#admissions = admissions;
     this.#auditedAt = now();
   }
 
@@ -156,24 +176,30 @@ export class Poller {
   }
 
   /** An order that cannot be applied is reported as unreadable, so that it holds up no other and a person sees it. */
-  async #sync(order: StoreOrder): Promise<void> {
-    if (!(await this.#trySync(order)))
-      await this.#trySync({ ...order, status: 'unreadable', lines: [], payment: undefined });
+  async #sync(given: StoreOrder): Promise<void> {
+    const order = admitted(new Draft(this.#ports.shop()), given);
+    const failure = await this.#trySync(order);
+    if (failure !== null)
+      await this.#trySync({ ...order, ...failure, status: 'unreadable', lines: [], payment: undefined });
   }
 
-  /** Returns whether the shop is now up to date with the order. A dry run keeps what changes nothing out of the log. */
-  async #trySync(given: StoreOrder): Promise<boolean> {
+  /** Returns null if the shop is now up to date with the order. A dry run keeps what changes nothing out of the log. */
+  async #trySync(given: StoreOrder): Promise<Readonly<{ limit: OrderLimit | undefined }> | null> {
     const order = StoreOrder.safeParse(given).data;
-    if (order === undefined) return false;
+    if (order === undefined) return { limit: passedLimit(given) };
     const body = { store: this.#store.id, order };
-    if (Buffer.byteLength(JSON.stringify(body)) > MAX_CHANGE_BYTES) return false;
+    if (Buffer.byteLength(JSON.stringify(body)) > MAX_CHANGE_BYTES) return { limit: 'tooLarge' };
     const meta = {
       at: Date.now(),
       index: 0,
       actor: { operator: '', workstation: '' },
     };
     const draft = new Draft(this.#ports.shop(), meta.at);
-    if (!syncOrder.handle(draft, body, meta).ok) return false;
-    return draft.changes().length === 0 || (await this.#ports.submit({ type: 'order.sync', ...body })).ok;
+    const tried = syncOrder.handle(draft, body, meta);
+    const isNews = tried.ok && draft.changes().length > 0;
+    const result = isNews ? await this.#ports.submit({ type: 'order.sync', ...body }) : tried;
+    return result.ok
+      ? null
+      : { limit: result.refusal.code === 'tooManyPlates' ? 'tooManyPlates' : undefined };
   }
 }

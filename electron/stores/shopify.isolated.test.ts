@@ -1,5 +1,8 @@
 import { text } from 'node:stream/consumers';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { Store } from '#shared/domain/stores/schema.ts';
+import { product } from '#shared/domain/testing/orders.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import { createStoreShop } from './testing/service.ts';
 import { serveHttps } from './testing/woo-store.ts';
 
@@ -12,7 +15,9 @@ const item = (id: string, fields: object = {}) => ({
   variantTitle: null,
   currentQuantity: 4,
   unfulfilledQuantity: 4,
+  nonFulfillableQuantity: 0,
   requiresShipping: true,
+  isGiftCard: false,
   customAttributes: [],
   originalUnitPriceSet: { shopMoney: { amount: '4.5' } },
   ...fields,
@@ -20,7 +25,7 @@ const item = (id: string, fields: object = {}) => ({
 
 const money = (amount: string) => ({ shopMoney: { amount } });
 
-/** Answers as Shopify's schema describes, with one order on each page and two lines on a listed order. */
+/** Answers as Shopify's schema describes, with one order on each page, two lines on a listed order, and none older than 60 days. */
 async function start() {
   const orders: Record<string, unknown>[] = [];
   const tags: unknown[] = [];
@@ -41,13 +46,16 @@ async function start() {
       tags.push(variables);
       return { data: { result: { userErrors: [] } } };
     }
-    const one = orders.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
+    const shown = orders.filter(
+      ({ processedAt }) => Date.now() - Date.parse(String(processedAt)) < 60 * DAY_MS,
+    );
+    const one = shown.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
     if (variables.id) return { data: { result: one ? present(one, 80, Number(variables.after)) : null } };
     const position = Number(variables.after);
-    const pageInfo = { hasNextPage: position + 1 < orders.length, endCursor: String(position + 1) };
+    const pageInfo = { hasNextPage: position + 1 < shown.length, endCursor: String(position + 1) };
     return {
       data: {
-        result: { pageInfo, nodes: orders.slice(position, position + 1).map((order) => present(order, 2)) },
+        result: { pageInfo, nodes: shown.slice(position, position + 1).map((order) => present(order, 2)) },
       },
     };
   }
@@ -79,14 +87,21 @@ async function start() {
     return order;
   }
   const connection = { kind: 'shopify', url, key: 'app', secret: 'right' };
-  return { ...createStoreShop(cert), connection, place, tags, state };
+  const own = createStoreShop(cert);
+  function wait(ms: number) {
+    onTestFinished(() => void vi.useRealTimers());
+    vi.setSystemTime(Date.now() + ms);
+    own.shop.advance(ms);
+    own.clock.ms += ms;
+  }
+  return { ...own, connection, place, tags, state, wait };
 }
 
 it('takes over what is paid and still has to be made', async () => {
   const { connect, connection, place, shop, entries } = await start();
   place([
     item('a', { variantTitle: 'Red', unfulfilledQuantity: 3 }),
-    item('b', { requiresShipping: false }),
+    item('b', { requiresShipping: false, isGiftCard: true }),
     item('c', {
       customAttributes: [
         { key: 'Your words', value: 'Zoë\n  & Jo (+ $2.00)' },
@@ -105,7 +120,14 @@ it('takes over what is paid and still has to be made', async () => {
   expect([...shop.orders.values()].map(({ lines }) => lines)).toMatchObject([
     [
       { quantity: 3, product: 'PD', colour: 'Red' },
-      { quantity: 4, product: null, values: [{ option: 'Your words', value: 'Zoë\n  & Jo' }] },
+      {
+        quantity: 4,
+        product: null,
+        values: [
+          { option: 'Your words', value: 'Zoë\n  & Jo' },
+          { option: 'Gift message', value: '' },
+        ],
+      },
       { quantity: 4, product: 'PD', values: [] },
     ],
   ]);
@@ -118,7 +140,9 @@ it('reads an order of 1,000 lines page by page, and reports a longer one', async
   for (const length of [1_000, 1_001]) place(Array.from({ length }, (_, n) => item(`L${n}`)));
   await poll();
   expect([...shop.orders.values()].map(({ lines }) => lines.length)).toEqual([1_000]);
-  expect([...shop.stores.values()]).toMatchObject([{ notices: [{ reason: 'unreadable', number: '#1002' }] }]);
+  expect([...shop.stores.values()]).toMatchObject([
+    { notices: [{ reason: 'tooManyLines', number: '#1002' }] },
+  ]);
 });
 
 it('follows a refund but not a shipment, and signs in again when its token has expired', async () => {
@@ -166,7 +190,7 @@ it('tags a ready order once, and says what is wrong with a key', async () => {
   ]);
 });
 
-it('takes over a pending order only if it is paid on delivery', async () => {
+it('takes over a pending order without asking only if it is paid on delivery', async () => {
   const { connect, connection, place, orders } = await start();
   for (const method of [
     'Cash on Delivery (COD)',
@@ -240,4 +264,106 @@ it.each([
       { line: null, cents: 600 },
     ],
   });
+});
+
+it('takes over a custom item, which needs no shipping by default, but no tip', async () => {
+  const { connect, connection, place, orders } = await start();
+  const single = { sku: null, currentQuantity: 1, unfulfilledQuantity: 1, requiresShipping: false };
+  const unfulfillable = { ...single, unfulfilledQuantity: 0, nonFulfillableQuantity: 1 };
+  const tip = item('t', { ...unfulfillable, title: 'Tip', originalUnitPriceSet: money('2.0') });
+  place([item('a', { ...single, title: 'Custom bracket' }), tip], { totalTipReceivedSet: money('2.0') });
+  place([item('b', { ...unfulfillable, title: 'Repair' })], {
+    displayFulfillmentStatus: 'FULFILLMENT_NOT_REQUIRED',
+  });
+  await connect(connection);
+  expect(orders()).toEqual(['shopify:#1001, open, 1 Custom bracket', 'shopify:#1002, open, 1 Repair']);
+});
+
+it('asks once for each manual payment method', async () => {
+  const { shop, connect, connection, place, poll, orders, today, entries } = await start();
+  const pending = (...paymentGatewayNames: string[]) =>
+    place(
+      [
+        item('a', {
+          customAttributes: [{ key: 'Personalization', value: `Text ${paymentGatewayNames.join()}` }],
+        }),
+      ],
+      { displayFinancialStatus: 'PENDING', paymentGatewayNames },
+    );
+  const numbers = () => orders().map((order) => /#\d+/.exec(order)?.[0]);
+  pending('Pay at pickup');
+  const transfer = pending('Bank Deposit');
+  pending('Pay at pickup');
+  pending();
+  await connect(connection);
+  expect([numbers(), today()]).toEqual([
+    [],
+    [
+      expect.stringMatching(/“Pay at pickup” orders before they are paid\? #1001 and #1003/),
+      expect.stringMatching(/“Bank Deposit”.* #1002/),
+      expect.stringMatching(/“Payment due later”.* #1004/),
+    ],
+  ]);
+  shop.do(
+    { type: 'store.answerPayment', method: 'Pay at pickup', printUnpaid: true },
+    { type: 'store.answerPayment', method: 'Bank Deposit', printUnpaid: false },
+    { type: 'store.answerPayment', method: 'Payment due later', printUnpaid: false },
+    { type: 'store.answerPayment', method: 'Nachnahme', printUnpaid: false },
+  );
+  expect(today()).toEqual([]);
+  for (const method of ['pay at pickup', 'Bank Deposit', 'Nachnahme']) pending(method);
+  await poll();
+  expect([numbers(), today()]).toEqual([['#1001', '#1003', '#1005'], []]);
+  expect(JSON.stringify(entries)).not.toContain('Text Bank');
+  transfer.displayFinancialStatus = 'PAID';
+  await poll();
+  expect(numbers()).toContain('#1002');
+});
+
+it("keeps a tag's phone number, and says that the buyer has left a note", async () => {
+  const { shop, connect, connection, place, entries, today } = await start();
+  shop.do(product({ id: 'PET', sku: 'PET', options: [{ name: 'Phone number', kind: 'text' }] }));
+  const phone = (value: string) => ({ customAttributes: [{ key: 'Phone number', value }] });
+  place([item('a', { sku: 'PET', ...phone('0100 000000 (+490 Ft)') }), item('b', phone('0200 000000'))], {
+    note: 'Secret',
+  });
+  await connect(connection);
+  expect(shop.orders.get('O-0001')?.lines.map(({ values }) => values[0]?.value)).toEqual(['0100 000000', '']);
+  expect(JSON.stringify(entries)).not.toMatch(/0200 000000|Secret/);
+  expect(today()).toEqual([expect.stringContaining('Note from the buyer #1001')]);
+});
+
+it('says which days it has missed after more than 60 days off, until that is dismissed', async () => {
+  const { shop, connect, connection, place, poll, orders, today, wait } = await start();
+  await connect(connection);
+  const { id, connectedAt } = shop.stores.values().next().value as Store;
+  place([item('a')]);
+  wait(70 * DAY_MS);
+  place([item('b')]);
+  await poll();
+  expect([orders(), today()]).toEqual([
+    ['shopify:#1002, open, 4 LID'],
+    [expect.stringContaining('Orders may be missing')],
+  ]);
+  const { from = 0, to = 0 } = shop.stores.get(id)?.missed ?? {};
+  expect([from, Math.round((to - from) / DAY_MS)]).toEqual([connectedAt, 10]);
+  shop.do({ type: 'store.dismiss', store: id, notices: 'missed' });
+  wait(2 * DAY_MS);
+  await poll();
+  expect(today()).toEqual([]);
+});
+
+it('misses nothing in a quiet store, but says when an open order is no longer shown', async () => {
+  const { connect, connection, place, poll, orders, today, wait } = await start();
+  place([item('a')]);
+  await connect(connection);
+  wait(59 * DAY_MS);
+  await poll();
+  expect(today()).toEqual([]);
+  wait(DAY_MS + HOUR_MS);
+  await poll();
+  expect([orders(), today()]).toEqual([
+    ['shopify:#1001, open, 4 LID'],
+    [expect.stringContaining('no longer follows the store #1001')],
+  ]);
 });

@@ -2,12 +2,13 @@
 import { z } from 'zod';
 import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName } from '#shared/domain/stores/customer.ts';
-import { keptValues, parseValues, withoutPrices } from '#shared/domain/stores/values.ts';
-import { isCashOnDelivery, NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
-import type { Payment, StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
+import { withoutPrices } from '#shared/domain/stores/surcharges.ts';
+import { parseValues } from '#shared/domain/stores/values.ts';
+import { NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
+import { MAX_METHOD, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { SECOND_MS } from '#shared/lib/time.ts';
+import { DAY_MS, SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
 import { Cents, clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
@@ -15,6 +16,8 @@ import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 
 const API_PATH = '/admin/api/2026-10/graphql.json';
 const THROTTLE_MS = 5 * SECOND_MS;
+/** Shopify hides older orders from an app without the scope `read_all_orders`. */
+const HISTORY_MS = 60 * DAY_MS;
 
 const LINES_PER_PAGE = 80;
 
@@ -24,13 +27,13 @@ const TAX = `taxLines { priceSet ${MONEY} }`;
 
 const orderFields = (lines: string) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
-  paymentGatewayNames currencyCode taxesIncluded totalRefundedSet ${MONEY}
+  paymentGatewayNames currencyCode taxesIncluded note totalRefundedSet ${MONEY} totalTipReceivedSet ${MONEY}
   shippingLine { discountedPriceSet ${MONEY} currentDiscountedPriceSet ${MONEY} ${TAX} }
   billingAddress { name }
   lineItems(${lines}) {
     pageInfo { hasNextPage endCursor }
     nodes {
-      id sku title variantTitle currentQuantity unfulfilledQuantity requiresShipping
+      id sku title variantTitle currentQuantity unfulfilledQuantity nonFulfillableQuantity requiresShipping isGiftCard
       customAttributes { key value }
       quantity originalUnitPriceSet ${MONEY} discountAllocations { allocatedAmountSet ${MONEY} } ${TAX}
     }
@@ -77,7 +80,11 @@ const Item = z.object({
   taxLines: Tax,
   currentQuantity: z.int(),
   unfulfilledQuantity: z.int(),
+  /** The units that were refunded, and those that are not something to deliver. */
+  nonFulfillableQuantity: z.int().catch(0),
+  /** False by default for a custom item, which may well be printed. */
   requiresShipping: z.boolean(),
+  isGiftCard: z.boolean().catch(false),
   customAttributes: z.array(z.object({ key: Text, value: z.string().nullable() })),
   originalUnitPriceSet: z.object({ shopMoney: z.object({ amount: z.coerce.number() }) }),
 });
@@ -97,7 +104,9 @@ const Order = z.object({
   currencyCode: Currency.nullable().catch(null),
   /** Whether the prices of lines and of shipping include their `taxLines`. */
   taxesIncluded: z.boolean().catch(false),
+  note: Text.catch(''),
   totalRefundedSet: Money,
+  totalTipReceivedSet: Money,
   /** All shipping together, before and after refunds. */
   shippingLine: z
     .object({ discountedPriceSet: Money, currentDiscountedPriceSet: Money, taxLines: Tax })
@@ -130,12 +139,16 @@ function statusOf(order: Order): StoreOrder['status'] {
   const payment = order.displayFinancialStatus ?? '';
   if (order.cancelledAt !== null || payment === 'REFUNDED' || payment === 'VOIDED') return 'cancelled';
   if (order.displayFulfillmentStatus === 'FULFILLED') return 'shipped';
-  // A bank transfer is pending too, but has to arrive first.
-  const isDue =
-    PAID.includes(payment) || (payment === 'PENDING' && order.paymentGatewayNames.some(isCashOnDelivery));
+  const isDue = PAID.includes(payment) || payment === 'PENDING';
   if (order.test || order.displayFulfillmentStatus === 'ON_HOLD' || !isDue) return 'unpaid';
   return order.lineItems === null || order.lineItems.pageInfo.hasNextPage ? 'unreadable' : 'paid';
 }
+
+/** Every manual method is pending, whether it is a bank transfer or paid at pickup. An order on account has no method. */
+const pendingMethodOf = ({ displayFinancialStatus, paymentGatewayNames }: Order) =>
+  displayFinancialStatus === 'PENDING'
+    ? clean(paymentGatewayNames.join(' + '), MAX_METHOD) || 'Payment due later'
+    : undefined;
 
 /** An amount that Shopify states, without its tax and with it. */
 const netAndGross = ({ taxesIncluded }: Order, cents: number, tax: number) =>
@@ -150,6 +163,17 @@ function paidFor(order: Order, item: z.output<typeof Item>) {
   return { key: item.id, quantity, refundedUnits, ...netAndGross(order, cents, item.taxLines) };
 }
 
+/** The units that Shopify will never count as unfulfilled, although they are neither refunded nor shipped. */
+const unfulfillableUnits = (order: Order, item: z.output<typeof Item>) =>
+  item.requiresShipping ? 0 : Math.max(0, item.nonFulfillableQuantity - paidFor(order, item).refundedUnits);
+
+/** A tip is a line without a flag of its own. It cannot be fulfilled, and its amount is part of the order's tips. */
+const isTip = (order: Order, item: z.output<typeof Item>) =>
+  !item.sku &&
+  order.totalTipReceivedSet > 0 &&
+  unfulfillableUnits(order, item) > 0 &&
+  paidFor(order, item).gross <= order.totalTipReceivedSet;
+
 function toLine(order: Order, item: z.output<typeof Item>): StoreLine {
   const price = toCents(item.originalUnitPriceSet.shopMoney.amount);
   const { net, gross } = paidFor(order, item);
@@ -162,9 +186,9 @@ function toLine(order: Order, item: z.output<typeof Item>): StoreLine {
     sku: item.sku || null,
     listing: null,
     title: item.title,
-    values: keptValues([...variant, ...typed]),
+    values: [...variant, ...typed],
     quantity: item.currentQuantity,
-    shipped: Math.max(0, item.currentQuantity - item.unfulfilledQuantity),
+    shipped: Math.max(0, item.currentQuantity - item.unfulfilledQuantity - unfulfillableUnits(order, item)),
     priceCents: price && order.taxesIncluded ? scaled(price, net, gross) : price,
   };
 }
@@ -201,15 +225,19 @@ function paymentOf(order: Order): Payment | undefined {
 function toOrder(order: Order): StoreOrder {
   const status = statusOf(order);
   const items = status === 'paid' ? (order.lineItems?.nodes ?? []) : [];
+  const isTooLong = status === 'unreadable' && (order.lineItems?.nodes.length ?? 0) >= MAX_ORDER_LINES;
   return {
     ref: order.legacyResourceId,
     number: clean(order.name, 64),
     status,
+    ...(isTooLong && { limit: 'tooManyLines' }),
+    ...((status === 'paid' || status === 'unreadable') && { pendingMethod: pendingMethodOf(order) }),
+    hasNote: order.note !== '',
     modifiedAt: order.updatedAt,
     paidAt: order.processedAt,
     placedAt: order.processedAt,
     customer: clean(customerName(order.billingAddress?.name), 80),
-    lines: items.filter(({ requiresShipping }) => requiresShipping).map((item) => toLine(order, item)),
+    lines: items.filter((item) => !item.isGiftCard && !isTip(order, item)).map((item) => toLine(order, item)),
     payment: paymentOf(order),
   };
 }
@@ -296,6 +324,7 @@ export const connect: Connect = (request, connection) => {
   }
 
   return {
+    historyMs: HISTORY_MS,
     changedAfter: (time) =>
       bounded(list(`updated_at:>'${new Date(time).toISOString()}'`), MAX_CHANGED_ORDERS),
     waiting: () => bounded(list('status:open'), MAX_WAITING_ORDERS),

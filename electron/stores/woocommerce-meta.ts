@@ -1,7 +1,8 @@
 /** Reads a line's `meta_data`, which has its variation's attributes and whatever plugins have added. */
 import { z } from 'zod';
 import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
-import { decodeEntities, withoutPrice } from '#shared/domain/stores/values.ts';
+import { nameWithoutPrice, withoutPrice } from '#shared/domain/stores/surcharges.ts';
+import { decodeEntities } from '#shared/domain/stores/values.ts';
 
 const Shown = z.string().optional().catch(undefined);
 export const Meta = z.object({
@@ -33,12 +34,13 @@ function typedTexts(meta: readonly Meta[]): string[] {
 }
 
 export function valuesIn(meta: readonly Meta[]): OrderedValue[] {
-  const typed = new Set(typedTexts(meta));
+  const typed = typedTexts(meta).sort((a, b) => b.length - a.length);
   return meta.flatMap(({ key, value, display_key: name = key, display_value: shown }) => {
     // A value that is not a text is a plugin's own record.
     if (INTERNAL_KEY.test(key) || (typeof value !== 'string' && typeof value !== 'number')) return [];
     // An attribute is stored as a slug. What the buyer typed is shown without its line breaks.
     const text = decodeEntities(key.startsWith('pa_') ? (shown ?? String(value)) : String(value));
-    return { option: withoutPrice(decodeEntities(name)), value: typed.has(text) ? text : withoutPrice(text) };
+    const raw = typed.find((own) => text.startsWith(own) && withoutPrice(text.slice(own.length)) === '');
+    return { option: nameWithoutPrice(decodeEntities(name)), value: raw ?? withoutPrice(text) };
   });
 }

@@ -1,9 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { formatItem } from '#shared/attention/messages.ts';
-import { storeItems } from '#shared/attention/stores.ts';
 import { StoreConnection } from '#shared/contract/stores.ts';
-import { BOX, LID, order, product } from '#shared/domain/testing/orders.ts';
-import { ENGLISH } from '#shared/i18n/translator.ts';
+import { BOX, LID, order, type OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { createStoreShop } from './testing/service.ts';
 import { PERSONAL, type WooLine, WooStore } from './testing/woo-store.ts';
@@ -21,12 +18,7 @@ const EARLIER = { paidAt: Date.now() - DAY_MS };
 
 async function start() {
   const store = await WooStore.start();
-  const own = createStoreShop(store.cert);
-  const today = (laterMs = 0) =>
-    storeItems(own.shop, own.shop.now + laterMs).map((item) =>
-      Object.values(formatItem(ENGLISH, item)).join(' '),
-    );
-  return { ...own, store, today };
+  return { ...createStoreShop(store.cert), store };
 }
 
 /** Connected, with one order that has arrived as `O-0001`. */
@@ -131,15 +123,47 @@ describe('new orders', () => {
     await poll();
     expect([orders(), today()]).toEqual([
       ['woocommerce:104, open, 1 LID'],
-      [expect.stringContaining('101, 102')],
+      [
+        expect.stringContaining('cannot be read 101'),
+        expect.stringMatching(/102: an order can have at most 1,?000 lines/),
+        expect.stringContaining('103: a line can take at most 10,000 plates'),
+      ],
     ]);
-    shop.do({ type: 'store.dismiss', store: [...shop.stores.keys()][0]!, notices: 'unreadable' });
+    for (const notices of ['unreadable', 'tooManyLines', 'tooManyPlates'] as const)
+      shop.do({ type: 'store.dismiss', store: [...shop.stores.keys()][0]!, notices });
     entries.length = 0;
     await poll();
     expect([today(), entries]).toEqual([[], []]);
     store.edit(id, ({ lines }) => (lines[0]!.quantity = 2));
     await poll();
     expect(orders()).toHaveLength(2);
+  });
+
+  const texts = (count: number, length: number) =>
+    Object.fromEntries(Array.from({ length: count }, (_, n) => [`Text ${n}`, 'x'.repeat(length)]));
+
+  it.each([
+    [/at most 2,?000 characters/, [lid(1, { texts: texts(1, 2_001) })]],
+    [/at most 20 options and texts/, [lid(1, { texts: texts(21, 1) })]],
+    [/quantity can be at most 1,000,000/, [lid(1_000_001)]],
+    [/price can be at most 10,000,000/, [lid(1, { price: 10_000_001 })]],
+    [/at most 600 KiB/, Array.from({ length: 20 }, () => lid(1, { texts: texts(20, 2_000) }))],
+  ])('name the limit that they are past: %s', async (limit, lines) => {
+    const { orders, today } = await withOrder(lines);
+    expect([orders(), today()]).toEqual([[], [expect.stringMatching(limit)]]);
+  });
+
+  it('are shown if they have only a fee, or a note, which stays in the store', async () => {
+    const { store, connect, poll, orders, today, entries } = await start();
+    await connect(store.connection);
+    store.place([], { fees: [40] });
+    store.place([lid(1)], { buyersNote: 'Leave it at 1 Secret Lane' });
+    await poll();
+    expect([orders(), today()]).toEqual([
+      ['woocommerce:102, open, 1 LID'],
+      [expect.stringContaining('has no items 101'), expect.stringContaining('Note from the buyer 102')],
+    ]);
+    expect(JSON.stringify(entries)).not.toMatch(PERSONAL);
   });
 
   it('are not held up by one that makes the store crash', async () => {
@@ -364,6 +388,64 @@ describe('changes', () => {
       clock.ms += 3 * MINUTE_MS;
     }
     expect([entries, requests.length]).toEqual([[], 2]);
+  });
+});
+
+describe("the buyer's text", () => {
+  const PHONE = { name: 'Phone number', kind: 'text' } as const;
+  const tag = (phone: string) => lid(1, { texts: { 'Phone number': phone } });
+  const textsIn = ({ orders }: OrderShop) =>
+    orders.get('O-0001')?.lines.map(({ id, values }) => `${id}: ${values[0]?.value}`);
+
+  it('is fetched at the next poll once the product asks for it, and follows the store from then on', async () => {
+    const { shop, store, id, poll, entries, clock } = await withOrder([tag('0100 000000')]);
+    for (const minutes of [3, 3]) {
+      clock.ms += minutes * MINUTE_MS;
+      await poll();
+    }
+    expect(JSON.stringify(entries)).not.toContain('0100 000000');
+    shop.do({ type: 'product.answer', id: 'PD', options: [PHONE] });
+    await poll();
+    expect(textsIn(shop)).toEqual(['2: 0100 000000']);
+    store.edit(id, ({ lines }) => Object.assign(lines[0]!, tag('0200 000000')));
+    clock.ms += HOUR_MS;
+    await poll();
+    expect(textsIn(shop)).toEqual(['3: 0200 000000']);
+  });
+
+  it('does not replace a line whose file a person has made', async () => {
+    const { shop, poll } = await withOrder([tag('0100 000000')]);
+    shop.do(
+      { type: 'product.answer', id: 'PD', options: [PHONE] },
+      { type: 'order.fill', id: 'O-0001', line: 1, fileId: BOX },
+    );
+    await poll();
+    expect([textsIn(shop), shop.openJobs().length]).toEqual([['1: '], 1]);
+  });
+
+  it('stays on its line when the product no longer asks for it', async () => {
+    const { shop, poll, clock } = await withOrder([tag('0100 000000')]);
+    shop.do({ type: 'product.answer', id: 'PD', options: [PHONE] });
+    await poll();
+    shop.do({ type: 'product.edit', id: 'PD', options: [] });
+    clock.ms += HOUR_MS;
+    await poll();
+    expect(textsIn(shop)).toEqual(['2: 0100 000000']);
+  });
+
+  it('loses its prices and numbers, and two ticks are two values', async () => {
+    const { shop, store, connect, poll } = await start();
+    const parts = [LID, BOX].map((fileId) => ({ fileId, quantity: 1 }));
+    const values = ['Hook', 'Lid'].map((value, position) => ({ value, parts: [position] }));
+    shop.do(product({ id: 'K', sku: 'KIT', parts, options: [{ name: 'Extras', kind: 'parts', values }] }));
+    await connect(store.connection);
+    store.place([lid(2, { texts: { Personalization: '1. Ida 2. Tom (+490&nbsp;Ft)' } })]);
+    store.place([lid(1, { sku: 'KIT', texts: { Extras: 'Hook (+$3.00), Lid (+$4.00)' } })]);
+    await poll();
+    expect([shop.order('O-0001').items.length, shop.openJobs().length]).toEqual([0, 2]);
+    shop.do({ type: 'order.edit', id: 'O-0001', lines: [{ id: 1, quantity: 2, texts: 'oneEach' }] });
+    await poll();
+    expect(textsIn(shop)).toEqual(['2: Ida', '3: Tom']);
   });
 });
 

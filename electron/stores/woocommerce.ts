@@ -14,7 +14,7 @@ import { z } from 'zod';
 import { customerName } from '#shared/domain/stores/customer.ts';
 import { feesAs, NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
 import { hostOf, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
-import { decodeEntities, keptValues, parseValues, splitName } from '#shared/domain/stores/values.ts';
+import { decodeEntities, parseValues, splitName } from '#shared/domain/stores/values.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
@@ -25,10 +25,10 @@ import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 import { Meta, valuesIn } from './woocommerce-meta.ts';
 
 const PAGE_SIZE = 100;
-/** Without this, the store would also send addresses, the buyer's note and a payment link. */
+/** Without this, the store would also send addresses and a payment link. */
 const HEADER_FIELDS =
   'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,currency,refunds,' +
-  'total,total_tax,shipping_total,' +
+  'total,total_tax,shipping_total,customer_note,' +
   'billing.first_name,billing.last_name,billing.company';
 const LINE_FIELDS = 'line_items,fee_lines';
 const FIELDS = `${HEADER_FIELDS},${LINE_FIELDS}`;
@@ -64,6 +64,7 @@ const Header = z.object({
   date_paid_gmt: Time,
   billing: z.record(z.string(), Text.catch('')).catch({}),
   currency: Currency.nullable().catch(null),
+  customer_note: Text.catch(''),
   refunds: z.array(z.unknown()).catch([]),
   /** With tax, and before refunds. */
   total: Cents,
@@ -149,7 +150,7 @@ function paymentOf(
 function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typeof Refunds>): StoreLine {
   const { title, variant } = splitName(item.name);
   const inName = parseValues(variant).map(({ value }) => value);
-  const values = keptValues(valuesIn(item.meta_data));
+  const values = valuesIn(item.meta_data);
   const bundle = item.bundled_by || item.composite_parent;
   return {
     key: String(item.id),
@@ -205,6 +206,7 @@ export const connect: Connect = (sendRequest, connection) => {
       paidAt: header.date_paid_gmt ?? header.date_created_gmt ?? modifiedAt ?? 0,
       placedAt: header.date_created_gmt ?? 0,
       customer: clean(customerName([billing.first_name, billing.last_name].join(' '), billing.company), 80),
+      hasNote: header.customer_note !== '',
       lines: [],
     };
     if (header.status === 'refunded') return { ...order, payment: NOTHING_PAID };

@@ -67,6 +67,10 @@ const item = <K extends string, const A extends readonly string[], S extends z.Z
 
 const print = PrintSummary.nullable();
 
+const StoreOrders = z.array(Named.extend({ id: z.string().nullable() })).meta({
+  description: "`name` is the store's number. `id` is null if PrintRaft does not have the order.",
+});
+
 /** Within a severity, items are listed in this order. */
 export const ITEM_SCHEMAS = [
   item('fault', ['release', 'openPrinter'], 'A printer has halted. With `release`, it is held until then.', {
@@ -260,11 +264,27 @@ export const ITEM_SCHEMAS = [
   }),
   item('store', ['openSettings'], 'An online store cannot be read or written.', { failure: DeliveryProblem }),
   item('storeOrders', ['dismiss'], "A person should look at some of a store's orders.", {
-    reason: NoticeReason,
-    orders: z.array(Named.extend({ id: z.string().nullable() })).meta({
-      description: "`name` is the store's number. `id` is null if PrintRaft does not have the order.",
-    }),
+    reason: NoticeReason.exclude(['paymentMethod']),
+    orders: StoreOrders,
   }),
+  item(
+    'paymentMethod',
+    ['answerPayment'],
+    'Unpaid orders wait until `store.answerPayment` says whether to print them.',
+    {
+      method: z.string(),
+      orders: StoreOrders,
+    },
+  ),
+  item(
+    'missedOrders',
+    ['dismiss'],
+    'A store was not read for so long that it has hidden the orders of this time.',
+    {
+      from: z.number().meta({ description: 'Epoch milliseconds, like `to`.' }),
+      to: z.number(),
+    },
+  ),
   item(
     'whichRefunded',
     ['cancelUnit'],
@@ -279,6 +299,7 @@ export const ITEM_SCHEMAS = [
   }),
   item('unanswered', ['answer'], 'Lines wait until a person says what their SKU, option or value means.', {
     names: z.array(z.string()).meta({ description: 'What the orders call those lines.' }),
+    withheld: z.array(z.string()).meta({ description: 'Their fields whose values only the store has.' }),
     orders: z.array(Named),
   }),
   item('toFill', ['addFile'], 'A personalised line has no file yet. `order.fill` gives it one.', {

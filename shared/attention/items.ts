@@ -39,6 +39,7 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   earlierOrders: 'settings.manage',
   staffedHours: 'settings.manage',
   approval: 'jobs.approve',
+  paymentMethod: 'jobs.manage',
   whichRefunded: 'jobs.manage',
   checkOrder: 'jobs.manage',
   samePart: 'jobs.manage',

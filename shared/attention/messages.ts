@@ -4,6 +4,7 @@ import { formatBlocker, formatBlockers, formatMaterial } from '../contract/block
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
+import { formatStoreItem } from './store-messages.ts';
 import { formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
@@ -270,14 +271,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     case 'store':
       return [t('stores.attention.store'), formatStoreProblem(translator, item.failure)];
-    case 'storeOrders': {
-      // Each has to be looked up, so none is left out.
-      const orders = translator.andList(item.orders.map(({ name }) => name));
-      return [
-        t(`stores.attention.titles.${item.reason}`),
-        t(`stores.attention.details.${item.reason}`, { orders }),
-      ];
-    }
+    case 'storeOrders':
+    case 'paymentMethod':
+    case 'missedOrders':
+      return formatStoreItem(translator, item);
     case 'whichRefunded':
       return [
         t('stores.attention.whichRefunded'),
@@ -386,7 +383,11 @@ function formatOrderItem(
     case 'unanswered':
       return [
         t('attention.unanswered', { count: item.orders.length }),
-        formatNames(translator, item.names.map(titleOf).map(isolate)),
+        joinFacts(
+          formatNames(translator, item.names.map(titleOf).map(isolate)),
+          item.withheld.length > 0 &&
+            t('attention.withheld', { names: formatNames(translator, item.withheld.map(isolate)) }),
+        ),
       ];
     case 'missingParts':
       return [t('attention.missingParts', { count: item.count }), t('attention.details.missingParts')];

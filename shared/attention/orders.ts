@@ -6,9 +6,11 @@ import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.t
 import type { Return } from '../domain/orders/shipment-schema.ts';
 import { countOf } from '../domain/parts/stock.ts';
 import { undecidedOf } from '../domain/orders/undecided.ts';
-import { buyersTexts } from '../domain/catalogue/option-schema.ts';
-import { byId } from '../domain/text.ts';
-import { distinctBy, sumBy } from '../lib/arrays.ts';
+import { buyersTexts, isWithheld } from '../domain/catalogue/option-schema.ts';
+import { nameAt } from '../domain/catalogue/option-names.ts';
+import { settingsOf } from '../domain/settings/schema.ts';
+import { byId, sameText } from '../domain/text.ts';
+import { distinct, distinctBy, sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
 import type { AttentionPlan } from './plan.ts';
 
@@ -25,7 +27,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   active.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
   const ready = active.filter(({ state }) => state === 'ready').map(named);
   return [
-    ...unansweredItems(active),
+    ...unansweredItems(shop, active),
     ...active.flatMap(undecidedItems),
     ...active.flatMap((order) => missingItems(shop, order)),
     ...toCheck.map(checkItem),
@@ -37,13 +39,27 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
 }
 
 /** One item, since the questions are answered together. */
-function unansweredItems(active: readonly Order[]): AttentionItem[] {
+function unansweredItems(shop: Shop, active: readonly Order[]): AttentionItem[] {
   const orders = active.filter(({ lines }) => lines.some(hasUnknownSku));
   const lines = orders.flatMap((order) => order.lines.filter(hasUnknownSku));
   const names = distinctBy(lines, ({ sku }) => bySku(sku)).map(({ name }) => name);
+  const { ignoredOptions } = settingsOf(shop);
+  const withheld = distinct(
+    lines.flatMap(({ values }) =>
+      values.flatMap((given, position) => (isWithheld(given) ? given.option || nameAt(position) : [])),
+    ),
+  ).filter((name) => !ignoredOptions.some((ignored) => sameText(ignored, name)));
   return orders.length === 0
     ? []
-    : [{ ...about('unanswered', 'task', SHOP), action: 'answer', names, orders: orders.map(named) }];
+    : [
+        {
+          ...about('unanswered', 'task', SHOP),
+          action: 'answer',
+          names,
+          withheld,
+          orders: orders.map(named),
+        },
+      ];
 }
 
 /** A line that has yet to be split into its texts is asked about first, with the other answers. */

@@ -1,16 +1,20 @@
 /** What online stores need. */
 import type { Shop } from '../domain/model.ts';
+import { type Settings, settingsOf } from '../domain/settings/schema.ts';
+import { printsUnpaid } from '../domain/stores/payment.ts';
 import { hostOf, NoticeReason, type Store } from '../domain/stores/schema.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { about, type AttentionItem, type Subject } from './item.ts';
 
-/** Nothing is lost while a store is away, so a short outage needs nobody. */
+/** Nothing is lost while a store is away for a time, so a short outage needs nobody. */
 const GRACE_MS = 10 * MINUTE_MS;
 /** These do not pass by themselves. */
 const LASTING: readonly string[] = ['unauthorized', 'rejected', 'secretMissing', 'tooManyOrders'];
 
-function itemsOf(store: Store, now: number): AttentionItem[] {
-  const { id, problem, preexistingOrderRefs, orderRefsToImport, notices } = store;
+const named = ({ order, number }: Store['notices'][number]) => ({ id: order, name: number });
+
+function itemsOf(store: Store, settings: Settings, now: number): AttentionItem[] {
+  const { id, problem, preexistingOrderRefs, orderRefsToImport, notices, missed } = store;
   const subject: Subject = { type: 'store', id, name: hostOf(store) };
   const items: AttentionItem[] = [];
   if (problem !== null && (LASTING.includes(problem.code) || now - problem.since >= GRACE_MS))
@@ -21,10 +25,20 @@ function itemsOf(store: Store, now: number): AttentionItem[] {
       action: 'chooseOrders',
       count: preexistingOrderRefs.length,
     });
-  for (const reason of NoticeReason.options) {
-    const orders = notices
-      .filter((notice) => notice.reason === reason && !notice.dismissed)
-      .map(({ order, number }) => ({ id: order, name: number }));
+  if (missed !== null)
+    items.push({ ...about('missedOrders', 'task', subject), action: 'dismiss', ...missed });
+  const open = notices.filter(({ dismissed }) => !dismissed);
+  for (const [method, waiting] of Map.groupBy(open, (notice) => notice.method))
+    if (method !== undefined && printsUnpaid(settings, method) === undefined)
+      items.push({
+        ...about('paymentMethod', 'task', subject),
+        id: `paymentMethod/${id}/${method}`,
+        action: 'answerPayment',
+        method,
+        orders: waiting.map(named),
+      });
+  for (const reason of NoticeReason.exclude(['paymentMethod']).options) {
+    const orders = open.filter((notice) => notice.reason === reason).map(named);
     if (orders.length > 0)
       items.push({
         ...about('storeOrders', 'task', subject),
@@ -37,5 +51,5 @@ function itemsOf(store: Store, now: number): AttentionItem[] {
   return items;
 }
 
-export const storeItems = ({ stores }: Shop, now: number): AttentionItem[] =>
-  [...stores.values()].flatMap((store) => itemsOf(store, now));
+export const storeItems = (shop: Shop, now: number): AttentionItem[] =>
+  [...shop.stores.values()].flatMap((store) => itemsOf(store, settingsOf(shop), now));

@@ -108,6 +108,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   noSuchOption: { code: 'noSuchOption', params: { name: 'Size' } },
   optionParts: { code: 'optionParts', params: { name: 'Size' } },
   tooManyOptions: { code: 'tooManyOptions', params: { name: 'Size' } },
+  textCount: { code: 'textCount', params: { entries: 3, quantity: 4 } },
   noSuchLine: { code: 'noSuchLine', params: { line: 3 } },
   duplicateExternalId: { code: 'duplicateExternalId', params: { order: 'O-1' } },
   duplicateSku: { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } },

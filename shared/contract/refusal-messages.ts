@@ -129,6 +129,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchOption: ({ t }, params) => t('refusals.noSuchOption', params),
   optionParts: ({ t }, params) => t('refusals.optionParts', params),
   tooManyOptions: ({ t }, params) => t('refusals.tooManyOptions', params),
+  textCount: ({ t }, params) => t('refusals.textCount', params),
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),

@@ -68,6 +68,7 @@ import { revisePart } from './parts/versions.ts';
 import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
 import {
+  answerPaymentMethod,
   dismissNotices,
   ignoreInOrders,
   markWrittenBack,
@@ -210,6 +211,7 @@ export const COMMANDS = {
   'folder.include': folder.includeExisting,
   'folder.dismiss': folder.dismissFile,
   'store.dismiss': dismissNotices,
+  'store.answerPayment': answerPaymentMethod,
   'store.ignore': ignoreInOrders,
   'activity.undo': undoActivity,
   'settings.edit': editShopSettings,

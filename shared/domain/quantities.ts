@@ -23,7 +23,8 @@ export const Diameter = between('µm', 500, 5_000);
 export const Nozzle = between('µm', 50, 5_000);
 export const Length = between('mm', 1, 10_000);
 export const Temperature = between('°C', 0, 600);
-export const Price = integer('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too high');
+export const MAX_PRICE = 1_000_000_000;
+export const Price = integer('hundredths').min(0, 'must not be negative').max(MAX_PRICE, 'is too high');
 export const Percent = z.number().min(0, 'must not be negative').max(100, 'must be at most 100');
 export const Currency = z.string().regex(/^[A-Z]{3}$/, 'must be a currency code like USD');
 export const Watts = between('watts', 0, 100_000);
@@ -32,7 +33,8 @@ export const MAX_COPIES = 10_000;
 export const Copies = count('copy', 'copies', MAX_COPIES);
 const upTo = (maximum: number) =>
   z.int('must be a whole number').min(1, 'must be at least 1').max(maximum, `must be at most ${maximum}`);
-export const Parts = upTo(1_000_000);
+export const MAX_PARTS = 1_000_000;
+export const Parts = upTo(MAX_PARTS);
 export const StockCount = z
   .int('must be a whole number')
   .min(0, 'must not be negative')

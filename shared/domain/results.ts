@@ -143,6 +143,7 @@ export type Refusal =
   | RefusalOf<'optionParts', { name: string }>
   | RefusalOf<'tooManyOptions', { name: string }>
   | RefusalOf<'noSuchLine', { line: number }>
+  | RefusalOf<'textCount', { entries: number; quantity: number }>
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>

@@ -214,6 +214,11 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     body: { store: '1a2b3c4d', notices: 'printed' },
   },
   {
+    summary: 'Print the orders that are paid when they are picked up.',
+    type: 'store.answerPayment',
+    body: { method: 'Pay at pickup', printUnpaid: true },
+  },
+  {
     summary: 'Leave gift cards out of orders from stores.',
     type: 'store.ignore',
     body: { sku: 'GIFT-CARD' },

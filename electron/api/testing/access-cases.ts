@@ -179,6 +179,7 @@ const CASES: Cases = {
   'store.report': ['nobody', { id, secretName: id }],
   'store.markWrittenBack': ['nobody', { id }],
   'store.dismiss': ['operator', { store: id, notices: 'printed' }],
+  'store.answerPayment': ['operator', { method: id, printUnpaid: true }],
   'store.ignore': ['operator', { sku: id }],
   'order.sync': [
     'nobody',

@@ -1,7 +1,10 @@
 import https from 'node:https';
 import { onTestFinished, vi } from 'vitest';
+import { formatItem } from '#shared/attention/messages.ts';
+import { storeItems } from '#shared/attention/stores.ts';
 import { StoreAction } from '#shared/contract/stores.ts';
 import { OrderShop, product } from '#shared/domain/testing/orders.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { StoreService } from '../service.ts';
 
 /** A shop that sells `LID`, with a leader's service that trusts `cert`. Secrets are only encoded, and the test polls. */
@@ -53,6 +56,9 @@ export function createStoreShop(cert: string) {
       await send({ action: 'save', change: { connection, ...change } });
       await poll();
     },
+    /** What Today says about the stores. */
+    today: (laterMs = 0) =>
+      storeItems(shop, shop.now + laterMs).map((item) => Object.values(formatItem(ENGLISH, item)).join(' ')),
     /** Each order's external id, state and lines. */
     orders: () =>
       Array.from(shop.orders.values(), ({ externalId, state, lines }) =>

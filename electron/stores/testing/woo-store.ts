@@ -89,6 +89,8 @@ type WooOrder = {
   /** With a line or `shipping`, tax is added to `amount`, which is by default the price of the units. Otherwise it is all that is paid back. */
   refunds: { line?: number; quantity: number; amount?: number; shipping?: number }[];
   notes: string[];
+  /** What the buyer wrote at the checkout. */
+  buyersNote?: string;
 };
 
 type Answer = readonly [status: number, body: unknown, headers?: Record<string, string>];
@@ -159,6 +161,7 @@ function orderJson(order: WooOrder, fields: string | null) {
     total: sumOf(charges, 'total', 'total_tax').toFixed(2),
     total_tax: sumOf(charges, 'total_tax').toFixed(2),
     shipping_total: shipping.toFixed(2),
+    customer_note: order.buyersNote ?? '',
     line_items: order.lines.map((line) => lineJson(order, line)),
     fee_lines: fees.map((fee) => chargeJson(order, fee)),
   };

@@ -173,6 +173,7 @@ const CASES: {
   noSuchOption: [[job, { code: 'noSuchOption', params: { name: 'Size' } }, null]],
   optionParts: [[job, { code: 'optionParts', params: { name: 'Size' } }, null]],
   tooManyOptions: [[job, { code: 'tooManyOptions', params: { name: 'Size' } }, null]],
+  textCount: [[job, { code: 'textCount', params: { entries: 3, quantity: 4 } }, null]],
   noSuchLine: [[job, { code: 'noSuchLine', params: { line: 3 } }, null]],
   duplicateExternalId: [
     [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],

@@ -8,8 +8,8 @@ import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings } from '../../store/replica/replica-store.ts';
 
-const { leadDays, ignoredSkus, ignoredOptions } = settingsFields;
-const FIELDS = { leadDays, ignoredSkus, ignoredOptions };
+const { leadDays, ignoredSkus, ignoredOptions, methodsPrintedUnpaid, methodsPaidFirst } = settingsFields;
+const FIELDS = { leadDays, ignoredSkus, ignoredOptions, methodsPrintedUnpaid, methodsPaidFirst };
 
 export function OrderSettingsButton() {
   const { t } = useTranslator();
@@ -33,7 +33,9 @@ export function OrderSettingsForm() {
       defaults={formValues(FIELDS, '.', settings)}
       command={(body, changed) => ({ type: 'settings.edit', ...pickChanged(body, changed) })}
     >
-      {(['leadDays', 'ignoredSkus', 'ignoredOptions'] as const).map((name) => (
+      {(
+        ['leadDays', 'ignoredSkus', 'ignoredOptions', 'methodsPrintedUnpaid', 'methodsPaidFirst'] as const
+      ).map((name) => (
         <TextField
           key={name}
           name={name}

@@ -3,6 +3,7 @@ import { FileUp } from 'lucide-react';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { onlineIn } from '#shared/attention/parts.ts';
 import { formatFillState } from '#shared/contract/personalised-messages.ts';
+import { isWithheld } from '#shared/domain/catalogue/option-schema.ts';
 import type { Order } from '#shared/domain/model.ts';
 import { ownItems } from '#shared/domain/orders/own-parts.ts';
 import { neededParts, type OrderLine } from '#shared/domain/orders/schema.ts';
@@ -13,7 +14,7 @@ import { Allowed } from '../../components/allowed.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { settingsHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { Runs } from '../today/buttons.tsx';
 import { type FillTarget, takesFile, zoneOf } from './fill-target.ts';
@@ -41,6 +42,23 @@ function StartAgain({ target: { order, line, own }, label }: TargetProps & Reado
   );
 }
 
+/** For a text that the store turns out not to have, such as an optional second line. */
+function LeaveOut({ target, option }: TargetProps & Readonly<{ option: string }>) {
+  const { t } = useTranslator();
+  const lines = useRecord('orders', target.order)?.lines.map(({ id, quantity, values }) => ({
+    id,
+    quantity,
+    ...(id === target.line && {
+      values: values.filter((given) => !isWithheld(given) || given.option !== option),
+    }),
+  }));
+  return (
+    <Runs needs="order.edit" command={{ type: 'order.edit', id: target.order, lines }}>
+      {t('personalised.leaveOut', { option })}
+    </Runs>
+  );
+}
+
 /** The problems that come from the product, and those that come from what the buyer typed. */
 const OF_PRODUCT = [
   'changed',
@@ -53,7 +71,7 @@ const OF_PRODUCT = [
   'unfilled',
   'ignored',
 ];
-const OF_TEXT = ['empty', 'control', 'tooLong', 'glyph', 'direction', 'template'];
+const OF_TEXT = ['empty', 'withheld', 'control', 'tooLong', 'glyph', 'direction', 'template'];
 
 type CureProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
 
@@ -79,6 +97,9 @@ function Cure({ target, state, product }: CureProps) {
         <DialogButton needs="order.edit" dialog={{ form: 'order.edit', id: target.order }}>
           {t('personalised.editOrder')}
         </DialogButton>
+      )}
+      {state.code === 'badValue' && cause === 'withheld' && (
+        <LeaveOut target={target} option={state.problem.option} />
       )}
       {state.code === 'failed' && <StartAgain target={target} label={t('jobs.history.tryAgain')} />}
     </>

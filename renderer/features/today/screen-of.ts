@@ -7,7 +7,13 @@ const isAboutComputers = ({ action }: AttentionItem) => action === 'openShop' ||
 export function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
   if (item.subject.type === 'part') return 'files';
-  if (item.subject.type === 'order' || 'orders' in item || kind === 'earlierOrders') return 'orders';
+  if (
+    item.subject.type === 'order' ||
+    'orders' in item ||
+    kind === 'earlierOrders' ||
+    kind === 'missedOrders'
+  )
+    return 'orders';
   if (action === 'openSettings' || action === 'reviewAccess' || isAboutComputers(item)) return 'settings';
   if ('source' in item) return 'files';
   if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'stock';

@@ -214,11 +214,28 @@ function Action({ item, roomy = false }: Props): ReactNode {
         />
       );
     case 'storeOrders':
+    case 'missedOrders': {
+      const notices = item.kind === 'storeOrders' ? item.reason : 'missed';
       return (
-        <Runs needs="store.dismiss" command={{ type: 'store.dismiss', store: id, notices: item.reason }}>
+        <Runs needs="store.dismiss" command={{ type: 'store.dismiss', store: id, notices }}>
           {t('components.dismiss')}
         </Runs>
       );
+    }
+    case 'paymentMethod':
+      return (['printUnpaid', 'paidFirst'] as const).map((answer) => (
+        <Runs
+          key={answer}
+          needs="store.answerPayment"
+          command={{
+            type: 'store.answerPayment',
+            method: item.method,
+            printUnpaid: answer === 'printUnpaid',
+          }}
+        >
+          {t(`stores.attention.${answer}`)}
+        </Runs>
+      ));
     case 'whichRefunded':
       return (
         <div className="task-choices">

@@ -41,6 +41,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
       return t('shell.pending.subject.undo');
     case 'dispatch.pause':
     case 'store.dismiss':
+    case 'store.answerPayment':
     case 'store.ignore':
     case 'folder.stop':
     case 'folder.include':

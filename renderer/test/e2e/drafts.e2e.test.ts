@@ -181,6 +181,8 @@ const INPUTS: Fields = {
   leadDays: '6',
   ignoredSkus: 'GIFT-CARD',
   ignoredOptions: 'Estimated delivery',
+  methodsPrintedUnpaid: 'Pay at pickup',
+  methodsPaidFirst: 'Bank Deposit',
   expiresAt: '2031-03-18',
   staggerSeconds: '45',
   failureLimit: '4',

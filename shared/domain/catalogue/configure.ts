@@ -14,6 +14,7 @@ import { inChosenColours, isVariantIn } from './option-colours.ts';
 import {
   isCalled,
   isColourName,
+  isDeclined,
   isMaterialName,
   isPersonalisation,
   isSpelt,
@@ -23,6 +24,7 @@ import {
 } from './option-names.ts';
 import {
   type Choice,
+  isWithheld,
   LEFT_BLANK,
   type LineValue,
   type OptionValue,
@@ -73,6 +75,8 @@ export type Ordered = Readonly<{
   sku?: string | null;
   colour?: string | null;
   colours?: Colours;
+  /** Whether a person has said that its texts are printed just as they are. */
+  sameOnAll?: true | undefined;
 }>;
 
 /** Something that nobody has explained. An empty `value` means that the line has none, although it needs one. */
@@ -80,8 +84,10 @@ export type Unknown =
   | Readonly<{ type: 'option'; option: string; value: string }>
   | Readonly<{ type: 'value'; option: ProductOption; value: string }>
   | Readonly<{ type: 'combination' }>
-  /** The text may be one for each unit. */
-  | Readonly<{ type: 'texts'; value: string }>;
+  /** The text may be a list of these entries. */
+  | Readonly<{ type: 'texts'; value: string; entries: readonly string[] }>
+  /** The text, such as "No thanks", may mean that the buyer wants none. */
+  | Readonly<{ type: 'declined'; option: ProductOption; value: string }>;
 
 export type ChosenPart = Product['parts'][number] &
   Readonly<{
@@ -189,6 +195,14 @@ function meaningOf(context: OptionContext, product: Configurable, option: Produc
   return colour === undefined ? undefined : colourValue(colour);
 }
 
+/** Plugins write several ticked boxes as one value, such as "Hook, Lid". That is so only if the option lists each of them. */
+function meaningsOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
+  const entry = meaningOf(context, product, option, value);
+  if (entry !== undefined || option.kind !== 'parts') return entry && [entry];
+  const ticked = value.split(/[,;|\n]/).map((piece) => (piece.trim() ? listed(option, piece) : undefined));
+  return ticked.every((box) => box !== undefined) ? ticked : undefined;
+}
+
 /** Whether leaving the option out would be a guess. */
 function needsValue(option: ProductOption, colours: Colours): boolean {
   const { kind, parts, values, parameter, filament } = option;
@@ -226,11 +240,15 @@ export function configure(context: OptionContext, product: Configurable, ordered
     const option = found.get(one);
     if (option === undefined) unknown.push({ type: 'option', option: one.option || nameAt(position), value });
     else if (option.kind === 'text') {
-      if (value !== LEFT_BLANK) choices.push({ option, entry: { ...PLAIN_VALUE, value } });
+      const isDoubtful = isDeclined(one) && !ordered.sameOnAll;
+      if (isDoubtful && mayBeLeftOut(option)) return { option: one.option, value };
+      if (isDoubtful) unknown.push({ type: 'declined', option, value });
+      else if (value !== LEFT_BLANK) choices.push({ option, entry: { ...PLAIN_VALUE, value } });
     } else if (option.kind !== 'nothing') {
-      const entry = meaningOf(context, product, option, value);
-      if (entry === undefined) unknown.push({ type: 'value', option, value });
-      else choices.push({ option, entry });
+      // The entry for lines without a value is not for one whose value was withheld.
+      const entries = isWithheld(one) ? undefined : meaningsOf(context, product, option, value);
+      if (entries === undefined) unknown.push({ type: 'value', option, value });
+      else choices.push(...entries.map((entry) => ({ option, entry })));
     }
     return { option: one.option, value, ...(option?.kind === 'text' && { isText: true }) };
   });
@@ -246,8 +264,8 @@ export function configure(context: OptionContext, product: Configurable, ordered
   const parts = unknown.length === 0 ? partsFor(product, choices) : [];
   const lacking = lackingText(context, [...options, ...found.values()], parts);
   if (lacking) unknown.push({ type: 'value', option: lacking, value: '' });
-  const listing = listingText({ values, quantity: ordered.quantity ?? 1 });
-  if (listing) unknown.push({ type: 'texts', value: listing.value });
+  const listing = !ordered.sameOnAll && listingText({ values, quantity: ordered.quantity ?? 1 });
+  if (listing) unknown.push({ type: 'texts', ...listing });
   if (unknown.length > 0) return { unknown, parts: [], values, colours: own, factor: 1 };
   return {
     unknown,

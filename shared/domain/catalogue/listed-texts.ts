@@ -1,29 +1,123 @@
 /** A buyer who orders two of a thing often types both names into its one field. */
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import type { LineValue, OrderedValue } from './option-schema.ts';
 
 /** The strongest first, so that `Emma & Tom, Liam & Jo` can be two. */
 const SEPARATORS = [/\n/, /[\n;|/]/, /[\n;|/,]/, /[\n;|/,&+]| [au]nd /i];
+/** These suggest a list whatever the quantity, unlike the slashes of a date or the comma of "Acme, Inc.". */
+const PLAIN_SEPARATOR = /[\n;|]|\/(?!\d)|,(?! ?(?:inc|ltd|llc|jr|sr)\b)/i;
+/** "Emma & Liam" may be two for each of 4 tags, but is one text for 50 wedding favours. */
+const JOINER = /[&+]| [au]nd /i;
+const MAX_UNITS_PER_JOINED_ENTRY = 2;
 
-/** The entries of a text that lists exactly `count`. */
-const entriesOf = ({ value, isText }: LineValue, count: number): string[] | undefined =>
-  (isText && count > 1 ? SEPARATORS : [])
-    .map((separator) => value.split(separator).flatMap((one) => one.trim() || []))
-    .find(({ length }) => length === count);
+const BULLET = /^(?:[•·◦▪‣●]|[-–—*>] ?(?=\p{L})(?!.*[-–—*<]$))\s?/u;
+const INLINE_BULLET = /(?=[•◦▪‣●])/;
+
+/** Such as `1.`, `1)`, `(1)`, `#1`, `1 -` or `a)`. */
+const MARK = String.raw`(?:[#(]?(\d{1,3})(?:\.\)|[.):]| ?[-–])(?!\d)|#(\d{1,3})(?!\d)|\(?([a-z])\))`;
+const marksLike = (source: string) => new RegExp(String.raw`(?<=^|[\s,;|/])${source}`, 'giu');
+const NUMBERING = marksLike(MARK);
+/** "Name 1:" and a bare "1" number a list only if several were ordered. On one sign, "Line 1:" says where a text goes. */
+const LOOSE_NUMBERINGS = [
+  marksLike(String.raw`\p{L}{2,12} ?#?(\d{1,3}) ?[:=–-](?!\d)`),
+  marksLike(String.raw`(\d{1,3})(?= \p{L})`),
+];
+const LEADING_NUMBER = new RegExp(String.raw`^${MARK}\s?(?=\S)`, 'iu');
+
+/** Such as `2x Ida` or `Ida x2`. */
+const COUNTED = /^(\d{1,3}) ?[x×] (.+)$|^(.+) \(?[x×] ?(\d{1,3})\)?$/i;
+
+/** Base 36 makes the letters count up as digits do. */
+function numberOf([, ...groups]: RegExpMatchArray): number {
+  const mark = groups.find(Boolean) ?? '';
+  return parseInt(mark, /\d/.test(mark) ? 10 : 36);
+}
+
+const cut = (text: string, separator: RegExp) => text.split(separator).flatMap((piece) => piece.trim() || []);
+
+/** The entries of "1. Ida 2. Tom". It takes two numbers in sequence, so "2. Bundesliga" is no list. */
+function numberedEntries(text: string, numbering: RegExp): string[] | undefined {
+  const marks: RegExpExecArray[] = [];
+  for (const mark of text.matchAll(numbering)) {
+    const last = marks.at(-1);
+    const isNext = last
+      ? numberOf(mark) === numberOf(last) + 1
+      : /(?:^|[:\n])$/.test(text.slice(0, mark.index).replace(/ $/, ''));
+    if (isNext) marks.push(mark);
+  }
+  const entries = marks.map((mark, position) =>
+    text
+      .slice(mark.index + mark[0].length, marks[position + 1]?.index)
+      .trim()
+      .replace(/ ?[,;|/&]$| [au]nd$/, ''),
+  );
+  // The numbers of "1 Main St, 2 Main St" are what tells its entries apart.
+  const isList = entries.length > 1 && !entries.includes('');
+  return isList && (numbering === NUMBERING || distinct(entries).length > 1) ? entries : undefined;
+}
+
+/** "1. FC Köln" keeps its number, unless the other entries have numbers of their own. */
+function withoutMarks(entries: readonly string[]): string[] {
+  const numbers = entries.map((entry) => LEADING_NUMBER.exec(entry)?.[0].trim());
+  const isNumbered = !numbers.includes(undefined) && distinct(numbers).length > 1;
+  return entries.map((entry) => entry.replace(isNumbered ? LEADING_NUMBER : BULLET, ''));
+}
+
+function bulletedEntries(text: string): string[] | undefined {
+  const entries = cut(text, /\n/).flatMap((row) => cut(row, INLINE_BULLET));
+  const isList = entries.every((entry) => BULLET.test(entry) && entry.length > 1);
+  return isList && entries.length > 0 ? withoutMarks(entries) : undefined;
+}
+
+/** Makes three of "2x Ida, 1x Tom", if three were ordered. */
+function multiplied(entries: readonly string[], quantity: number): readonly string[] {
+  const counted = entries.map((entry) => {
+    const [, before, after, text = entry, times] = COUNTED.exec(entry) ?? [];
+    return { text: after ?? text, count: Number(before ?? times ?? 1) };
+  });
+  return sumBy(counted, 'count') === quantity
+    ? counted.flatMap(({ text, count }) => Array<string>(count).fill(text))
+    : entries;
+}
+
+/** The entries of a text that may be a list, without their numbers or bullets. As many as `quantity`, if it can be read so. */
+function entriesOf({ value, isText }: LineValue, quantity: number): readonly string[] | undefined {
+  if (!isText) return undefined;
+  const text = value.trim();
+  const numberings = quantity > 1 ? [NUMBERING, ...LOOSE_NUMBERINGS] : [NUMBERING];
+  const marked = [...numberings.map((numbering) => numberedEntries(text, numbering)), bulletedEntries(text)];
+  if (quantity === 1) return marked.find(Boolean);
+  const separated = SEPARATORS.map((separator) => withoutMarks(cut(text, separator)));
+  const exact = [...marked, ...separated]
+    .map((entries) => entries && multiplied(entries, quantity))
+    .find((entries) => entries?.length === quantity);
+  const plain = cut(text, PLAIN_SEPARATOR);
+  const joined = cut(text, JOINER);
+  const isFew = quantity <= joined.length * MAX_UNITS_PER_JOINED_ENTRY;
+  return exact ?? marked.find(Boolean) ?? [plain, isFew ? joined : []].find(({ length }) => length > 1);
+}
 
 type Line = Readonly<{ values: readonly LineValue[]; quantity: number }>;
 
-/** The line's first text that may be one for each unit. */
-export const listingText = ({ values, quantity }: Line): LineValue | undefined =>
-  values.find((one) => entriesOf(one, quantity));
+/** The line's text that may be a list. One with an entry for each unit comes first. */
+export function listingText({ values, quantity }: Line) {
+  const lists = values.flatMap((given) => {
+    const entries = entriesOf(given, quantity);
+    return entries ? { value: given.value, entries } : [];
+  });
+  return lists.find(({ entries }) => entries.length === quantity) ?? lists.at(0);
+}
 
 export const TEXT_SHARES = ['oneEach', 'sameOnAll'] as const;
 export type TextShare = (typeof TEXT_SHARES)[number];
 
-/** The values of each of the line's units. */
-export const valuesByUnit = ({ values, quantity }: Line, share: TextShare): OrderedValue[][] =>
-  Array.from({ length: quantity }, (_, unit) =>
-    values.map((one) => ({
-      option: one.option,
-      value: (share === 'oneEach' ? entriesOf(one, quantity)?.[unit] : undefined) ?? one.value,
-    })),
+/** The values of each of the line's units. A text that has no entry for each stays whole. */
+export function valuesByUnit({ values, quantity }: Line): OrderedValue[][] {
+  const lists = values.map((given) => entriesOf(given, quantity));
+  return Array.from({ length: quantity }, (_, unit) =>
+    values.map(({ option, value }, position) => {
+      const entries = lists[position];
+      return { option, value: (entries?.length === quantity ? entries[unit] : undefined) ?? value };
+    }),
   );
+}

@@ -1,6 +1,6 @@
 /** What the names of options say by themselves, and when two spellings are the same. */
 import { lowerCase } from '../letter-case.ts';
-import type { OptionValue, ProductOption } from './option-schema.ts';
+import type { OptionValue, OrderedValue, ProductOption } from './option-schema.ts';
 
 /** Equal for `Base colour`, `base-color` and WooCommerce's `pa_base_color`. */
 export const nameKey = (name: string): string =>
@@ -42,3 +42,8 @@ export const mayBeText = (name: string): boolean =>
   /personn?ali[sz]|engrav|gravur|monogram|initial|message|nachricht|(?:text|names?)(?:$| \d| (?:on|for|to|auf|für) )/.test(
     nameKey(name),
   );
+
+/** "Engraving: No thanks" probably asks for no text, whereas "Text: No" is what a sign should say. */
+export const isDeclined = ({ option, value }: OrderedValue): boolean =>
+  /personn?ali[sz]|engrav|gravur|monogram/i.test(option) &&
+  /^(?:no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)$/i.test(value);

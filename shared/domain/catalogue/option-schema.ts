@@ -1,7 +1,7 @@
 /** A product's options, and the values that a line was ordered with. */
 import { z } from 'zod';
 import { Count } from '../quantities.ts';
-import { line } from '../text.ts';
+import { line, sameText } from '../text.ts';
 
 export const MAX_OPTIONS = 20;
 export const MAX_OPTION_VALUES = 100;
@@ -9,8 +9,12 @@ export const MAX_OPTION_NAME = 255;
 /** Etsy allows a buyer 1,024 characters. */
 export const MAX_VALUE = 2_000;
 
-/** A field that the buyer left blank. An empty value, in contrast, is a text that PrintRaft does not have. */
+/** A field that the buyer left blank. */
 export const LEFT_BLANK = ' ';
+/** A value that PrintRaft does not have: it was not kept, or a store's file lacks it. */
+export const WITHHELD = '';
+
+export const isWithheld = ({ value }: Readonly<{ value: string }>): boolean => value === WITHHELD;
 
 /** All control characters but tabs and line breaks, and the bidirectional overrides. */
 export const NOT_IN_VALUE =
@@ -45,7 +49,7 @@ export const LineValue = z.strictObject({
   value: z.string(),
   isText: z.literal(true).optional().meta({
     description:
-      "Present once it is known to be the buyer's text. That is empty if it was a contact detail or a note.",
+      "Present once it is known to be the buyer's text. That is empty if PrintRaft does not have it, and the line then waits.",
   }),
 });
 export type LineValue = Readonly<z.output<typeof LineValue>>;
@@ -54,6 +58,15 @@ type WithValues = Readonly<{ values: readonly LineValue[] }>;
 
 /** What the buyer typed, exactly. It must never reach a notification or a log file. */
 export const buyersTexts = ({ values }: WithValues): LineValue[] => values.filter(({ isText }) => isText);
+
+/** An added value takes the place of a withheld one. */
+export const withAdded = (
+  values: readonly OrderedValue[],
+  added: readonly OrderedValue[],
+): OrderedValue[] => [
+  ...values.filter((own) => !isWithheld(own) || !added.some(({ option }) => sameText(option, own.option))),
+  ...added,
+];
 
 export const OPTION_KINDS = ['colour', 'material', 'parts', 'quantity', 'text', 'nothing'] as const;
 export type OptionKind = (typeof OPTION_KINDS)[number];

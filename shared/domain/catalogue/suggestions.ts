@@ -6,7 +6,7 @@ import type { Library } from '../parts/plates.ts';
 import type { Id } from '../text.ts';
 import { type OptionContext, optionsOf } from './configure.ts';
 import { isColourName, isMaterialName, isSpelt, mayBeText, nameKey, valueKey } from './option-names.ts';
-import type { OptionKind, OptionValue, ProductOption } from './option-schema.ts';
+import { type OptionKind, type OptionValue, type ProductOption, WITHHELD } from './option-schema.ts';
 import type { Product } from './schema.ts';
 
 export type Suggestion<T> = Readonly<{ suggestion: T | null; certain: boolean }>;
@@ -109,7 +109,7 @@ export function suggestValue(
 function likelyKind(context: OptionContext, name: string, values: readonly string[]): OptionKind {
   const key = nameKey(name);
   if (/color|farbe/.test(key) || isColourName(name)) return 'colour';
-  if (mayBeText(name) || values.some((value) => /^$|\n/.test(value))) return 'text';
+  if (mayBeText(name) || values.some((value) => value.includes('\n'))) return 'text';
   if (/deliver|shipping|dispatch|wrap|liefer|versand|verpack/.test(key)) return 'nothing';
   if (isMaterialName(name) || values.every(isMaterial)) return 'material';
   if (/quantity|pack|anzahl|menge/.test(key) || values.some((value) => PACK.test(valueKey(value))))
@@ -128,6 +128,8 @@ export function optionSuggester(context: OptionContext, products: readonly Produ
       values.every((value) => one.values.some((entry) => isSpelt(entry, value))),
     );
     const elsewhere = /^option \d+$/.test(nameKey(name)) ? undefined : known.get(nameKey(name));
+    // Taking an e-mail address for the buyer's text would store it from then on, so only a person proposes that.
+    if (elsewhere === undefined && values.includes(WITHHELD)) return perhaps(null);
     const kind = elsewhere?.kind ?? likelyKind(context, name, values);
     const [same, other] =
       listing.length > 0 ? listing : options.filter((one) => one.kind === kind && kind === 'text');

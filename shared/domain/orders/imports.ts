@@ -199,6 +199,7 @@ const Line = Choice.extend({
     .default([]),
   contains: z.array(Sku).max(MAX_IN_ROW).optional(),
   byHand: z.literal(true).optional(),
+  sameOnAll: z.literal(true).optional(),
   part: Id.nullable(),
   boughtParts: z
     .array(z.object({ part: Id, quantity: Amount }))

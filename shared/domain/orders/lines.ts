@@ -24,7 +24,7 @@ import { ChoiceInput, fillInWeight, resolveChoice } from '../catalogue/choices.t
 import { fixedBy, parseColours, wantedBy } from '../catalogue/colours.ts';
 import { configure, optionContextIn, optionsOf } from '../catalogue/configure.ts';
 import { isSpelt } from '../catalogue/option-names.ts';
-import { ValuesInput } from '../catalogue/option-schema.ts';
+import { ValuesInput, withAdded } from '../catalogue/option-schema.ts';
 import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
 import { isIgnored } from './lookup.ts';
 import { shareOf } from './price.ts';
@@ -52,7 +52,7 @@ const EditedLine = Line.extend({
   id: Count.optional().meta({ description: 'The line to change. Its omitted fields keep their value.' }),
   texts: z.enum(TEXT_SHARES).optional().meta({
     description:
-      'For a line that waits because its text lists as many as its quantity. It becomes a line for each unit.',
+      'For a line that waits because its text may be a list. `oneEach` makes a line for each unit, and needs as many entries.',
   }),
 });
 export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey' | 'contains'>;
@@ -162,6 +162,8 @@ function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal
   return 'code' in expanded ? expanded : (checkTwoTone(draft, given, expanded) ?? expanded);
 }
 
+const textMark = ({ texts }: LineInput) => (texts === 'sameOnAll' ? { sameOnAll: true as const } : {});
+
 function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
   const { sku = null, quantity, priceCents = null, discountCents = 0, values = [], contains } = given;
   const line = {
@@ -174,6 +176,7 @@ function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refu
     values,
     product: null,
     ...(contains && { contains }),
+    ...textMark(given),
   };
   if (sku !== null)
     return expandSku(draft, {
@@ -237,17 +240,10 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const keepsValues = given.values === undefined || isSameValue(given.values, plainValues(old));
   if (isSameThing && keepsColours && keepsValues && !changes(old, given, ['material'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
-    return {
-      line: {
-        ...old,
-        quantity,
-        name,
-        priceCents,
-        discountCents,
-        cancelled: Math.min(old.cancelled, quantity),
-      },
-      items: [],
-    };
+    const cancelled = Math.min(old.cancelled, quantity);
+    const line = { ...old, quantity, name, priceCents, discountCents, cancelled, ...textMark(given) };
+    // Its text may have stopped being a question, by the answer or by the new quantity.
+    return given.texts || quantity !== old.quantity ? expandSku(draft, line) : { line, items: [] };
   }
   const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
   const values = keepsValues ? [...old.values] : given.values;
@@ -255,6 +251,7 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const colours = [...coloursOf(keepsColours ? own : given)];
   return newLine(draft, nextId, {
     ...base,
+    ...(keepsValues && old.sameOnAll && { texts: 'sameOnAll' }),
     ...omitUndefined(given),
     colour: null,
     colours,
@@ -264,17 +261,26 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   });
 }
 
-/** The lines that take the place of one whose `texts` a person has explained. */
-function unitsOf(old: OrderLine | undefined, { texts, values: given }: LineInput): LineInput[] | undefined {
-  if (!old || !texts || !hasUnknownSku(old) || !listingText(old)) return undefined;
+/** The lines that take the place of one whose text lists an entry for each unit. */
+function unitsOf(
+  old: OrderLine | undefined,
+  { texts, values: given }: LineInput,
+): LineInput[] | Refusal | undefined {
+  if (!old || texts !== 'oneEach' || !hasUnknownSku(old)) return undefined;
+  const entries = listingText(old)?.entries.length;
+  if (entries === undefined) return undefined;
+  if (entries !== old.quantity) return { code: 'textCount', params: { entries, quantity: old.quantity } };
   // Another answer may have added a value that it lacked.
-  const added = given?.slice(old.values.length) ?? [];
+  const added =
+    given?.filter(
+      ({ option, value }) => !old.values.some((own) => own.option === option && own.value === value),
+    ) ?? [];
   const { sku, name, priceCents, contains } = old;
   const colours = [...coloursOf(old)];
   const common = { sku, name, priceCents, colours, quantity: 1, ...(contains && { contains }) };
-  return valuesByUnit(old, texts).map((values, unit) => ({
+  return valuesByUnit(old).map((values, unit) => ({
     ...common,
-    values: [...values, ...added],
+    values: withAdded(values, added),
     discountCents: shareOf(old.discountCents, unit, unit + 1, old.quantity),
   }));
 }
@@ -294,6 +300,7 @@ export function* resolveLines(
     if (input.id !== undefined && !unclaimed.delete(input.id))
       return { code: 'noSuchLine', params: { line: input.id } };
     const units = unitsOf(old, input);
+    if (units && 'code' in units) return units;
     for (const one of units ?? [input]) {
       const expanded = old && !units ? editLine(draft, old, nextId, one) : newLine(draft, nextId, one);
       if ('code' in expanded) return expanded;

@@ -35,8 +35,16 @@ type Asked =
     } & Suggestion<ValueSuggestion>)
   /** The values are known, but do not go together. The product or the line has to be edited. */
   | ({ type: 'combination'; product: Id; values: readonly OrderedValue[] } & Suggestion<never>)
-  /** One line's text may be one for each unit. Answer with the line's `texts` in `order.edit`. */
-  | ({ type: 'texts'; product: Id; value: string; quantity: number } & Suggestion<never>);
+  /** One line's text may be a list. Answer with the line's `texts` in `order.edit`. */
+  | ({
+      type: 'texts';
+      product: Id;
+      value: string;
+      entries: readonly string[];
+      quantity: number;
+    } & Suggestion<never>)
+  /** The text may mean that none is wanted. Answer as for an empty value, or with `sameOnAll` as the lines' `texts`. */
+  | ({ type: 'declined'; product: Id; option: string; value: string } & Suggestion<never>);
 
 /** `lines` are those that wait for the answer, oldest order first. */
 export type Question = Readonly<Asked & { id: string; lines: Readonly<{ order: Id; line: number }>[] }>;
@@ -80,6 +88,10 @@ export function openQuestions(shop: QuestionShop): Question[] {
     const base = { product: product.id, ...NO_SUGGESTION };
     if (unknown.type === 'texts')
       return ask(`${order}/${line.id}`, () => ({ ...base, ...unknown, quantity }));
+    if (unknown.type === 'declined') {
+      const declined = { ...unknown, option: unknown.option.name };
+      return ask(keyOf(declined), () => ({ ...base, ...declined }));
+    }
     if (unknown.type === 'combination')
       return ask(values.map(keyOf).join(), () => ({ ...base, type: 'combination', values }));
     if (unknown.type === 'value') {

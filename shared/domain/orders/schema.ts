@@ -45,6 +45,9 @@ export const OrderLine = PartChoice.extend({
     .literal(true)
     .optional()
     .meta({ description: 'Present if it has been given a file instead of a product.' }),
+  sameOnAll: z.literal(true).optional().meta({
+    description: 'Present if a person has said that every unit gets its texts just as they are.',
+  }),
   storeKey: z
     .string()
     .optional()

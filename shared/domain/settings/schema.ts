@@ -100,6 +100,13 @@ export const settingsFields = {
   ignoredOptions: input(Ignored.default([]), {
     description: "Fields of a line that mean nothing for any product, such as a plugin's delivery date.",
   }),
+  methodsPrintedUnpaid: input(Ignored.default([]), {
+    description:
+      'Payment methods whose orders from a connected store are printed before they are paid, such as Pay at pickup.',
+  }),
+  methodsPaidFirst: input(Ignored.default([]), {
+    description: 'Payment methods whose orders wait for their payment, such as Bank Deposit.',
+  }),
   rackOrder: input(z.array(Id).max(1_000, 'must be at most 1000').default([]), {
     description: 'The IDs of printers as they stand in the shop. The others follow, by group and name.',
   }),

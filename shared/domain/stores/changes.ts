@@ -9,14 +9,17 @@ import { hasUnknownSku, type Order, type OrderLine, type SeenLine, soldUnits } f
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import { sameText } from '../text.ts';
-import { mayBeText } from '../catalogue/option-names.ts';
-import { colourText } from '../parts/schema.ts';
-import { buyersTexts, type OrderedValue } from '../catalogue/option-schema.ts';
+import { mayBeText, nameKey } from '../catalogue/option-names.ts';
+import { awaitsFile, colourText } from '../parts/schema.ts';
+import { buyersTexts, isWithheld, type OrderedValue } from '../catalogue/option-schema.ts';
 import { fnv1a } from '../state/fnv.ts';
 import { isIgnored } from '../orders/lookup.ts';
+import { ownItems } from '../orders/own-parts.ts';
+import { libraryOf } from '../parts/plates.ts';
 import { toOrderLine } from './lines.ts';
 import { listsTexts, type QuantityChange } from './refunded-units.ts';
 import type { StoreLine } from './schema.ts';
+import { commonValues } from './values.ts';
 
 const checksumOf = (texts: readonly (string | null)[]) => (fnv1a(texts.join('\n')) >>> 0).toString(36);
 
@@ -26,7 +29,7 @@ const checksumOf = (texts: readonly (string | null)[]) => (fnv1a(texts.join('\n'
  */
 function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
   if (sku === null && listing === null) return null;
-  return checksumOf([listing, ...values.map(comparable)]);
+  return checksumOf([listing, ...commonValues(values).map(comparable)]);
 }
 
 /** A store may show a choice by its name or by its slug. */
@@ -35,8 +38,27 @@ const comparable = ({ option, value }: OrderedValue) => (mayBeText(option) ? val
 /** Only the product knows that an option such as "Dog" is a text, in which `REX` is not `rex`. */
 const isRespelt = (line: OrderLine, { values }: StoreLine) =>
   line.values.some(
-    ({ value, isText }) =>
-      (isText ?? hasUnknownSku(line)) && !values.some((given) => given.value.includes(value)),
+    ({ option, value, isText }) =>
+      (isText ?? hasUnknownSku(line)) &&
+      !values.some((given) => given.value.includes(value) || (isWithheld(given) && given.option === option)),
+  );
+
+/** The values that a line still waits for. It no longer does once a person has made its file. */
+export function awaitedValues(
+  draft: Draft,
+  { items }: Pick<Order, 'items'>,
+  line: OrderLine,
+): OrderedValue[] {
+  const withheld = line.values.filter(isWithheld);
+  const own = withheld.length > 0 ? ownItems(libraryOf(draft), items, line) : [];
+  const isWaiting = hasUnknownSku(line) || (own.length > 0 && own.every(({ part }) => awaitsFile(part)));
+  return isWaiting ? withheld : [];
+}
+
+/** Whether the store now gives a value that was withheld, since the product has come to ask for it. */
+const gives = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =>
+  awaited.some(({ option }) =>
+    values.some((given) => nameKey(given.option) === nameKey(option) && !isWithheld(given)),
   );
 
 function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
@@ -112,7 +134,7 @@ function isOtherItem(own: readonly OrderLine[], last: SeenLine, now: SeenLine, l
  */
 export function followLines(
   draft: Draft,
-  order: Pick<Order, 'lines' | 'shipments'>,
+  order: Pick<Order, 'lines' | 'items' | 'shipments'>,
   before: readonly SeenLine[],
   given: readonly StoreLine[],
 ) {
@@ -136,7 +158,9 @@ export function followLines(
     if (now) seen.push(now);
     const from = last?.quantity ?? 0;
     const to = now?.quantity ?? 0;
-    const isReplaced = last && now ? to > 0 && isOtherItem(own, last, now, line) : false;
+    const awaited = hasShipped ? [] : own.flatMap((unit) => awaitedValues(draft, order, unit));
+    const isReplaced =
+      last && now ? to > 0 && (isOtherItem(own, last, now, line) || gives(line, awaited)) : false;
     if (now && now.priceCents !== last?.priceCents && !hasShipped)
       for (const { id, quantity } of own) lines.set(id, { id, quantity, priceCents: now.priceCents });
     if (from === to && !isReplaced) continue;

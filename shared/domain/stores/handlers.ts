@@ -15,12 +15,14 @@ import { MAX_IGNORED } from '../settings/schema.ts';
 import { Timestamp } from '../quantities.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id, inIdOrder } from '../text.ts';
+import { Id, inIdOrder, sameText } from '../text.ts';
 import {
   DEFAULT_STORE_SETTINGS,
   hostOf,
   isLasting,
+  lastReadAt,
   NoticeReason,
+  PaymentMethod,
   type Store,
   STORE_KINDS,
   storeFields,
@@ -91,6 +93,12 @@ export const removeStore = command({ permission: 'settings.manage' }, ById, (dra
   return accept(id);
 });
 
+/** A store that shows 60 days, and has not been read for 70, has hidden the orders of the first 10. */
+function missedBefore(store: Store, shownFrom: number): Store['missed'] {
+  const from = lastReadAt(store);
+  return from < shownFrom ? { from: store.missed?.from ?? from, to: shownFrom } : store.missed;
+}
+
 /** Records what a poll has found. A report about an earlier address or key is refused. */
 export const reportStore = command(
   { permission: null },
@@ -101,8 +109,14 @@ export const reportStore = command(
     preexistingOrderRefs: z.array(Id).optional(),
     /** Those of the store's `orderRefsToImport` that have been dealt with. */
     importedOrderRefs: z.array(Id).optional(),
+    /** Says that the store has just been read, and how far back it shows orders. */
+    historyMs: z.int().positive().optional(),
   }),
-  (draft, { id, secretName, cursor = 0, problem, preexistingOrderRefs, importedOrderRefs }, { at }) => {
+  (
+    draft,
+    { id, secretName, cursor = 0, problem, preexistingOrderRefs, importedOrderRefs, historyMs },
+    { at },
+  ) => {
     const store = draft.get('stores', id);
     if (store?.secretName !== secretName) return noSuchStore(id);
     const chosen = new Set(store.orderRefsToImport);
@@ -113,6 +127,7 @@ export const reportStore = command(
       preexistingOrderRefs:
         store.preexistingOrderRefs ?? preexistingOrderRefs?.filter((ref) => !chosen.has(ref)) ?? null,
       orderRefsToImport: store.orderRefsToImport?.filter((ref) => !done.has(ref)) ?? null,
+      ...(historyMs !== undefined && { readAt: at, missed: missedBefore(store, at - historyMs) }),
       ...(problem !== undefined && { problem: problem && { ...problem, since: store.problem?.since ?? at } }),
     });
     return accept(id);
@@ -127,19 +142,19 @@ export const markWrittenBack = command({ permission: null }, ById, (draft, { id 
 
 export const dismissNotices = command(
   { permission: 'jobs.manage', summary: "Dismiss what Today says about a store's orders." },
-  z.object({ store: Id, notices: NoticeReason }),
+  z.object({ store: Id, notices: z.enum([...NoticeReason.options, 'missed']) }),
   (draft, { store: id, notices: reason }) => {
     const store = draft.get('stores', id);
     if (store === undefined) return accept(id);
     const notices = store.notices
       .map((notice) => (notice.reason === reason ? { ...notice, dismissed: true } : notice))
       .filter((notice) => !notice.dismissed || isLasting(notice));
-    draft.put('stores', { ...store, notices });
+    draft.put('stores', { ...store, notices, ...(reason === 'missed' && { missed: null }) });
     return accept(id);
   },
 );
 
-const withIgnored = (names: readonly string[], name: string | undefined) =>
+const withName = (names: readonly string[], name: string | undefined) =>
   name === undefined ? names : distinctBy([...names, name], lowerCase).slice(-MAX_IGNORED);
 
 export const ignoreInOrders = command(
@@ -157,11 +172,34 @@ export const ignoreInOrders = command(
     const { settings } = draft;
     draft.put('settings', {
       ...settings,
-      ignoredSkus: withIgnored(settings.ignoredSkus, sku),
-      ignoredOptions: withIgnored(settings.ignoredOptions, option),
+      ignoredSkus: withName(settings.ignoredSkus, sku),
+      ignoredOptions: withName(settings.ignoredOptions, option),
     });
     const waiting = [...draft.all('orders')].filter((one) => isActive(one) && one.lines.some(hasUnknownSku));
     for (const order of waiting.sort(inIdOrder)) resolveSkusOf(draft, order, meta);
+    return accept('');
+  },
+);
+
+export const answerPaymentMethod = command(
+  {
+    permission: 'jobs.manage',
+    summary:
+      "Say whether the connected stores' orders with a payment method are printed before they are paid.",
+  },
+  z.object({
+    method: PaymentMethod.meta({ description: 'As the store names it.' }),
+    printUnpaid: z.boolean(),
+  }),
+  (draft, { method, printUnpaid }) => {
+    const { settings } = draft;
+    const listed = (methods: readonly string[], has: boolean) =>
+      has ? withName(methods, method) : methods.filter((other) => !sameText(other, method));
+    draft.put('settings', {
+      ...settings,
+      methodsPrintedUnpaid: listed(settings.methodsPrintedUnpaid, printUnpaid),
+      methodsPaidFirst: listed(settings.methodsPaidFirst, !printUnpaid),
+    });
     return accept('');
   },
 );

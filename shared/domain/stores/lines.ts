@@ -1,8 +1,10 @@
 /** Turns a line from a store or a file into the line of an order. Its product's options then say what its values mean. */
-import { MAX_SKU } from '../catalogue/schema.ts';
+import { assign, optionContextIn, PERSONALISATION } from '../catalogue/configure.ts';
+import { MAX_SKU, type Product } from '../catalogue/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import type { StoreLine } from './schema.ts';
+import { type AskedFor, keptValues } from './values.ts';
 
 const fit = (text: string) => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SKU).toWellFormed().trim();
 
@@ -11,6 +13,24 @@ const hasProduct = (draft: Draft, sku: string) => draft.find('products', bySku(s
 /** Without a SKU, the listing serves as one, unless a product goes by the title. */
 const skuOf = (draft: Draft, { sku, listing, title }: StoreLine) =>
   fit(sku ?? (listing === null || hasProduct(draft, fit(title)) ? title : listing));
+
+export const productOf = (draft: Draft, line: StoreLine): Product | undefined =>
+  draft.find('products', bySku(skuOf(draft, line)))[0];
+
+export const askedBy =
+  (draft: Draft, product: Product | undefined): AskedFor =>
+  (values) =>
+    new Map(
+      [...(product ? assign(optionContextIn(draft), product, values).found : [])]
+        .filter(([, option]) => option.kind !== 'nothing' && option !== PERSONALISATION)
+        .map(([value, { kind }]) => [value, kind]),
+    );
+
+/** Call this before a line goes into a command. */
+export const withKeptValues = (draft: Draft, line: StoreLine): StoreLine => ({
+  ...line,
+  values: keptValues(line.values, (values) => askedBy(draft, productOf(draft, line))(values)),
+});
 
 /**
  * Returns a line for `order.create`.

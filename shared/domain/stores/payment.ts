@@ -1,5 +1,7 @@
 /** Reads what stores and files say about a payment. */
 import { sumBy } from '../../lib/arrays.ts';
+import type { Settings } from '../settings/schema.ts';
+import { sameText } from '../text.ts';
 import type { PaidLine, Payment } from './schema.ts';
 
 /** A store has no flag for cash on delivery, only the method's name, which is in the shop's language. */
@@ -9,6 +11,13 @@ const CASH_ON_DELIVERY =
 /** Such an order stays unpaid until it has been delivered, so it must be printed without waiting. */
 export const isCashOnDelivery = (method: string): boolean =>
   CASH_ON_DELIVERY.test(method.replaceAll('_', ' '));
+
+/** Whether an order is printed while its payment by this method is pending. Undefined until a person has said. */
+export function printsUnpaid(settings: Settings, method: string): boolean | undefined {
+  const isIn = (methods: readonly string[]) => methods.some((listed) => sameText(listed, method));
+  if (isIn(settings.methodsPaidFirst)) return false;
+  return isIn(settings.methodsPrintedUnpaid) || isCashOnDelivery(method) || undefined;
+}
 
 /** The payment of an order that was refunded in full. */
 export const NOTHING_PAID: Payment = {

@@ -12,7 +12,7 @@ export type QuantityChange = Readonly<{ key: string; from: number; to: number; u
 
 /** Whether the line waits to be split, like 3 tags with the text "Emma, Liam, Noah". */
 export const listsTexts = (line: OrderLine): boolean =>
-  hasUnknownSku(line) && listingText(line) !== undefined;
+  hasUnknownSku(line) && !line.sameOnAll && listingText(line)?.entries.length === line.quantity;
 
 const haveOwnTexts = (lines: readonly OrderLine[]) =>
   lines.some(listsTexts) || distinctBy(lines, ({ values }) => JSON.stringify(values)).length > 1;

@@ -2,16 +2,16 @@
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';
-import { Count, Currency, Price, Timestamp } from '../quantities.ts';
+import { Count, Currency, MAX_PARTS, Price, Timestamp } from '../quantities.ts';
 import { Discount, MAX_ORDER_LINES } from '../orders/schema.ts';
 import { ValuesInput } from '../catalogue/option-schema.ts';
 import { LeadDays } from '../settings/schema.ts';
-import { Id, line } from '../text.ts';
+import { Id, line, requiredLine } from '../text.ts';
 
 export const MAX_TEXT = 1_000;
 const Text = line(MAX_TEXT);
 
-/** One line of an order in a store or in a file. Its values have been through `keptValues`. */
+/** One line of an order in a store or in a file. In a command, it has been through `withKeptValues`. */
 export const StoreLine = z.object({
   /** Tells the line from the others of its order. */
   key: Text,
@@ -24,7 +24,7 @@ export const StoreLine = z.object({
   /** The key of the bundle that it is a part of. */
   bundle: Text.optional(),
   /** Without refunded units. */
-  quantity: Count.max(1_000_000),
+  quantity: Count.max(MAX_PARTS),
   /** How many of `quantity` have been shipped. */
   shipped: Count,
   /** For one unit, without tax. */
@@ -60,14 +60,34 @@ const Payment = z.object({
 });
 export type Payment = z.output<typeof Payment>;
 
-/** An order as its store has it now. It never holds an address, an e-mail address or a phone number. */
+export const ORDER_LIMITS = [
+  'tooManyLines',
+  'tooManyUnits',
+  'tooManyPlates',
+  'priceTooHigh',
+  'tooManyValues',
+  'textTooLong',
+  'tooLarge',
+] as const;
+export type OrderLimit = (typeof ORDER_LIMITS)[number];
+
+export const MAX_METHOD = 255;
+export const PaymentMethod = requiredLine(MAX_METHOD);
+
+/** An order as its store has it now. Once it is `admitted`, it holds only the contact details that its products ask for. */
 export const StoreOrder = z.object({
   /** The store's own id for it. */
   ref: Id,
   /** The number that the buyer sees, and that the store's export has. */
   number: Id,
-  /** `paid` is waiting to be made. `other` is a status that a plugin has added. */
-  status: z.enum(['paid', 'unpaid', 'cancelled', 'shipped', 'other', 'unreadable']),
+  /** `paid` is waiting to be made. `other` is a status that a plugin has added. A `hidden` order is no longer shown. */
+  status: z.enum(['paid', 'unpaid', 'cancelled', 'shipped', 'other', 'unreadable', 'hidden']),
+  /** Why it is `unreadable`, if that is known. */
+  limit: z.enum(ORDER_LIMITS).optional(),
+  /** The method by which it has yet to be paid. A connector then gives the status that it would have once that is done. */
+  pendingMethod: PaymentMethod.optional(),
+  /** Whether the buyer has written a note for the whole order. The note itself stays in the store. */
+  hasNote: z.boolean().optional(),
   /** Epoch milliseconds, by the store's clock. */
   modifiedAt: Timestamp,
   paidAt: Timestamp,
@@ -101,12 +121,24 @@ export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
 
 /**
  * Why a person should look at an order.
- * - `unreadable`, `otherStatus`: it could not be taken over.
+ * - `unreadable`, `otherStatus` and the limits: it could not be taken over.
+ * - `noItems`: it is paid, but has no line, as when custom work is entered as a fee.
+ * - `paymentMethod`: it is unpaid, and nobody has said whether its method is printed before the payment.
+ * - `hidden`: the store no longer shows it, so it cannot follow.
+ * - `note`: the buyer has written a note.
  * - `printed`: a change in the store has left parts over that were printed or are printing.
  * - `shipped`: the store has shipped it, although parts are lacking.
  * - `conflict`: the store has changed something that a person had closed or removed here.
  */
-export const NoticeReason = z.enum(['unreadable', 'otherStatus', 'printed', 'shipped', 'conflict']);
+const LASTING_REASONS = [
+  'unreadable',
+  ...ORDER_LIMITS,
+  'otherStatus',
+  'noItems',
+  'paymentMethod',
+  'hidden',
+] as const;
+export const NoticeReason = z.enum([...LASTING_REASONS, 'note', 'printed', 'shipped', 'conflict']);
 export type NoticeReason = z.output<typeof NoticeReason>;
 
 export const storeFields = {
@@ -127,6 +159,15 @@ export const storeFields = {
     description:
       'The pre-existing orders that were chosen and have yet to arrive. Null until a person has chosen.',
   }),
+  readAt: managed(z.number().nullable().default(null), {
+    unit: 'epochMs',
+    description:
+      'A time at which it was read, renewed once a day. Null until then, and if the store hides no old orders.',
+  }),
+  missed: managed(z.object({ from: z.number(), to: z.number() }).nullable().default(null), {
+    description:
+      'The store had hidden the orders of this time before they could be read. Null once that is dismissed.',
+  }),
   problem: managed(DeliveryProblem.extend({ since: z.number() }).nullable().default(null)),
   notices: managed(
     z
@@ -136,6 +177,7 @@ export const storeFields = {
           number: z.string(),
           order: z.string().nullable(),
           reason: NoticeReason,
+          method: z.string().optional(),
           dismissed: z.boolean(),
         }),
       )
@@ -149,4 +191,8 @@ export const hostOf = ({ url }: Pick<Store, 'url'>): string => url.replace('http
 
 /** Whether a notice is about a state and not an event. It stays once it is dismissed, or the next poll would raise it again. */
 export const isLasting = ({ reason }: Readonly<{ reason: NoticeReason }>): boolean =>
-  reason === 'unreadable' || reason === 'otherStatus';
+  LASTING_REASONS.some((lasting) => lasting === reason);
+
+/** A store's `readAt`, or the last time that is known to have been read. */
+export const lastReadAt = ({ readAt, connectedAt, cursor }: Store): number =>
+  readAt ?? Math.max(connectedAt, cursor);

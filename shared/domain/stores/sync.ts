@@ -128,7 +128,9 @@ function remember(
 }
 
 function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
-  if (followLines(draft, { lines: [], shipments: [] }, [], given.lines).lines.length === 0) return null;
+  if (given.lines.length === 0 && given.payment?.lines.length === 0) return 'noItems';
+  if (followLines(draft, { lines: [], items: [], shipments: [] }, [], given.lines).lines.length === 0)
+    return null;
   const order = newRecord(orderFields, {
     id: draft.newId('orders'),
     customer: given.customer || given.number,
@@ -138,7 +140,7 @@ function create(draft: Draft, store: Store, given: StoreOrder, externalId: strin
     createdAt: meta.at,
   });
   draft.put('orders', order);
-  return followPaid(draft, store, order, given, meta);
+  return followPaid(draft, store, order, given, meta) ?? (given.hasNote ? 'note' : null);
 }
 
 function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder, meta: Meta): Outcome {
@@ -201,16 +203,18 @@ const hasLess = (before: Order, after: Order) =>
   before.items.some(({ wanted }, position) => (after.items[position]?.wanted ?? 0) < wanted);
 
 function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outcome {
-  const { status, ref, modifiedAt } = given;
+  const { status, ref, modifiedAt, limit = 'unreadable' } = given;
   const { order, externalId } = findOrder(draft, store, given);
   if (order === undefined) {
     if (store.preexistingOrderRefs?.includes(ref) !== false) return null;
     if (status === 'other') return given.paidAt >= store.connectedAt ? 'otherStatus' : null;
     if (status === 'paid') return create(draft, store, given, externalId, meta);
-    return status === 'unreadable' ? status : null;
+    if (given.pendingMethod !== undefined) return 'paymentMethod';
+    return status === 'unreadable' ? limit : null;
   }
   const { source, state } = order;
-  if (status === 'unreadable') return isActive(order) || isWithdrawn(order) ? status : null;
+  if (status === 'unreadable') return isActive(order) || isWithdrawn(order) ? limit : null;
+  if (status === 'hidden') return isActive(order) ? status : null;
   // A former leader may send what it read before its successor did.
   if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
   if (state === 'delivered' && (source === null || status === 'shipped')) return null;
@@ -227,11 +231,13 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
 
 /** A lasting notice ends once the store's order no longer gives cause for it. */
 function notify(draft: Draft, store: Store, given: StoreOrder, reason: NoticeReason | null): void {
-  const { ref, number } = given;
-  const notices = store.notices.filter((one) => one.ref !== ref || !isLasting(one) || one.reason === reason);
+  const { ref, number, pendingMethod: method } = given;
+  const notices = store.notices.filter(
+    (one) => one.ref !== ref || !isLasting(one) || (one.reason === reason && one.method === method),
+  );
   if (reason !== null && !notices.some((one) => one.ref === ref && one.reason === reason)) {
     const order = findOrder(draft, store, given).order?.id ?? null;
-    notices.push({ ref, number, order, reason, dismissed: false });
+    notices.push({ ref, number, order, reason, ...(method && { method }), dismissed: false });
   }
   if (!isSameValue(notices, store.notices)) draft.put('stores', { ...store, notices });
 }

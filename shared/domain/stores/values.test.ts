@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeEntities, keptValues, parseOptions, withoutPrice } from './values.ts';
+import { decodeEntities, keptValues, parseOptions } from './values.ts';
 
 const read = (text: string) =>
   keptValues(parseOptions(text)).map(({ option, value }) => `${option}=${value}`);
@@ -16,25 +16,11 @@ it.each([
   ['Phone:iPhone 15', ['Phone=iPhone 15']],
   ['Phone:+49 171 2345678,E-Mail:a@b.de,Address:1 Lane, Town: X', ['Phone=', 'E-Mail=', 'Address=']],
   ['Note to seller:Ring me, PS: at home', ['Note to seller=']],
-  ['Gift message:Dear Jo, love: Mum,Size:L', ['Size=L']],
+  ['Gift message:Dear Jo, love: Mum,Size:L', ['Gift message=', 'Size=L']],
   ['Name:J\u202eo\u0000', ['Name=Jo']],
 ])('reads %j', (text, values) => {
   expect(read(text)).toEqual(values);
 });
-
-it.each([
-  'Alex (+ $2.00)',
-  'Alex (+$2)',
-  'Alex (+2,00 €)',
-  'Alex (£1.50)',
-  'Alex [+ CHF 3.00]',
-  'Alex <span class="hint">(+$2.00)</span>',
-])('takes the price off %s', (text) => expect(withoutPrice(text)).toBe('Alex'));
-
-it.each(['Alex (+1)', 'Tips ($5)', 'Class (DEC 2031)', '<span>Jo</span>', 'A (+ $2.00) B'])(
-  'leaves %s as it is',
-  (text) => expect(withoutPrice(text)).toBe(text),
-);
 
 it('decodes entities once', () => {
   expect(decodeEntities('Jo&#39;s &amp;lt; &#x1F431; &what;')).toBe("Jo's &lt; 🐱 &what;");

@@ -1,6 +1,16 @@
-/** Reads what a buyer chose or typed for a line. The log is never erased, so contact details and messages stay out. */
-import { isPersonalisation, mayBeText, nameKey } from '../catalogue/option-names.ts';
-import { LEFT_BLANK, MAX_OPTION_NAME, NOT_IN_VALUE, type OrderedValue } from '../catalogue/option-schema.ts';
+/**
+ * Reads what a buyer chose or typed for a line. The log is never erased, so contact details and messages stay out, unless
+ * the line's product asks for them.
+ */
+import { isDeclined, isPersonalisation, mayBeText, nameKey } from '../catalogue/option-names.ts';
+import {
+  LEFT_BLANK,
+  MAX_OPTION_NAME,
+  NOT_IN_VALUE,
+  type OptionKind,
+  type OrderedValue,
+  WITHHELD,
+} from '../catalogue/option-schema.ts';
 
 const MESSAGE =
   /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;
@@ -10,9 +20,8 @@ const NOTE =
 const ADDRESS =
   /add?ress|anschrift|street|straße|strasse|post ?code|postal|\bzip code|\bplz\b|(?:ship|deliver) to/;
 const PHONE = /phone|telefon|mobile?\b|handy|whatsapp|\btel\b|contact/;
-const DECLINED = /^(?:no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)$/i;
 
-/** "Phone: iPhone 15" is a choice, and a number that is engraved on a pet's tag is the buyer's text. */
+/** A guess from the field's name. "Phone: iPhone 15" is a choice. */
 function isPrivate({ option, value }: OrderedValue): boolean {
   const name = nameKey(option);
   if (ADDRESS.test(name) || (NOTE.test(name) && !/personn?ali[sz]|engrav|gravur/.test(name))) return true;
@@ -22,43 +31,41 @@ function isPrivate({ option, value }: OrderedValue): boolean {
 
 const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
 
-/**
- * Declining a personalisation is no text, but "No" may be what a sign should say. A store's own field stays if it is blank,
- * since nothing else may show that the product takes a text.
- */
+const isSensitive = (given: OrderedValue) => isPrivate(given) || isMessage(given);
+
+/** A store's own field stays if it is blank, since nothing else may show that the product takes a text. */
 const isUnused = ({ option, value }: OrderedValue) =>
-  (value.trim() === '' && !isPersonalisation(option)) ||
-  /^not requested on this item\.?$/i.test(value) ||
-  (/personn?ali[sz]|engrav|gravur|monogram/i.test(option) && DECLINED.test(value));
+  (value.trim() === '' && !isPersonalisation(option)) || /^not requested on this item\.?$/i.test(value);
 
 const printable = (text: string) =>
   text.replace(/\r\n?/g, '\n').replace(new RegExp(NOT_IN_VALUE, 'gu'), '').toWellFormed();
 
-/** The values to keep. A contact detail or a note leaves an empty one, so that a line that should have it is not made plain. */
-export const keptValues = (values: readonly OrderedValue[]): OrderedValue[] =>
-  values
-    .filter((one) => !isUnused(one) && !isMessage(one))
-    .map((one) => ({
-      option: printable(one.option).replace(/\s+/g, ' ').slice(0, MAX_OPTION_NAME).toWellFormed().trim(),
-      value: isPrivate(one) ? '' : one.value.trim() === '' ? LEFT_BLANK : printable(one.value),
-    }));
+const tidy = ({ option, value }: OrderedValue): OrderedValue => ({
+  option: printable(option).replace(/\s+/g, ' ').slice(0, MAX_OPTION_NAME).toWellFormed().trim(),
+  value: printable(value).trim() === '' ? LEFT_BLANK : printable(value),
+});
 
-const CURRENCY = String.raw`(?:[A-Z]{0,2}[$€£¥]|[A-Z]{3}|kr\.?|zł|Kč)`;
-const AMOUNT = String.raw`\d[\d.,']{0,12}`;
-const MONEY = String.raw`(?:${CURRENCY}\s?${AMOUNT}|${AMOUNT}\s?${CURRENCY})`;
-/** Without a sign it needs cents, since "Class of (DEC 2031)" and "Tips ($5)" are texts. */
-const PRICE = new RegExp(String.raw`\s?[([]\s?(?:[+-]\s?|(?=[^)\]]{1,20}[.,]\d\d(?!\d)))${MONEY}\s?[)\]]$`);
+/** The kind of option that a product has for each of a line's values, if it asks for that value. */
+export type AskedFor = (values: readonly OrderedValue[]) => ReadonlyMap<OrderedValue, OptionKind>;
 
-/** Removes the surcharge that a plugin has appended to a field's name or value, as in `Alex (+ $2.00)`. */
-export function withoutPrice(text: string): string {
-  const plain = text.replace(/<\/?(?:span|bdi|small)\b[^<>]{0,200}>/g, '');
-  return PRICE.test(plain) ? plain.replace(PRICE, '') : text;
+/**
+ * The values that may enter the log. A contact detail, a note or a message leaves its name, so that its line waits. What the
+ * product asks for outranks those guesses: a pet's tag keeps its phone number.
+ */
+export function keptValues(given: readonly OrderedValue[], askedFor?: AskedFor): OrderedValue[] {
+  const values = given.filter((field) => !isUnused(field)).map(tidy);
+  if (!values.some((field) => isSensitive(field) || isDeclined(field))) return values;
+  const kinds = askedFor?.(values);
+  return values
+    .filter((field) => !isDeclined(field) || kinds?.get(field) === 'text')
+    .map((field) => (isSensitive(field) && !kinds?.has(field) ? { ...field, value: WITHHELD } : field));
 }
 
-export const withoutPrices = ({ option, value }: OrderedValue): OrderedValue => ({
-  option: withoutPrice(option),
-  value: withoutPrice(value),
-});
+/** Leaves out all that `keptValues` keeps only for some products, so that editing a product changes no store's line. */
+export const commonValues = (values: readonly OrderedValue[]): OrderedValue[] =>
+  values
+    .filter((field) => !isMessage(field) && !isDeclined(field))
+    .map((field) => (isPrivate(field) ? { ...field, value: WITHHELD } : field));
 
 const ENTITIES = new Map(
   Object.entries({
@@ -89,14 +96,15 @@ export const parseValues = (text: string): OrderedValue[] =>
  * Reads `Size:Large,Colour:Red` as Etsy writes it, `Size: Large | Colour: Red`, or only values. A text may have commas and
  * colons of its own, so only the file's separator ends it, and nothing ends Etsy's personalisation, which comes last.
  */
-export function parseOptions(text: string): OrderedValue[] {
+export function parseOptions(text: string, isDeclaredText?: (option: string) => boolean): OrderedValue[] {
   if (!text.includes(':')) return parseValues(text);
   const isSpaced = text[text.indexOf(':') + 1] === ' ';
   const separator = isSpaced ? (text.includes(' | ') ? /^ \| / : /^[,;]| \/ /) : /^[,;|][^\s:][^:]*:\S/;
   const values: { option: string; value: string }[] = [];
   for (const piece of text.split(/(?=(?: [|/] |[,;]|(?<! )\|)[^,;|:\n]{1,100}:)/)) {
     const last = values.at(-1);
-    const isText = last !== undefined && (mayBeText(last.option) || isPrivate(last) || isMessage(last));
+    const isText =
+      last !== undefined && (isDeclaredText?.(last.option) || mayBeText(last.option) || isSensitive(last));
     if (last && isText && ((!isSpaced && isPersonalisation(last.option)) || !separator.test(piece))) {
       last.value += piece;
       continue;

@@ -9,6 +9,7 @@ export const ValueProblem = z.strictObject({
     'unbound',
     'noParameter',
     'empty',
+    'withheld',
     'control',
     'tooLong',
     'notNumber',

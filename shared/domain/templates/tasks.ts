@@ -3,7 +3,7 @@ import { memoize } from '../memoize.ts';
 import type { Order, Part, Shop } from '../model.ts';
 import { byUrgency } from '../inventory/booking.ts';
 import { configure, optionContext } from '../catalogue/configure.ts';
-import { buyersTexts } from '../catalogue/option-schema.ts';
+import { buyersTexts, isWithheld } from '../catalogue/option-schema.ts';
 import { ownItems } from '../orders/own-parts.ts';
 import { type OrderItem, type OrderLine, partsToSlice } from '../orders/schema.ts';
 import { awaitsFile } from '../parts/schema.ts';
@@ -51,6 +51,8 @@ function renderingOf(shop: Records, unfilled: Unfilled): Rendering | FillState {
   const part = withPresentOrigin(shop, unfilled);
   const source = shop.parts.get(part.personal?.of)?.template;
   const texts = buyersTexts(line);
+  const withheld = texts.find(isWithheld);
+  if (withheld) return { code: 'badValue', problem: { fault: 'withheld', option: withheld.option } };
   if (!source && texts[0] && texts.every(({ value }) => value.trim() === ''))
     return { code: 'badValue', problem: { fault: 'empty', option: texts[0].option } };
   if (!source) return { code: 'byHand' };

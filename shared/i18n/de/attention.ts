@@ -194,6 +194,7 @@ export const attention: Translation<typeof english> = {
   missingParts_other: '{{count}} Teile fehlen',
   readyOrders_one: '1 Bestellung zu versenden',
   readyOrders_other: '{{count}} Bestellungen zu versenden',
+  withheld: 'Im Onlineshop nachlesen: {{names}}',
   unanswered_one: '1 Bestellung braucht eine Antwort',
   unanswered_other: '{{count}} Bestellungen brauchen eine Antwort',
   lateBy: '{{time}} nach dem Termin',

@@ -97,7 +97,9 @@ export const optionScreens: Translation<typeof english> = {
     remember: 'Immer verwenden, wenn die Angabe fehlt',
     combination: 'Für diese Werte zusammen hat das Produkt keine Teile.',
     plain: 'Jetzt und künftig ohne Text drucken',
-    texts: '„{{value}}“, {{number}}-mal bestellt',
+    withheld: 'Nicht gespeichert, da es persönlich sein kann. Im Onlineshop nachlesen.',
+    texts_one: '„{{value}}“, einmal bestellt',
+    texts_other: '„{{value}}“, {{count}}-mal bestellt',
     oneEach: 'Auf jedes einen davon',
     sameOnAll: 'Auf jedes den ganzen Text',
     editProduct: 'Produkt bearbeiten…',
@@ -115,11 +117,15 @@ export const optionScreens: Translation<typeof english> = {
     leadDays: 'Lieferzeit (Tage)',
     ignoredSkus: 'Artikel, die nicht gedruckt werden',
     ignoredOptions: 'Felder, die nichts ändern',
+    methodsPrintedUnpaid: 'Zahlungsarten, bei denen sofort gedruckt wird',
+    methodsPaidFirst: 'Zahlungsarten, bei denen die Zahlung abgewartet wird',
     hints: {
       leadDays:
         'Eine Bestellung aus der Datei eines Onlineshops, etwa von Etsy, ist so lange nach ihrem Eingang fällig.',
       ignoredSkus: 'Die SKUs von Gutscheinen und Ähnlichem. Mehrere mit Kommas trennen.',
       ignoredOptions: 'Etwa ein Lieferdatum, das ein Plugin an jede Position hängt.',
+      methodsPrintedUnpaid: 'Für einen verbundenen Shopify-Shop, etwa Zahlung bei Abholung.',
+      methodsPaidFirst: 'Etwa Überweisung. Steht eine Zahlungsart in keiner Liste, fragt „Heute“ nach.',
     },
   },
 };

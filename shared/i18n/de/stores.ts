@@ -73,7 +73,29 @@ export const stores: Translation<typeof english> = {
     refundedUnits_other:
       'Der Onlineshop hat {{count}} davon erstattet. Bis sie storniert sind, wird keines gestartet oder versendet.',
     cancelUnit: '„{{text}}“ stornieren',
+    paymentMethod: 'Bestellungen mit „{{method}}“ vor der Zahlung drucken?',
+    unpaidOrders:
+      '{{orders}}: noch nicht bezahlt. Die Antwort gilt auch für spätere Bestellungen mit dieser Zahlungsart.',
+    printUnpaid: 'Sofort drucken',
+    paidFirst: 'Zahlung abwarten',
+    missed: 'Bestellungen können fehlen',
+    missedOrders:
+      'Der Onlineshop wurde so lange nicht gelesen, dass er die Bestellungen vom {{from}} bis {{to}} nicht mehr zeigt. Diese dort exportieren und die Datei importieren.',
+    pastLimit: 'Bestellung überschreitet eine Grenze',
+    limitedOrders: '{{orders}}: {{limit}}. Im Onlineshop korrigieren oder von Hand eingeben.',
+    limits: {
+      tooManyLines: 'Eine Bestellung kann höchstens {{max}} Positionen haben',
+      tooManyUnits: 'Die Menge einer Position kann höchstens {{max}} sein',
+      tooManyPlates: 'Eine Position kann höchstens {{max}} Platten eines Teils umfassen',
+      priceTooHigh: 'Ein Preis kann höchstens {{max}} betragen',
+      tooManyValues: 'Eine Position kann höchstens {{max}} Optionen und Texte haben',
+      textTooLong: 'Ein Text kann höchstens {{max}} Zeichen haben',
+      tooLarge: 'Die Positionen und Texte einer Bestellung können höchstens {{max}} KiB umfassen',
+    },
     titles: {
+      noItems: 'Bestellung ohne Artikel',
+      hidden: 'Bestellung folgt dem Onlineshop nicht mehr',
+      note: 'Anmerkung zur Bestellung',
       unreadable: 'Bestellung nicht lesbar',
       otherStatus: 'Bestellung mit unbekanntem Status',
       printed: 'Bestellung nach Druckbeginn geändert',
@@ -81,8 +103,10 @@ export const stores: Translation<typeof english> = {
       conflict: 'Bestellung weicht vom Onlineshop ab',
     },
     details: {
-      unreadable:
-        '{{orders}}: im Onlineshop nachsehen und dort korrigieren oder von Hand eingeben. Möglich sind höchstens 1.000 Positionen.',
+      noItems: '{{orders}}: bezahlt, aber ohne Produkt. Falls etwas gedruckt werden soll, von Hand eingeben.',
+      hidden: '{{orders}}: dort gelöscht oder älter als 60 Tage. Vor dem Versand im Onlineshop prüfen.',
+      note: '{{orders}}: im Onlineshop nachlesen. Gedruckt wird wie bestellt.',
+      unreadable: '{{orders}}: im Onlineshop nachsehen und dort korrigieren oder von Hand eingeben.',
       otherStatus:
         '{{orders}}: Es wird nichts gedruckt. Falls doch nötig, im Onlineshop auf „In Bearbeitung“ setzen.',
       printed:

@@ -194,6 +194,7 @@ export const attention = {
   missingParts_other: '{{count}} parts missing',
   readyOrders_one: '1 order to ship',
   readyOrders_other: '{{count}} orders to ship',
+  withheld: 'Read in the store: {{names}}',
   unanswered_one: '1 order needs an answer',
   unanswered_other: '{{count}} orders need an answer',
   lateBy: '{{time}} after it is due',

@@ -110,6 +110,8 @@ export const refusals = {
   noSuchOption: 'The product has no option or value “{{name}}”.',
   optionParts: 'The option “{{name}}” names a part that the product does not have.',
   tooManyOptions: '{{name}} can have at most 20 parts and 20 options, with 100 values each.',
+  textCount:
+    'The text lists {{entries}}, but the quantity is {{quantity}}. Edit it so that it has one for each.',
   noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',
   duplicateExternalId: 'Order {{order}} already has this external ID.',
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',

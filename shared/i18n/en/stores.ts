@@ -63,7 +63,28 @@ export const stores = {
     refundedUnits_other:
       'The store has refunded {{count}} of these. None is started or shipped until you cancel them.',
     cancelUnit: 'Cancel “{{text}}”',
+    paymentMethod: 'Print “{{method}}” orders before they are paid?',
+    unpaidOrders: '{{orders}}: not paid yet. Later orders with this payment method get the same answer.',
+    printUnpaid: 'Print at once',
+    paidFirst: 'Wait for payment',
+    missed: 'Orders may be missing',
+    missedOrders:
+      'The store was not read for so long that it now hides the orders from {{from}} to {{to}}. Export those there, and import the file.',
+    pastLimit: 'Order is past a limit',
+    limitedOrders: '{{orders}}: {{limit}}. Correct it in the store, or enter it by hand.',
+    limits: {
+      tooManyLines: 'an order can have at most {{max}} lines',
+      tooManyUnits: 'a line’s quantity can be at most {{max}}',
+      tooManyPlates: 'a line can take at most {{max}} plates of a part',
+      priceTooHigh: 'a price can be at most {{max}}',
+      tooManyValues: 'a line can have at most {{max}} options and texts',
+      textTooLong: 'a text can have at most {{max}} characters',
+      tooLarge: 'an order’s lines and texts can take at most {{max}} KiB',
+    },
     titles: {
+      noItems: 'Order has no items',
+      hidden: 'Order no longer follows the store',
+      note: 'Note from the buyer',
       unreadable: 'Order cannot be read',
       otherStatus: 'Order has an unknown status',
       printed: 'Order changed after printing began',
@@ -71,8 +92,11 @@ export const stores = {
       conflict: 'Order differs from the store',
     },
     details: {
-      unreadable:
-        '{{orders}}: look it up in the store, and correct it there or enter it by hand. The limit is 1,000 lines.',
+      noItems: '{{orders}}: paid, but it lists no product. If something should be printed, enter it by hand.',
+      hidden:
+        '{{orders}}: deleted there, or more than 60 days old. Check it in the store before you ship it.',
+      note: '{{orders}}: read it in the store. The order is printed as it was placed.',
+      unreadable: '{{orders}}: look it up in the store, and correct it there or enter it by hand.',
       otherStatus: '{{orders}}: nothing is printed. Set it to “Processing” in the store if it should be.',
       printed:
         '{{orders}}: cancelled, refunded or reduced in the store. Parts not yet delivered go to stock.',

@@ -1,18 +1,14 @@
 /** Reads what a row of an order file orders, and when that is due. */
 import { OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
+import { isCalled } from '../../domain/catalogue/option-names.ts';
+import { type ProductOption, WITHHELD } from '../../domain/catalogue/option-schema.ts';
 import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Settings } from '../../domain/settings/schema.ts';
 import type { Draft } from '../../domain/state/draft.ts';
-import { bySku } from '../../domain/state/keys.ts';
-import { toOrderLine } from '../../domain/stores/lines.ts';
+import { productOf, toOrderLine, withKeptValues } from '../../domain/stores/lines.ts';
 import type { StoreLine } from '../../domain/stores/schema.ts';
-import {
-  decodeEntities,
-  keptValues,
-  parseValues,
-  splitName,
-  withoutPrices,
-} from '../../domain/stores/values.ts';
+import { withoutPrices } from '../../domain/stores/surcharges.ts';
+import { decodeEntities, parseValues, splitName } from '../../domain/stores/values.ts';
 import { dayOf, parseZonedTime } from '../../i18n/zoned-time.ts';
 import { DAY_MS } from '../../lib/time.ts';
 import type { OrderRow } from './layouts.ts';
@@ -26,8 +22,15 @@ const OPTION_COLUMNS: Readonly<Record<string, string>> = {
   personalised: 'Personalisation',
 };
 
-/** @param row has a SKU or an item name */
-function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine {
+/**
+ * @param row has a SKU or an item name
+ * @param texts the product's options for the buyer's text
+ */
+function toStoreLine(
+  row: OrderRow,
+  preset: OrderPreset | undefined,
+  texts: readonly ProductOption[] = [],
+): StoreLine {
   const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
   const item = decode(row.item ?? '');
   const split = splitName(
@@ -39,13 +42,16 @@ function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine 
   const hasVariant =
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
   const named = hasVariant ? split : { title: item, variant: '' };
+  const isText = (name: string) => texts.some((option) => isCalled(option, name));
   const chosen =
-    row.variations === undefined ? parseValues(named.variant) : readVariations(decode(row.variations));
+    row.variations === undefined
+      ? parseValues(named.variant)
+      : readVariations(decode(row.variations), isText);
   const columns = Object.entries(row).flatMap(([field, value]) => {
     const option = field.startsWith(OPTION_FIELD) ? field.slice(OPTION_FIELD.length) : OPTION_COLUMNS[field];
     return option !== undefined && typeof value === 'string' && value.trim() !== '' ? { option, value } : [];
   });
-  const values = keptValues([...(preset === 'etsy' ? chosen : chosen.map(withoutPrices)), ...columns]);
+  const values = [...chosen, ...columns].map((given) => (preset === 'etsy' ? given : withoutPrices(given)));
   return {
     key: '',
     sku: row.sku ?? null,
@@ -60,13 +66,17 @@ function toStoreLine(row: OrderRow, preset: OrderPreset | undefined): StoreLine 
 
 /** Shopify's file lacks the buyer's text. An empty one makes the line wait, where it would be made without it. */
 export function orderLineOf(draft: Draft, row: OrderRow, preset: OrderPreset | undefined) {
-  const line = toOrderLine(draft, toStoreLine(row, preset));
-  const [product] =
-    preset === 'shopify' && row.personalised === undefined ? draft.find('products', bySku(line.sku)) : [];
-  const texts = product?.options.flatMap(({ kind, name }) =>
-    kind === 'text' ? { option: name, value: '' } : [],
+  const read = toStoreLine(row, preset);
+  const texts = productOf(draft, read)?.options.filter(({ kind }) => kind === 'text') ?? [];
+  const line = toOrderLine(
+    draft,
+    withKeptValues(draft, texts.length > 0 ? toStoreLine(row, preset, texts) : read),
   );
-  return { ...line, values: [...line.values, ...(texts ?? [])] };
+  const lacking = preset === 'shopify' && row.personalised === undefined ? texts : [];
+  return {
+    ...line,
+    values: [...line.values, ...lacking.map(({ name }) => ({ option: name, value: WITHHELD }))],
+  };
 }
 
 /** The end of the last day of the shop's lead time. */

@@ -100,8 +100,11 @@ it.each([
     1_700,
   ],
   [
-    'a download that shares the discount',
-    shopifyCsv({ ...TWO, Subtotal: '30.00' }, { ...TWO, 'Lineitem requires shipping': 'false' }),
+    'a gift card that shares the discount',
+    shopifyCsv(
+      { ...TWO, Subtotal: '30.00' },
+      { ...TWO, 'Lineitem name': 'Gift card', 'Lineitem requires shipping': 'false' },
+    ),
     1_500,
   ],
   ['an Etsy coupon', etsyCsv({ 'Discount Amount': '0.90' }, { 'Discount Amount': '0.00' }), 810],

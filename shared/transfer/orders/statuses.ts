@@ -7,6 +7,9 @@ import type { OrderRow } from './layouts.ts';
 export const firstOf = <F extends keyof OrderRow>(rows: readonly OrderRow[], field: F): OrderRow[F] =>
   rows.find((row) => row[field] !== undefined)?.[field];
 
+/** Shopify's file has no flag for these, and says of a custom item too that it needs no shipping. */
+const TIP_OR_GIFT_CARD = /^(?:tip|trinkgeld)$|(?:gift ?card|gutschein|geschenkkarte)(?: - .*)?$/i;
+
 /**
  * Returns a function that says why a row needs no printing, or null if it does.
  * @param rows all rows of the order
@@ -31,7 +34,7 @@ export function skipReasons(
       unpaid: isUnpaid,
       held: false,
       otherStatus: false,
-      notPhysical: row.physical === false,
+      notPhysical: row.physical === false && (preset !== 'shopify' || TIP_OR_GIFT_CARD.test(row.item ?? '')),
     };
     return REASONS.find((reason) => applies[reason] || statuses.includes(reason)) ?? null;
   };

@@ -9,11 +9,11 @@ export function writeVariations(given: readonly OrderedValue[]): string {
   return isSameValue(readVariations(text), values) ? text : JSON.stringify(values);
 }
 
-export function readVariations(text: string): OrderedValue[] {
+export function readVariations(text: string, isDeclaredText?: (option: string) => boolean): OrderedValue[] {
   try {
     if (text.startsWith('[{"')) return ValuesInput.parse(JSON.parse(text));
   } catch {
     // Then it is a text like any other.
   }
-  return parseOptions(text);
+  return parseOptions(text, isDeclaredText);
 }

@@ -251,3 +251,17 @@ it('asks whether a line without a text is plain, and whether a list is one text 
   expect(shop.openJobs()).toMatchObject([{ order: 'A', part: LID_PART }]);
   expect(shop.order('B').lines.map((one) => one.line.values[0]?.value)).toEqual(['Emma', 'Liam']);
 });
+
+it('offers only the whole text for a list of another length, and asks once about "No thanks"', () => {
+  const shop = new OrderShop().do(
+    product(),
+    order('A', [{ ...line('LID', { Personalization: 'Ida, Tom, Max' }), quantity: 4 }]),
+    order('B', [line('LID', { Personalization: 'No thanks' })]),
+  );
+  const rowsFor = (values: Record<string, string>) => planAnswers(ENGLISH, shop, values);
+  const [list, declined] = rowsFor({}).products.flatMap(({ rows }) => rows);
+  expect(list?.choices.map(({ id }) => id)).toEqual(['sameOnAll']);
+  shop.do(...rowsFor({ [list!.field]: 'sameOnAll', [declined!.field]: 'plain' }).commands);
+  expect(shop.openJobs()).toMatchObject([{ order: 'B', part: LID_PART }]);
+  expect(shop.order('A').items).toMatchObject([{ wanted: 4 }]);
+});

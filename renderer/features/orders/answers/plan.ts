@@ -7,7 +7,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type OptionAnswer, type ValueAnswer, withAnswers } from '#shared/domain/catalogue/answers.ts';
 import { isMainColour, MAIN_COLOUR, optionsOf } from '#shared/domain/catalogue/configure.ts';
-import { TEXT_SHARES } from '#shared/domain/catalogue/listed-texts.ts';
+import { TEXT_SHARES, type TextShare } from '#shared/domain/catalogue/listed-texts.ts';
 import { OptionName } from '#shared/domain/catalogue/option-input.ts';
 import { nameKey, valueKey } from '#shared/domain/catalogue/option-names.ts';
 import { openQuestions, type Question, type QuestionShop } from '#shared/domain/orders/questions.ts';
@@ -267,13 +267,32 @@ class Plan {
 
   askTexts(question: QuestionOf<'texts'>): Row {
     const { t } = this.#translator;
-    const choices = TEXT_SHARES.map((id) => ({ id, label: t(`optionScreens.answers.${id}`), answer: id }));
+    const isOneForEach = question.entries.length === question.quantity;
+    const shares: readonly TextShare[] = isOneForEach ? TEXT_SHARES : ['sameOnAll'];
+    const choices = shares.map((id) => ({ id, label: t(`optionScreens.answers.${id}`), answer: id }));
     const key = question.lines.map(({ order, line }) => `${order}/${line}`);
     const row = this.#row(question, key, { choices });
-    const share = TEXT_SHARES.find((one) => one === row.chosen);
+    const share = shares.find((offered) => offered === row.chosen);
     if (share === undefined) return row;
     this.answered += 1;
     this.edits.shareTexts(question.lines, share);
+    return row;
+  }
+
+  askDeclined(question: QuestionOf<'declined'>): Row {
+    const { t } = this.#translator;
+    const { option, value, lines } = question;
+    const product = this.product(question.product);
+    const choices = (['plain', 'sameOnAll'] as const).map((id) => ({
+      id,
+      label: t(`optionScreens.answers.${id}`),
+      answer: id,
+    }));
+    const row = this.#row(question, [product.sku, nameKey(option), valueKey(value)], { choices });
+    if (row.chosen === 'plain') this.#addValue(product, option, { value: '' });
+    else if (row.chosen === 'sameOnAll') this.edits.shareTexts(lines, row.chosen);
+    else return row;
+    this.answered += 1;
     return row;
   }
 
@@ -324,6 +343,7 @@ export function planAnswers(translator: Translator, shop: QuestionShop, values: 
     const rows = (rest.get(id) ?? []).flatMap((question): Row[] => {
       if (question.type === 'value') return plan.askValues(question);
       if (question.type === 'texts') return [plan.askTexts(question)];
+      if (question.type === 'declined') return [plan.askDeclined(question)];
       return question.type === 'combination'
         ? [{ question, field: question.id, chosen: '', choices: [] }]
         : [];

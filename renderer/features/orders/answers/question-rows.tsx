@@ -2,6 +2,7 @@
 import { type ReactNode, useCallback } from 'react';
 import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Question } from '#shared/domain/orders/questions.ts';
+import { WITHHELD } from '#shared/domain/catalogue/option-schema.ts';
 import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -192,19 +193,41 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
         </div>
       </Layout>
     );
-  if (question.type === 'texts')
+  if (question.type === 'texts') {
+    const { value, entries, quantity } = question;
+    const isOneForEach = entries.length === quantity;
+    const listed = entries.map((entry) => t('optionScreens.quoted', { value: entry }));
     return (
-      <Layout
-        title={t('optionScreens.answers.texts', { value: question.value, number: question.quantity })}
-        question={question}
-      >
+      <Layout title={t('optionScreens.answers.texts', { value, count: quantity })} question={question}>
+        <AnswerSelect row={row} label={t('optionScreens.answers.whatToPrint')} />
+        {chosen !== 'sameOnAll' && (
+          <p className="hint">
+            {isOneForEach
+              ? listed.join(', ')
+              : t('refusals.textCount', { entries: entries.length, quantity })}
+          </p>
+        )}
+        {chosen === '' && (
+          <div className="option-foot">
+            <EditOrders question={question} />
+          </div>
+        )}
+      </Layout>
+    );
+  }
+  if (question.type === 'declined')
+    return (
+      <Layout title={formatValue(question)} question={question}>
         <AnswerSelect row={row} label={t('optionScreens.answers.whatToPrint')} />
       </Layout>
     );
   if (question.type === 'option') {
     const examples = question.values.slice(0, MAX_NAMED).flatMap((value) => ifShort(value, 40) || []);
+    const detail = question.values.includes(WITHHELD)
+      ? t('optionScreens.answers.withheld')
+      : examples.join(', ');
     return (
-      <Layout title={question.option} detail={examples.join(', ')} question={question}>
+      <Layout title={question.option} detail={detail} question={question}>
         <AnswerSelect row={row} label={t('optionScreens.kind')} />
         {product.parts.length > 1 && appliesToParts(parsePurpose(chosen).kind) && (
           <Ticks
@@ -236,7 +259,7 @@ export function ProductQuestion({ row, product, isNew }: ProductQuestionProps) {
       {value === '' && chosen.startsWith('same/') && (
         <CheckboxField name={detailField(field, scope)} label={t(`optionScreens.answers.${scope}`)} />
       )}
-      {value === '' && chosen === '' && (question.lines.length > 1 || kind === 'text') && (
+      {value === '' && chosen === '' && (
         <div className="option-foot">
           <EditOrders question={question} />
         </div>

@@ -55,6 +55,8 @@ export function optionIssues(shop: OptionShop, values: Partial<Values>): z.core.
     const product = storedIdOf(key) === undefined ? productWith(shop.products, texts.sku) : undefined;
     if (product === undefined) return [];
     return configureLine(context, product, texts).unknown.flatMap((unknown): z.core.$ZodIssue[] => {
+      // The form has no field in which to say what a text means.
+      if (unknown.type === 'texts' || unknown.type === 'declined') return [];
       const offered = offeredBy(product);
       const { name } =
         (unknown.type === 'value' ? unknown.option : offered.findLast(({ kind }) => kind === 'parts')) ?? {};

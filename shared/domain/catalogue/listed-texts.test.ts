@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest';
+import { listingText } from './listed-texts.ts';
+
+const entriesOf = (value: string, quantity: number) =>
+  listingText({ values: [{ option: 'Name', value, isText: true }], quantity })?.entries;
+
+it.each([
+  '1. Ida\n2. Tom',
+  '1. Ida 2. Tom',
+  '1.Ida, 2.Tom',
+  '1) Ida 2) Tom',
+  '(1) Ida (2) Tom',
+  '#1 Ida #2 Tom',
+  '1 - Ida; 2 - Tom',
+  '1: Ida and 2: Tom',
+  '1 Ida 2 Tom',
+  'a) Ida b) Tom',
+  '1. Ida\n3. Tom',
+  'Names: 1. Ida 2. Tom',
+  'Tag 1: Ida, Tag 2: Tom',
+  '- Ida\n- Tom',
+  '* Ida\n* Tom',
+  '• Ida • Tom',
+  '1x Ida, 1x Tom',
+])('reads %j as two names', (text) => expect(entriesOf(text, 2)).toEqual(['Ida', 'Tom']));
+
+it.each([
+  ['1. Smith, Ida 2. Jones, Tom', 2, ['Smith, Ida', 'Jones, Tom']],
+  ['1. 2. Bundesliga\n2. R2-D2', 2, ['2. Bundesliga', 'R2-D2']],
+  ['2. Bundesliga, Class (4)', 2, ['2. Bundesliga', 'Class (4)']],
+  ['Table 1, Table 2', 2, ['Table 1', 'Table 2']],
+  ['1 Main St, 2 Main St', 2, ['1 Main St', '2 Main St']],
+  ['A. Smith, B. Jones', 2, ['A. Smith', 'B. Jones']],
+  ['Ida 1. Mai, Tom 2. Juni', 2, ['Ida 1. Mai', 'Tom 2. Juni']],
+  ['2x Ida, Tom', 3, ['Ida', 'Ida', 'Tom']],
+  ['• Ida', 1, ['Ida']],
+])('reads %j for %i as one for each', (text, quantity, entries) => {
+  expect(entriesOf(text, quantity)).toEqual(entries);
+});
+
+it.each([
+  ['1. Ida 2. Tom 3. Max', 4, 3],
+  ['Ida, Tom, Max', 4, 3],
+  ['Ida, Tom, Max', 2, 3],
+  ['Ida\nTom', 10, 2],
+  ['Ida & Tom', 4, 2],
+  ['1. Ida 2. Tom', 1, 2],
+])('takes %j for a list, although %i were ordered', (text, quantity, count) => {
+  expect(entriesOf(text, quantity)).toHaveLength(count);
+});
+
+it.each([
+  '2. Bundesliga',
+  '1. FC Köln',
+  'R2-D2',
+  'Class (4)',
+  '1. 2. 2031',
+  '12/05/2031',
+  '1.5 kg',
+  '- Ida -',
+  '*Star*',
+  '-5 °C',
+  'Acme, Inc.',
+])('leaves %j whole', (text) => {
+  expect([entriesOf(text, 1), entriesOf(text, 5)]).toEqual([undefined, undefined]);
+});
+
+it('takes a couple for one text on 50 favours', () => expect(entriesOf('Emma & Liam', 50)).toBeUndefined());

@@ -1,0 +1,46 @@
+/** Plugins append their surcharges to the names and values of a line's fields. None of that may reach a part. */
+import type { OrderedValue } from '../catalogue/option-schema.ts';
+
+const SYMBOL = String.raw`[A-Z]{0,3}\p{Sc}`;
+const ABBREVIATION = String.raw`(?:[A-Z]{3}|R[Mps]?|Ft|lei|[kK]r|zł|Kč|kn|S?Fr|TL|KM|din|лв|руб|грн|дин|ден|S/|円|元|원|đ|บาท|[دجر]\.\p{L})\.?`;
+const CURRENCY = `(?:${SYMBOL}|${ABBREVIATION})`;
+const AMOUNT = String.raw`\d(?:[\d.,'’]|\s\d){0,12}[-–]?`;
+const moneyIn = (currency: string) => String.raw`(?:${currency}\s?${AMOUNT}|${AMOUNT}\s?${currency})`;
+const SIGN = String.raw`[+−-]\s?`;
+
+/** Such as `+490 Ft`, `+10%`, `+ $2.00 each` or `+2.00`. "+1" and "+5 cm" are no prices. */
+const SURCHARGE = new RegExp(
+  String.raw`^${SIGN}(?:(?:${moneyIn(CURRENCY)}|${AMOUNT}\s?%)(?:[\s/].*)?|\d{1,6}[.,]\d\d)$`,
+  'u',
+);
+const MONEY = new RegExp(`^${moneyIn(CURRENCY)}$`, 'u');
+const CENTS = /[.,]\d\d(?!\d)/;
+
+/** Brackets at the end of a text, or of one of several ticked boxes in it. */
+const BRACKETS = /[^\S\n]?[([]([^()[\]\n]{1,60})[)\]](?=[^\S\n]?(?:$|[,;|\r\n]))/g;
+const UNBRACKETED = new RegExp(String.raw`\s(?:\|\s)?\+\s?${moneyIn(SYMBOL)}$`, 'u');
+const MARKUP = /<\/?(?:span|bdi|small)\b[^<>]{0,200}>/g;
+const DIRECTION_MARKS = /[\u200e\u200f]/g;
+
+function without(text: string, isPrice: (inside: string) => boolean): string {
+  const plain = text.replace(MARKUP, '');
+  const rest = plain
+    .replace(BRACKETS, (all, inside: string) =>
+      isPrice(inside.replace(DIRECTION_MARKS, '').trim()) ? '' : all,
+    )
+    .replace(UNBRACKETED, '');
+  return rest === plain ? text : rest;
+}
+
+/** Makes "Alex" of `Alex (+ $2.00)`. Without a sign a price needs cents, since "Class (DEC 2031)" and "Tips ($5)" are texts. */
+export const withoutPrice = (value: string): string =>
+  without(value, (inside) => SURCHARGE.test(inside) || (MONEY.test(inside) && CENTS.test(inside)));
+
+/** No buyer types a field's name, so `Name (490 Ft)` has a price too. */
+export const nameWithoutPrice = (name: string): string =>
+  without(name, (inside) => SURCHARGE.test(inside) || MONEY.test(inside));
+
+export const withoutPrices = ({ option, value }: OrderedValue): OrderedValue => ({
+  option: nameWithoutPrice(option),
+  value: withoutPrice(value),
+});
