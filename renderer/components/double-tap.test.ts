@@ -5,8 +5,8 @@ type Tap = readonly [ms: number, x: number, detail: number];
 
 /** Which of the clicks take effect. */
 function play(pointerType: string, taps: readonly Tap[]): boolean[] {
-  const page = new EventTarget();
-  ignoreDoubleTaps(page as Window);
+  const page = Object.assign(new EventTarget(), { closest: () => null });
+  ignoreDoubleTaps(page as EventTarget as Window);
   return taps.map(([timeStamp, clientX, detail]) => {
     const send = (type: string) => {
       const event = Object.assign(new Event(type, { cancelable: true }), {

@@ -7,6 +7,9 @@
 const TAP_MS = 400;
 const TAP_PX = 24;
 
+/** A slower or less steady tap counts too if the button has become another one, as when Pause turns into Resume. */
+const SWAP_MS = 1_000;
+
 type Press = Pick<PointerEvent, 'timeStamp' | 'clientX' | 'clientY'>;
 
 const follows = (press: Press, last: Press | null): boolean =>
@@ -14,14 +17,40 @@ const follows = (press: Press, last: Press | null): boolean =>
   press.timeStamp - last.timeStamp < TAP_MS &&
   Math.hypot(press.clientX - last.clientX, press.clientY - last.clientY) < TAP_PX;
 
+const buttonAt = ({ target }: Event) => (target as Element).closest('button');
+const labelOf = (button: Element) => button.ariaLabel ?? button.textContent;
+
+/** Returns a test of whether a press meets another button in the place of the one that was clicked. */
+function watchSwap(click: MouseEvent): (press: PointerEvent) => boolean {
+  const clicked = buttonAt(click);
+  if (clicked === null) return () => false;
+  const label = labelOf(clicked);
+  const { left, right, top, bottom } = clicked.getBoundingClientRect();
+  return (press) => {
+    const { clientX: x, clientY: y } = press;
+    const pressed = buttonAt(press);
+    const isSamePlace = x >= left && x <= right && y >= top && y <= bottom;
+    return (
+      press.timeStamp - click.timeStamp < SWAP_MS &&
+      isSamePlace &&
+      pressed !== null &&
+      labelOf(pressed) !== label
+    );
+  };
+}
+
 /** Call it once, before anything else listens to clicks. */
 export function ignoreDoubleTaps(page: Pick<Window, 'addEventListener'>): void {
   /** The last click that took effect. Someone who goes on clicking means it, and gets through again after it. */
   let accepted: Press | null = null;
+  let isSwapped: (press: PointerEvent) => boolean = () => false;
   let press: Readonly<{ isTap: boolean; isQuick: boolean }> | null = null;
   page.addEventListener(
     'pointerdown',
-    (event) => (press = { isTap: event.pointerType !== 'mouse', isQuick: follows(event, accepted) }),
+    (event) => {
+      const isTap = event.pointerType !== 'mouse';
+      press = { isTap, isQuick: follows(event, accepted) || (isTap && isSwapped(event)) };
+    },
     { capture: true },
   );
   page.addEventListener(
@@ -34,7 +63,10 @@ export function ignoreDoubleTaps(page: Pick<Window, 'addEventListener'>): void {
       if (event.detail === 2 || (isQuick && (isTap || event.detail > 2))) {
         event.preventDefault();
         event.stopImmediatePropagation();
-      } else accepted = event;
+      } else {
+        accepted = event;
+        isSwapped = watchSwap(event);
+      }
     },
     { capture: true },
   );
