@@ -100,6 +100,8 @@ function describe(translator: Translator, { type, data }: Event): string {
     return item ? formatHeadline(translator, item) : name;
   if (type === 'order.ready')
     return t('channels.messages.order.ready', { number: order?.id ?? '', name: order?.customer ?? '' });
+  if (type === 'job.pending' && order)
+    return t('channels.messages.order.pending', { number: order.id, name: order.customer });
   const located = (subject: string) =>
     printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
   const file = job?.name || print?.name || t('history.unnamed');

@@ -39,6 +39,8 @@ const RECORD_EVENTS: Declarations = {
     },
   ],
   orders: [
+    // A model has no job until it is sliced, and its approval is asked for on the order.
+    { type: 'job.pending', when: (order, before) => awaitsSlice(order) && before === undefined },
     // Undoing a delivery also makes an order ready, but only an order that was open is announced.
     {
       type: 'order.ready',
@@ -68,6 +70,9 @@ export function hasJustEnded(print: Print, before: Print | undefined): boolean {
   if (before !== undefined) return before.outcome === 'running';
   return print.outside !== null && !print.outside.imported;
 }
+
+const awaitsSlice = ({ needsApproval, state, items }: Order) =>
+  needsApproval && state === 'open' && items.some(({ wanted, jobs }) => wanted > 0 && jobs.length === 0);
 
 const hasBegun = (print: Print | undefined) => print !== undefined && print.attempt?.began !== false;
 

@@ -5,7 +5,10 @@ import type { InternalCommand, SingleInput } from '../commands.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { CONNECTED_SETUP, connectedLogs, fileJob, reportsOf } from '../testing/connected.ts';
 import { BOX, order, OrderShop } from '../testing/orders.ts';
-import { token } from '../testing/people.ts';
+import { fileId } from '../testing/files.ts';
+import { plateFile } from '../testing/parts.ts';
+import { OPERATOR, PEOPLE, sentBy, SUBMITTER, token } from '../testing/people.ts';
+import { CLIP, ModelShop } from '../testing/slicing.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { ChannelSettings, EVENT_TYPES, MAX_BACKLOG, NewEvent } from './schema.ts';
 
@@ -192,4 +195,20 @@ it('asks once about a print for which a report names another spool', () => {
   shop.as().do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: MEASURED }));
   expect(typesOf(shop)).toEqual(['print.started', 'print.finished', 'print.review']);
   expect(eventsOf(shop).at(-1)?.data.questions).toEqual(['reportedSpool']);
+});
+
+it('asks once for the approval of a submitter’s model or sliced file, and not for an operator’s model', () => {
+  const shop = new ModelShop().do(plateFile('lid'));
+  sentBy(SUBMITTER, shop).do(
+    ...PEOPLE,
+    { type: 'settings.edit', approvalRequired: true },
+    save({ events: ['job.pending'] }),
+  );
+  const model = [{ fileId: CLIP, quantity: 1, material: 'PLA' }];
+  shop.as(OPERATOR).do(order('own', model));
+  shop.as(SUBMITTER).do(order('model', model), order('sliced', [{ fileId: fileId('lid'), quantity: 1 }]));
+  expect(eventsOf(shop)).toMatchObject([
+    { type: 'job.pending', data: { order: { id: 'model' } } },
+    { type: 'job.pending', data: { job: { id: 'J-0001' } } },
+  ]);
 });

@@ -105,7 +105,10 @@ export const channels: Translation<typeof english> = {
       pending: '{{job}} braucht eine Freigabe.',
       finished: 'Auftrag fertig: {{job}}.',
     },
-    order: { ready: 'Bestellung {{number}} für {{name}} ist fertig.' },
+    order: {
+      ready: 'Bestellung {{number}} für {{name}} ist fertig.',
+      pending: 'Bestellung {{number}} für {{name}} braucht eine Freigabe.',
+    },
     spool: { low: '{{spool}} hat nur noch {{weight}}.' },
     onPrinter: '{{subject}} auf {{name}}',
     maintenance: { due: 'Wartung an {{name}} fällig: {{task}}' },

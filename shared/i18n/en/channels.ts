@@ -98,7 +98,10 @@ export const channels = {
       review: 'A print on {{name}} needs checking: {{job}}',
     },
     job: { created: 'New job: {{job}}.', pending: '{{job}} needs approval.', finished: 'Job done: {{job}}.' },
-    order: { ready: 'Order {{number}} for {{name}} is ready.' },
+    order: {
+      ready: 'Order {{number}} for {{name}} is ready.',
+      pending: 'Order {{number}} for {{name}} needs approval.',
+    },
     spool: { low: '{{spool}} has {{weight}} left.' },
     onPrinter: '{{subject}} on {{name}}',
     maintenance: { due: 'Maintenance is due on {{name}}: {{task}}' },
