@@ -1,5 +1,6 @@
 /** Types for importing and exporting files from the UI. */
 import { z } from 'zod';
+import { PrintSearch } from './print-search.ts';
 import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
 import { MAX_COLUMNS, MAX_ROWS } from './import-limits.ts';
@@ -166,17 +167,19 @@ export type ImportPreview = Readonly<{
 export const EXPORTS = [...SHEET_NAMES, 'orders', 'prints', 'everything'] as const;
 export type ExportName = (typeof EXPORTS)[number];
 
-/** A whole export, or one order. */
-export type ExportTarget = ExportName | Readonly<{ order: Id }>;
+/** A whole export, one order, or the prints that a search finds. */
+export type ExportTarget = ExportName | Readonly<{ order: Id }> | Readonly<{ prints: PrintSearch }>;
 
 /** Returns the default file name for an export. */
 export function exportFileName(target: ExportTarget | 'activity'): string {
+  if (typeof target === 'object' && 'prints' in target) return exportFileName('prints');
   if (typeof target === 'object') return `order-${target.order.replace(/[^\w-]/g, '_')}.csv`;
   return target === 'everything' ? 'printraft.json' : `${target}.csv`;
 }
 
 /** Where `/api/v2/` serves an export. */
 export function exportPath(target: ExportTarget | 'activity'): string {
+  if (typeof target === 'object' && 'prints' in target) return exportPath('prints');
   if (typeof target === 'object') return `orders/${encodeURIComponent(target.order)}/csv`;
   return target === 'everything' ? 'export' : `export/${target}`;
 }
@@ -200,6 +203,7 @@ export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(EXPORTS) }),
   z.object({ kind: z.literal('activity'), rows }),
   z.object({ kind: z.literal('order'), id: Id }),
+  z.object({ kind: z.literal('foundPrints'), search: PrintSearch }),
   z.object({ kind: z.literal('profit'), scope: ProfitScope }),
   z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */

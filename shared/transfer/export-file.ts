@@ -20,7 +20,10 @@ export function exportFile(kind: ExportTarget | 'activity', state: State): Expor
   const name = exportFileName(kind);
   if (kind === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
   if (kind === 'orders') return { name, type: 'text/csv', parts: writeOrders(state) };
-  if (typeof kind === 'object') return { name, type: 'text/csv', parts: writeOrders(state, kind.order) };
+  if (typeof kind === 'object') {
+    const parts = 'order' in kind ? writeOrders(state, kind.order) : writePrints(state, kind.prints);
+    return { name, type: 'text/csv', parts };
+  }
   if (kind === 'prints') return { name, type: 'text/csv', parts: writePrints(state) };
   const parts =
     kind === 'activity'

@@ -1,4 +1,5 @@
-/** Exports every print as CSV. It cannot be imported. */
+/** Exports prints as CSV. It cannot be imported. */
+import { printMatcher, type PrintSearch } from '../contract/print-search.ts';
 import type { Print, State } from '../domain/model.ts';
 import { worstSource } from '../domain/prints/usage.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
@@ -25,8 +26,8 @@ type Row = ReturnType<typeof rowOf>;
 /** Formats an amount in grams. Empty if nothing is known, not even a guess. */
 const grams = (mg: number, source: string) => (mg === 0 && source === 'unknown' ? null : mg / 1_000);
 
-/** Yields the file's lines: one per ended print, the archived ones first. */
-export function* writePrints(shop: State): Generator<string, undefined> {
+/** Yields the file's lines: one per ended print that the search finds, the archived ones first. */
+export function* writePrints(shop: State, search: PrintSearch = {}): Generator<string, undefined> {
   const columns: Record<string, (row: Row) => string | number | null | undefined> = {
     ID: ({ print }) => print.id,
     Name: ({ print, job }) => nameOfPrint(shop, print, job),
@@ -50,12 +51,15 @@ export function* writePrints(shop: State): Generator<string, undefined> {
     'Measured energy (Wh)': ({ print }) => print.energyWh,
   };
   const cells = Object.values(columns);
+  const isFound = printMatcher(shop, search);
   yield BYTE_ORDER_MARK;
   yield* writeCsv([Object.keys(columns)]);
   for (const prints of [archivedRecords(shop.archive.prints), inIdOrder(shop.prints)])
     for (const print of prints) {
       if (print.endedAt === null || isUndoneStart(print)) continue;
       const row = rowOf(shop, print, print.endedAt);
-      yield* writeCsv([cells.map((cell) => String(cell(row) ?? ''))]);
+      // An empty part lets the reader pause during a long search.
+      if (!isFound(print, row.job)) yield '';
+      else yield* writeCsv([cells.map((cell) => String(cell(row) ?? ''))]);
     }
 }

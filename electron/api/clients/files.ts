@@ -97,6 +97,7 @@ export function fileToSave(
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
   if (params.kind === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
+  if (params.kind === 'foundPrints') return exportConsistently({ prints: params.search }, shop);
   return exportConsistently(params.kind === 'order' ? { order: params.id } : params.kind, shop);
 }
 

@@ -3,6 +3,7 @@ import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type ExportTarget, SHEET_NAMES } from '#shared/contract/import-export.ts';
+import { PrintSearch } from '#shared/contract/print-search.ts';
 import { Id } from '#shared/domain/text.ts';
 import type { ExportedFile } from '#shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';
@@ -28,7 +29,11 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     onResponseClosed(reply.raw, limit.acquire(workstation.principal));
     abortWhenStalled(reply.raw, stallTimeoutMs);
     await awaitConsistency(workstation, consistency);
-    if (typeof target === 'object' && !liveOrArchived(workstation.shop, 'orders', target.order))
+    if (
+      typeof target === 'object' &&
+      'order' in target &&
+      !liveOrArchived(workstation.shop, 'orders', target.order)
+    )
       throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id: target.order } });
     return send(reply, exportConsistently(target, workstation.shop));
   };
@@ -41,12 +46,21 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     },
     handler: ({ query }, reply) => handleExport('everything', query, reply),
   });
+  app.get('/api/v2/export/prints', {
+    config: { permission: 'data.export' },
+    schema: {
+      summary: 'Export the ended prints as CSV, or those that a search finds.',
+      querystring: ReadQuery.extend(PrintSearch.shape),
+      response: { 200: mediaResponse('text/csv'), ...problems() },
+    },
+    handler: ({ query }, reply) => handleExport({ prints: query }, query, reply),
+  });
   app.get('/api/v2/export/:sheet', {
     config: { permission: 'data.export' },
     schema: {
       summary: 'Export a table as CSV.',
-      description: 'Every table except `prints` and `activity` can be imported again.',
-      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'orders', 'prints', 'activity']) }),
+      description: 'Every table except `activity` can be imported again.',
+      params: z.object({ sheet: z.enum([...SHEET_NAMES, 'orders', 'activity']) }),
       querystring: ReadQuery,
       response: { 200: mediaResponse('text/csv'), ...problems() },
     },

@@ -104,8 +104,12 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
       }
     },
     async save(target) {
-      if (browser !== null) return download(browser, exportFileName(target), exportPath(target));
-      return saveByApp(typeof target === 'object' ? { kind: 'order', id: target.order } : { kind: target });
+      const search = typeof target === 'object' && 'prints' in target ? target.prints : {};
+      if (browser !== null) return download(browser, exportFileName(target), exportPath(target), search);
+      if (typeof target !== 'object') return saveByApp({ kind: target });
+      return saveByApp(
+        'order' in target ? { kind: 'order', id: target.order } : { kind: 'foundPrints', search },
+      );
     },
     async saveProfit(scope) {
       if (browser === null) return saveByApp({ kind: 'profit', scope });
