@@ -107,3 +107,11 @@ it('counts the part of a gap that came after the last weighing', () => {
   expect(ledgerOf(shop, 'A').unwatchedSeconds).toBe(7_200);
   expect(ledgerOf(shop.do(weigh(890_000)), 'A').unwatchedSeconds).toBe(0);
 });
+
+it('says who weighed a spool and what they noted, also once that is undone', () => {
+  const shop = new ShopFixture().do(spool('A'), { ...weigh(400_000), note: 'Stocktake' });
+  const weighing = { operator: 'Ada', note: 'Stocktake' };
+  expect(ledgerOf(shop, 'A').lines).toMatchObject([{ weighing }]);
+  shop.do({ type: 'activity.undo', id: '2' });
+  expect(ledgerOf(shop, 'A').lines).toMatchObject([{ row: { isVoid: true }, weighing }]);
+});

@@ -7,6 +7,7 @@ import { nameOfPrint } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import type { Figure } from '../domain/prints/usage-schema.ts';
 import { worstSource } from '../domain/prints/usage.ts';
+import { originalActivity } from '../domain/undo/undo.ts';
 import { sum } from '../lib/arrays.ts';
 import { clamp } from '../lib/numbers.ts';
 import { Print } from './v2.ts';
@@ -18,6 +19,10 @@ const JournalLine = z.object({
       'A `run` has the id of its print, and in a ledger the `mg` that it took from the spool. `use` is what a Spoolman client has deducted. A `doubt` marks the spool. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the dating of a load.',
   }),
   print: Print.nullable().meta({ description: 'The print of a `run`.' }),
+  weighing: z.object({ operator: z.string(), note: z.string() }).nullable().meta({
+    description:
+      'Who recorded a `weigh`, and their note. Either may be empty. Null if a Spoolman client did.',
+  }),
   earlierPrints: z.array(Print.pick({ id: true, name: true, endedAt: true })).meta({
     description: 'The prints that `POST /api/v2/spools/:id/backdate` can date a `load` to, newest first.',
   }),
@@ -101,9 +106,17 @@ function createJoin(shop: State): (row: Row) => JournalLine {
   return (row) => ({
     row,
     print: row.kind === 'run' ? find(row.id) : null,
+    weighing: row.kind === 'weigh' ? weighingOf(shop, row) : null,
     earlierPrints:
       row.kind === 'load' ? printsBefore(shop.journals.get(row.printer)?.rows ?? [], row, find) : [],
   });
+}
+
+function weighingOf({ archive }: State, row: Row): JournalLine['weighing'] {
+  const latest = row.activity === undefined ? undefined : archive.activity.get(row.activity);
+  if (latest === undefined) return null;
+  const { action, operator, note } = originalActivity(latest, (id) => archive.activity.get(id));
+  return { operator, note: action === 'spool.weigh' ? note : '' };
 }
 
 /** The prints that began before a load and after the previous one, and were charged for its slot. Newest first. */

@@ -14,6 +14,8 @@ import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 
 const Stock = z.object({ filament: z.string(), remainingMg: z.int(), freeMg: z.int(), missingMg: z.int() });
 
+const ANYWAY = 'save a weight that looks like a slip';
+
 const PRODUCT_PARAMS = {
   material: textOption('--material <name>', 'material, such as PLA or PETG'),
   colour: textOption('--colour <name>', 'colour name'),
@@ -21,6 +23,7 @@ const PRODUCT_PARAMS = {
   hex: textOption('--hex <#rrggbb>', 'colour of the swatch'),
   emptyReelMg: ['--empty <grams>', 'weight of the empty spool'],
   id: ['--id <id>', 'permanent ID (default: generated)'],
+  anyway: ANYWAY,
 } as const;
 
 const SPOOL_PARAMS = {
@@ -166,7 +169,8 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
     params: {
       grossMg: 'what the scale shows, including the empty spool',
       remainingMg: 'weight of the filament alone',
-      note: 'note for the activity log',
+      note: 'note for the spool’s history',
+      anyway: ANYWAY,
     },
     input: (values) => {
       if ((values.grossMg === undefined) === (values.remainingMg === undefined))
@@ -191,9 +195,19 @@ async function addSpools({ writer, printSuccess }: CliContext, values: SpoolValu
     values.total ??
     (filament.id === undefined ? null : (await shop.get('filaments', Filament, filament.id)).netMg);
   if (totalMg === null) throw new UsageError('Specify the net weight of a full spool with --total.');
-  const { count, location, remaining: remainingMg = totalMg, emptyReelMg } = values;
+  const { count, location, remaining: remainingMg = totalMg, emptyReelMg, anyway } = values;
   const { id, ids = [id] } = await shop.execute(
-    { type: 'spool.create', id: values.id, filament, totalMg, remainingMg, emptyReelMg, count, location },
+    {
+      type: 'spool.create',
+      id: values.id,
+      filament,
+      totalMg,
+      remainingMg,
+      emptyReelMg,
+      count,
+      location,
+      anyway,
+    },
     Spool,
   );
   printSuccess(`Added ${ids.length === 1 ? 'spool' : 'spools'} ${ids.join(', ')}.`, { id, ids });

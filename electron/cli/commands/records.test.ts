@@ -76,6 +76,13 @@ describe('filament', () => {
     expect(await ok('filaments list --material pla')).toMatch(/^ID .*\nF-0001 +PLA Black +2 +1052.5 g .*\n$/);
   });
 
+  it('saves an implausible weight only with --anyway', async () => {
+    for (const line of ['spools weigh S-0001 --remaining 9700', 'spools add --filament F-0001 --total 1']) {
+      expect(await cli(line)).toEqual(failure(1, /really.*--anyway/));
+      await ok(`${line} --anyway`);
+    }
+  });
+
   it('lists more than one page', async () => {
     await ok('spools add --filament F-0001 --count 500');
     expect(await json('spools list')).toHaveLength(503);

@@ -74,7 +74,7 @@ const VALID_FIELDS: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
   colour: fc.constantFrom('x', 'y', 'z'),
   file: fc.constant('a'),
   weightMg: fc.constantFrom(1, 5),
-  totalMg: fc.constant(900),
+  totalMg: fc.constant(900_000),
   remainingMg: fc.nat(900),
   filament: fc.constant({ id: 'F-0001' }),
   on: fc.boolean(),

@@ -31,8 +31,8 @@ describe('create', () => {
     expect((await post('/printers', { maker: 'a', model: 'b' })).body).toMatchObject({ id: 'PR-0001' });
     const spools = {
       filament: { product: { material: 'pla', colour: 'Red' } },
-      totalMg: 9,
-      remainingMg: 9,
+      totalMg: 1e6,
+      remainingMg: 1e6,
       count: 3,
     };
     expect(await post('/spools', spools)).toMatchObject({
@@ -63,8 +63,8 @@ describe('path ID', () => {
     await post('/spools', {
       id: 'S1',
       filament: { product: { material: 'PLA', colour: 'x' } },
-      totalMg: 9,
-      remainingMg: 9,
+      totalMg: 1e6,
+      remainingMg: 1e6,
     });
     await post('/jobs', { id: 'J1', file: 'a', weightMg: 1, spool: 'S1' });
     expect(await post('/jobs/J1/repeat', { id: 'J9' })).toMatchObject({ status: 201, body: { id: 'J9' } });
@@ -155,7 +155,7 @@ describe('refusals', () => {
     await post('/spools', {
       id: 'S1',
       filament: { product: { material: 'PLA', colour: 'x' } },
-      totalMg: 9_000,
+      totalMg: 1e6,
       remainingMg: 9_000,
     });
     await post('/jobs', { id: 'J1', file: 'a', weightMg: 4_000, spool: 'S1', printer: 'P1' });
@@ -194,7 +194,7 @@ describe('refusals', () => {
     expect(await post('/jobs/J2/start')).toMatchObject(
       problem(409, { code: 'printerBusy', params: { printer: 'P1', job: 'J1' } }),
     );
-    await post('/spools', { id: 'S2', filament: { id: 'F-0001' }, totalMg: 9, remainingMg: 9 });
+    await post('/spools', { id: 'S2', filament: { id: 'F-0001' }, totalMg: 1e6, remainingMg: 9 });
     expect(await post('/spools/S2/move', { printer: 'P1' })).toMatchObject(
       problem(409, { code: 'slotTaken' }),
     );
@@ -324,4 +324,44 @@ it('rejects cross-origin requests', async () => {
   const headers = { host: `127.0.0.1:${served.port}`, origin: 'https://evil.example' };
   const { status, text: body } = await rawRequest(served, 'POST', '/api/v2/printers', headers, '{}');
   expect([status, JSON.parse(body)]).toMatchObject([403, { status: 403, detail: text(/Origin/) }]);
+});
+
+describe('an implausible weight', () => {
+  const SPOOL = {
+    id: 'S',
+    filament: { product: { material: 'PLA', colour: 'Red' } },
+    totalMg: 1e6,
+    remainingMg: 9e5,
+    emptyReelMg: 2e5,
+  };
+  beforeEach(async () => {
+    await post('/spools', SPOOL);
+  });
+
+  it.each([
+    ['POST', '/spools/S/weigh', { remainingMg: 9_700_000 }, 'remainingMg'],
+    ['POST', '/spools/S/weigh', { grossMg: 9_700_000 }, 'remainingMg'],
+    ['POST', '/spools', { ...SPOOL, id: 'T', totalMg: 1_000, remainingMg: 1_000 }, 'totalMg'],
+    ['PATCH', '/spools/S', { totalMg: 100_000 }, 'remainingMg'],
+    ['POST', '/filaments', { material: 'ASA', colour: 'Red', netMg: 1_000 }, 'totalMg'],
+    ['PATCH', '/filaments/F-0001', { netMg: 1_000 }, 'totalMg'],
+  ] as const)('is saved by %s %s %j only with `anyway`', async (method, path, body, field) => {
+    const before = dumpRecords(served);
+    expect(await write(served, method, path, body)).toMatchObject(
+      problem(422, { code: 'implausibleWeight', params: { field } }),
+    );
+    expect(dumpRecords(served)).toEqual(before);
+    const saved = await write(served, method, path, { ...body, anyway: true });
+    expect(saved.status).toBeLessThan(300);
+    expect(saved.body).not.toHaveProperty('entity.anyway');
+  });
+
+  it('is judged at the end of a batch, and not again once it is saved', async () => {
+    const weigh = { type: 'spool.weigh', id: 'S', remainingMg: 4_800_000 };
+    const batch = (...commands: object[]) => post('/commands', { type: 'batch', commands });
+    expect((await batch({ type: 'spool.edit', id: 'S', lot: '7' }, weigh)).status).toBe(422);
+    expect((await batch(weigh, { type: 'spool.edit', id: 'S', totalMg: 5e6 })).status).toBe(200);
+    await write(served, 'PATCH', '/spools/S', { totalMg: 5e7, anyway: true });
+    expect((await post('/spools/S/weigh', { remainingMg: 4e7 })).status).toBe(200);
+  });
 });

@@ -26,6 +26,7 @@ import { OWN_RECORDS } from '../plugins/authentication.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';
 import { refusalToHttpError, translatorFor } from './errors.ts';
+import { requirePlausibleWeights } from './plausible-weights.ts';
 import { startBlockers } from './preflight.ts';
 import { IdParams, keyRequired, WRITE_PROBLEMS, WriteHeaders } from './schemas.ts';
 
@@ -120,6 +121,7 @@ export function registerWrites(app: ZodApp): void {
   ) => {
     const { workstation } = reply.request;
     requireKnownTimeZone(command);
+    requirePlausibleWeights(workstation.shop, command);
     const result = await workstation.execute(command, operator === undefined ? { key } : { key, operator });
     const { status, headers, body } = toResponse(
       workstation.shop,

@@ -35,7 +35,7 @@ beforeAll(async () => {
   const stocked = Array.from({ length: ORDERS - PRINTED }, (_, n) => n);
   for (const command of [
     printer('P1'),
-    spool('S1', { totalMg: 4e7, remainingMg: 4e7 }),
+    spool('S1', { totalMg: 4e7, remainingMg: 4e7, anyway: true }),
     file('lid'),
     file('box'),
   ])

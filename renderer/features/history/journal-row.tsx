@@ -93,7 +93,7 @@ function Facts({ line }: Pick<Props, 'line'>) {
   const translator = useTranslator();
   const { t, grams, printerName, timestamp } = translator;
   const now = useNow();
-  const { row, print } = line;
+  const { row, print, weighing } = line;
   const isLedger = 'balanceMg' in line;
   const printer = useRecord('printers', print?.printer ?? row.printer);
   const figures = print?.usage.filter(({ spool }) => spool === row.spool) ?? [];
@@ -105,6 +105,8 @@ function Facts({ line }: Pick<Props, 'line'>) {
       row.recorded !== undefined &&
       row.recorded.position > row.position &&
       t('history.journal.backdated', { time: timestamp(row.recorded.at, now) }),
+    weighing?.operator && t('printers.page.by', { operator: weighing.operator }),
+    weighing?.note,
     row.kind === 'weigh' && row.isVoid && t('activity.undone'),
     'doubt' in row && row.doubt && t(`filament.about.${row.doubt}`),
     isLedger && figures.length > 0 && t(`history.sources.${worstSource(figures)}`),

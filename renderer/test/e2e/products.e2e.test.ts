@@ -23,7 +23,7 @@ const fixture = setupE2e([
   {
     type: 'spool.create',
     filament: { product: { material: 'ABS', colour: 'Grey' } },
-    totalMg: 1_000,
+    totalMg: 1_000_000,
     remainingMg: 1_000,
   },
   { type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] },

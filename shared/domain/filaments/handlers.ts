@@ -18,7 +18,7 @@ import {
   retired,
 } from '../handler.ts';
 import { ensureVendor, newSpoolmanId } from './spoolman-ids.ts';
-import { StockCount } from '../quantities.ts';
+import { AnyWeight, StockCount } from '../quantities.ts';
 import { NEW_FILAMENT } from '../spoolman/schema.ts';
 import type { Id } from '../text.ts';
 
@@ -45,8 +45,8 @@ export function findOrCreate(draft: Draft, product: Product, at: number): Filame
 
 export const createFilament = command(
   { permission: 'filament.manage', summary: 'Add a filament product.' },
-  createSchema(filamentFields),
-  (draft, { id, ...product }, { at }) => {
+  createSchema(filamentFields).extend({ anyway: AnyWeight }),
+  (draft, { id, anyway: _, ...product }, { at }) => {
     if (id !== undefined && draft.get('filaments', id)) return duplicateId('filaments', id);
     // An explicit id creates a separate product, even if a more detailed one has the same name.
     const existing = (id === undefined ? findProduct : findIdentical)(
@@ -60,8 +60,8 @@ export const createFilament = command(
 
 export const editFilament = command(
   { permission: 'filament.manage', summary: 'Update a filament.' },
-  editSchema(editableFilamentFields),
-  (draft, { id, ...fields }, { at }) => {
+  editSchema(editableFilamentFields).extend({ anyway: AnyWeight }),
+  (draft, { id, anyway: _, ...fields }, { at }) => {
     if (fields.maker) ensureVendor(draft, fields.maker, at);
     const result = edit(draft, 'filaments', id, fields);
     const edited = draft.get('filaments', id);

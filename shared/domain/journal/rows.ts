@@ -65,6 +65,12 @@ export function putRow(draft: Draft, row: Row): void {
   if (ledger !== undefined) putLedger(draft, { ...ledger, rows: withRow(ledger.rows, row) });
 }
 
+/** Corrects what a spool held before its first row. Nobody has weighed it, so its doubts stay. */
+export function shiftOpening(draft: Draft, spool: Id, byMg: number): void {
+  const ledger = ledgerOf(draft, spool);
+  if (ledger && byMg !== 0) putLedger(draft, { ...ledger, openingMg: ledger.openingMg + byMg });
+}
+
 /** Stores a ledger, and gives its spool the weight and the doubts that follow from it. */
 function putLedger(draft: Draft, ledger: Ledger): void {
   const spool = draft.get('spools', ledger.id);

@@ -23,3 +23,27 @@ it('prints more than the label says from an overfilled spool', () => {
   );
   expect(shop.spool('A').remainingMg).toBe(10_000);
 });
+
+const resize = (totalMg: number) => ({ type: 'spool.edit', id: 'A', totalMg }) as const;
+
+it('keeps a spool full and its weight a guess when its initial weight is corrected', () => {
+  const shop = new ShopFixture().do(spool('A', { weightDoubts: ['imported'] }), resize(750_000));
+  expect(shop.spool('A')).toMatchObject({
+    remainingMg: 750_000,
+    weighedAt: null,
+    weightDoubts: ['imported'],
+  });
+  expect(shop.ledgers.get('A')?.rows).toEqual([]);
+  shop.do({ type: 'activity.undo', id: '2' });
+  expect(shop.spool('A')).toMatchObject({
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+    weightDoubts: ['imported'],
+  });
+});
+
+it('leaves what is left of a used spool alone, even if a correction makes it look full', () => {
+  const shop = new ShopFixture().do(spool('A', { remainingMg: 750_000 }), resize(750_000));
+  shop.do({ type: 'activity.undo', id: '2' });
+  expect(shop.spool('A')).toMatchObject({ totalMg: 1_000_000, remainingMg: 750_000 });
+});

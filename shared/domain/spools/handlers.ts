@@ -6,10 +6,10 @@ import { createSchema, editSchema, newRecord } from '../fields.ts';
 import { findOrCreate } from '../filaments/handlers.ts';
 import { Product } from '../filaments/schema.ts';
 import type { Filament } from '../model.ts';
-import { Mg, Spools } from '../quantities.ts';
-import { editableSpoolFields, spoolFields } from './schema.ts';
+import { AnyWeight, Mg, Spools } from '../quantities.ts';
+import { editableSpoolFields, isAsLabelled, spoolFields } from './schema.ts';
 import { Id, Note } from '../text.ts';
-import { currentActivity } from '../journal/rows.ts';
+import { currentActivity, shiftOpening } from '../journal/rows.ts';
 import { recordWeighing } from '../prints/weighing.ts';
 import {
   accept,
@@ -37,6 +37,7 @@ const NewSpools = createSchema(spoolFields).extend({
   weightDoubts: z.array(WeightDoubt).max(WeightDoubt.options.length).optional().meta({
     description: 'Why `remainingMg` is only about right, as in an export.',
   }),
+  anyway: AnyWeight,
 });
 
 export const createSpool = command(
@@ -78,17 +79,28 @@ function createOne(draft: Draft, filament: Filament, body: z.output<typeof NewSp
 }
 
 export const editSpool = command(
-  { permission: 'filament.manage', summary: 'Update a spool.' },
-  editSchema(editableSpoolFields),
-  (draft, { id, tag, ...fields }) => {
+  {
+    permission: 'filament.manage',
+    summary: 'Update a spool. One that is full and has never been weighed stays full.',
+  },
+  editSchema(editableSpoolFields).extend({ anyway: AnyWeight }),
+  (draft, { id, tag, anyway: _, ...fields }) => {
+    const spool = draft.get('spools', id);
     const answer = edit(draft, 'spools', id, fields);
+    if (spool && isAsLabelled(spool))
+      shiftOpening(draft, id, (fields.totalMg ?? spool.totalMg) - spool.totalMg);
     if (answer.ok && tag !== undefined) setTag(draft, id, tag);
     return answer;
   },
 );
 
 /** Takes exactly one of the two weights. `grossMg` includes the reel, whose weight must be known. */
-const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(), note: Note.default('') });
+const Weighing = ById.extend({
+  remainingMg: Mg.optional(),
+  grossMg: Mg.optional(),
+  note: Note.default(''),
+  anyway: AnyWeight,
+});
 
 /**
  * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs

@@ -108,6 +108,10 @@ export type Spool = RecordOf<typeof spoolFields>;
 /** `spool.weigh` and `spool.move` change these two. */
 export const editableSpoolFields = omitFields(spoolFields, 'remainingMg', 'location');
 
+/** Whether a spool's weight is only its label's, so that a spool of 1,000 g that is corrected to 750 g has 750 g left. */
+export const isAsLabelled = ({ remainingMg, totalMg, weighedAt, retired }: Spool): boolean =>
+  remainingMg === totalMg && weighedAt === null && !retired;
+
 /** Unreserved milligrams on a spool. Negative if a weighing found less than is reserved. */
 export const freeOn = ({ remainingMg, reservedMg }: Pick<Spool, 'remainingMg' | 'reservedMg'>) =>
   remainingMg - reservedMg;

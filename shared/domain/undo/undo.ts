@@ -26,6 +26,7 @@ import { setArchivedRejects } from '../prints/rejects.ts';
 import { isCorrection, undoCorrection } from './undo-correction.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
 import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
+import { shiftOpening } from '../journal/rows.ts';
 import { editSpool, placeSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';
 import { undoRows } from './undo-rows.ts';
 import { Id } from '../text.ts';
@@ -86,15 +87,15 @@ export const clearsConnectedPlate = ({ table, before }: ActivityChange, printer:
 
 type ActivityLookup = (activity: Id) => Activity | undefined;
 
-/** Follows a chain of undos back to the original command's type. */
-function originalAction(activity: Activity, getActivity: ActivityLookup): string {
+/** Follows a chain of undos back to the original command. */
+export function originalActivity(activity: Activity, getActivity: ActivityLookup): Activity {
   let first = activity;
   while (first.undoes !== null) {
     const undone = getActivity(first.undoes);
     if (undone === undefined) break;
     first = undone;
   }
-  return first.action;
+  return first;
 }
 
 export const undoActivity = command(
@@ -105,7 +106,7 @@ export const undoActivity = command(
     const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
     const activity = getActivity(id);
     if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
-    const action = originalAction(activity, getActivity);
+    const { action } = originalActivity(activity, getActivity);
     if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
     const cleared = activity.changes.find((change) =>
       clearsConnectedPlate(change, draft.get('printers', change.id)),
@@ -250,6 +251,13 @@ function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta):
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** What is left follows the initial weight back only if it followed the edit. The spool may be full just by chance. */
+function restoreTotal(draft: Draft, id: Id, totalMg: number, remainingMg: unknown): void {
+  const nowMg = draft.get('spools', id)?.remainingMg ?? 0;
+  edit(draft, 'spools', id, { totalMg });
+  if (typeof remainingMg === 'number') shiftOpening(draft, id, remainingMg - nowMg);
+}
+
 function revertFields(
   draft: Draft,
   activity: Id,
@@ -294,6 +302,7 @@ function revertFields(
         const replace = changes.some((other) => other.table === 'spools' && other.id === occupant);
         return placeSpool(draft, { id, printer, slot, location, replace }, false);
       }
+      if (typeof before.totalMg === 'number') restoreTotal(draft, id, before.totalMg, before.remainingMg);
       return runHandler(editSpool);
     case 'jobs': {
       const { held, heldBy, failedStarts, rank, orderDueAt, priority, rejectedParts } =

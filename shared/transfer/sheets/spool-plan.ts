@@ -12,6 +12,7 @@ import { productName } from '../../contract/refusal-messages.ts';
 import { planEdit } from './plan-edit.ts';
 import { type ProductRow, withColourName } from './product-row.ts';
 import type { UnvalidatedCommand, Fields, RowIssue, RowPlan } from './sheet.ts';
+import { isAsLabelled } from '../../domain/spools/schema.ts';
 import { weightQuestion } from './weight-question.ts';
 
 /** A spool, its product, and other ways to state how much is left. */
@@ -198,8 +199,9 @@ function planExisting(row: SpoolRow, spool: Spool, { filaments }: State): RowPla
   // within its printer, so it stays loaded until then.
   const unloadFirst =
     moves && (position.printer === null || (spool.printer !== null && spool.printingMg === 0));
-  const isWeighed = remainingMg !== undefined && remainingMg !== spool.remainingMg;
-  const question = weightQuestion(totalMg, remainingMg ?? spool.remainingMg);
+  const editedMg = isAsLabelled(spool) ? totalMg : spool.remainingMg;
+  const isWeighed = remainingMg !== undefined && remainingMg !== editedMg;
+  const question = weightQuestion(totalMg, remainingMg ?? editedMg);
   return {
     issues,
     // Only what the row changes is asked about.

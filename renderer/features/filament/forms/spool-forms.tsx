@@ -6,6 +6,7 @@ import { productName } from '#shared/contract/refusal-messages.ts';
 import { isHex } from '#shared/domain/filaments/matching.ts';
 import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 import type { Spool } from '#shared/domain/model.ts';
+import { isAsLabelled } from '#shared/domain/spools/schema.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { filamentsInOrder } from '../selectors.ts';
@@ -268,7 +269,7 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
   const { t } = translator;
   const { spoolEdit, decimal } = useSchemas();
   const { id } = spool;
-  const isFull = spool.remainingMg === spool.totalMg && spool.weighedAt === null && !spool.retired;
+  const isFull = isAsLabelled(spool);
   return (
     <CommandForm
       title={t('forms.spool.edit', { spool: spool.id })}
@@ -279,11 +280,7 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
       question={({ totalMg }, changed) =>
         changed('totalMg') ? weightQuestion(translator, totalMg, isFull ? totalMg : spool.remainingMg) : null
       }
-      command={(body, changed) => {
-        const edit = { type: 'spool.edit', id, ...pickChanged(body, changed) } as const;
-        if (!isFull || !changed('totalMg')) return edit;
-        return { type: 'batch', commands: [edit, { type: 'spool.weigh', id, remainingMg: body.totalMg }] };
-      }}
+      command={(body, changed) => ({ type: 'spool.edit', id, ...pickChanged(body, changed) })}
     >
       <SpoolDetails />
       <TextField
