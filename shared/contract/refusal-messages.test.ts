@@ -62,6 +62,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   noCopyLeft: { code: 'noCopyLeft', params: { job: 'J-1' } },
   tooFewCopies: { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } },
   tooManySpoolChanges: { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } },
+  changesMaterial: { code: 'changesMaterial', params: { wants: 'PETG', has: 'PLA' } },
   noMaterial: { code: 'noMaterial', params: {} },
   noWeight: { code: 'noWeight', params: {} },
   materialsConflict: { code: 'materialsConflict', params: { field: 'weightMg' } },

@@ -78,6 +78,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
     t('refusals.tooFewCopies', { job, copies: number(copies) }),
   tooManySpoolChanges: ({ t, number }, { job, changes }) =>
     t('refusals.tooManySpoolChanges', { job, changes: number(changes) }),
+  changesMaterial: ({ t }, { wants, has }) => t('refusals.changesMaterial', { wants, has }),
   noMaterial: ({ t }) => t('refusals.noMaterial'),
   noWeight: ({ t }) => t('refusals.noWeight'),
   materialsConflict: ({ t }, { field }) => t('refusals.materialsConflict', { field }),

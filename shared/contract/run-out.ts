@@ -1,7 +1,11 @@
 /** Which spool a person is about to replace, worked out from the records and the printer's report. */
+import { compareMaterials } from '../domain/filaments/materials.ts';
+import { recordedSlots, reportedContent } from '../domain/machines/slot-states.ts';
+import { type MachineStatus, reportedMachine } from '../domain/machines/status.ts';
+import { printFilament } from '../domain/printers/print-filament.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';
 import { currentPrintId } from '../domain/printers/spool-change.ts';
-import { spoolsInTurn } from '../domain/prints/schema.ts';
+import { type PrintFilament, spoolsInTurn } from '../domain/prints/schema.ts';
 import type { Id } from '../domain/text.ts';
 import type { PrinterStatus } from './printer-status.ts';
 
@@ -84,4 +88,27 @@ export function runOutFeed(shop: Records, printer: Printer, status: Status | und
   const ranked = feedsOf(shop, printer, status).map((feed) => ({ feed, ranks: clues(feed) }));
   ranked.sort((a, b) => b.ranks.map((rank, index) => rank - (a.ranks[index] ?? 0)).find(Boolean) ?? 0);
   return ranked[0]?.feed ?? { slot: 1, from: null, next: null, isFresh: false };
+}
+
+/**
+ * The two filaments, if the feed has been given another material than its print is in, and nobody has chosen that. Close
+ * ones pass, since a tray may call a spool of PLA-CF just PLA.
+ */
+export function wrongMaterial(
+  shop: Pick<Shop, 'prints' | 'spools' | 'filaments' | 'jobs'>,
+  printer: Printer,
+  status: Status & MachineStatus,
+): Readonly<{ has: PrintFilament; wants: PrintFilament }> | null {
+  const print = shop.prints.get(currentPrintId(printer));
+  if (print === undefined || spoolsInTurn(print).length > 0) return null;
+  const feed = runOutFeed(shop, printer, status);
+  const slots = recordedSlots(shop, printer, reportedMachine(status));
+  const { content, isStated, tray } = slots.find(({ slot }) => slot === feed.slot) ?? {};
+  // A person's word may be no more than a form's default.
+  const { material: has = null, colour = null } = (isStated && reportedContent(tray)) || content || {};
+  const wants = printFilament(shop, print, feed);
+  if (has === null || wants === null) return null;
+  const known = print.slotFilaments.flatMap(({ slot, material }) => (slot === feed.slot ? material : []));
+  const isWrong = [wants.material, ...known].every((material) => compareMaterials(material, has) === 'other');
+  return isWrong ? { has: { material: has, colour }, wants } : null;
 }

@@ -88,6 +88,8 @@ export type Refusal =
   | RefusalOf<'tooFewCopies', { job: Id; copies: number }>
   /** The print already has this many spool changes. */
   | RefusalOf<'tooManySpoolChanges', { job: Id; changes: number }>
+  /** The print would go on in another material. Both are families. */
+  | RefusalOf<'changesMaterial', { wants: string; has: string }>
   /** A job must specify a spool or a material. */
   | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
   | RefusalOf<'noWeight', Readonly<Record<string, never>>>

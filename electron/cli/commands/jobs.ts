@@ -188,6 +188,7 @@ function addJobActions(jobs: Command, context: CliContext): void {
       spool: ['--spool <id>', 'the new spool'],
       from: textOption('--from <id>', 'the old spool, if the print uses several'),
       usedMg: ['--grams <grams>', 'filament used from the old spool (default: all that was planned for it)'],
+      anyway: 'continue even if the spool has another material',
     },
     input: async ({ printer, from, ...fields }, { id }) => {
       const print = (from ?? printer) === undefined ? undefined : await findPrint(writer(), id, printer);

@@ -79,6 +79,7 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   held: 409,
   plateNotClear: 409,
   plateUnknown: 409,
+  wrongMaterial: 409,
   lastObject: 409,
   noPlug: 409,
   plugChanged: 409,

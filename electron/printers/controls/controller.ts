@@ -72,6 +72,8 @@ export class Controller {
     if (send === undefined) throw new DriverError('unsupportedControl');
     const { betweenPrints } = CONTROLS[request.action];
     const isPlateInDoubt = request.action === 'home' && !request.plateClear && (await this.#mayLag());
+    // The spool may have been changed a moment ago, on another workstation.
+    if (request.action === 'resume') await this.#mayLag();
     // A polled printer's last report can be a second or two old.
     const isFresh = !betweenPrints && this.#verdict(request) === 'send';
     if (!this.#mustSend(request, isFresh ? undefined : await driver.status())) return;
@@ -103,13 +105,13 @@ export class Controller {
   }
 
   #situation(report = this.#ports.report()): Situation | null {
-    const { printers, prints } = this.#ports.shop();
-    const printer = printers.get(this.#ports.printer);
+    const shop = this.#ports.shop();
+    const printer = shop.printers.get(this.#ports.printer);
     if (!isConnected(printer)) return null;
-    const print = prints.get(printer.print);
+    const print = shop.prints.get(printer.print);
     const { outbox } = this.#ports;
     const attempt = hasLiveAttempt(print) && !outbox.has(print.attempt.fileName) ? print.attempt : null;
-    return { report, printer, attempt, hasFault: outbox.hasFault(printer.id) };
+    return { report, printer, attempt, hasFault: outbox.hasFault(printer.id), shop };
   }
 
   #verdict(request: ControlRequest, report?: PrinterReport) {

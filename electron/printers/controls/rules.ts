@@ -3,6 +3,8 @@ import { CONTROLS } from '#shared/contract/controls.ts';
 import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';
 import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { wrongMaterial } from '#shared/contract/run-out.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { plateState } from '#shared/domain/machines/confirmation.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
@@ -19,6 +21,7 @@ export type Situation = Readonly<{
   attempt: AttemptedPrint['attempt'] | null;
   /** A fault has been seen that is not recorded yet. */
   hasFault: boolean;
+  shop: Shop;
 }>;
 
 /** A printer that is busy with something `other` may be loading a print that it has yet to name. */
@@ -70,6 +73,10 @@ function refusalOf(request: ControlRequest, situation: Situation): Refusal | nul
       const { nozzleC, bedC } = request;
       if (nozzleC === undefined && bedC === undefined) return ['outOfRange', 'nozzleC, bedC'];
       return atMost(nozzleC, limits.nozzleC) ?? atMost(bedC, limits.bedC);
+    }
+    case 'resume': {
+      const wrong = report.state === 'paused' ? wrongMaterial(situation.shop, printer, report) : null;
+      return wrong && ['wrongMaterial', `${wrong.has.material} ≠ ${wrong.wants.material}`];
     }
     case 'set-speed':
       return limits.speeds.length === 0 || limits.speeds.includes(request.percent)

@@ -120,6 +120,10 @@ export const weightsOf = (plan: Plan): FileDetails['weights'] =>
   plan.filaments.map((one) => ({
     tool: one.tool,
     weightMg: Math.min(MAX_MG, Math.round(one.weightMg ?? totalMm(plan, one) * mgPerMm(undefined, one))),
+    ...(one.material &&
+      !plan.isGuess && {
+        sliced: { material: one.material.slice(0, 80).toWellFormed(), colour: one.colourHex },
+      }),
   }));
 
 export function detailsOf(plan: Plan, plateIndex: number | null): FileDetails {

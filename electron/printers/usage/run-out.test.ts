@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runOutFeed } from '#shared/contract/run-out.ts';
+import { runOutFeed, wrongMaterial } from '#shared/contract/run-out.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { newSpool } from '../simulator/printer.ts';
 import { IMITATED_KINDS, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
@@ -169,3 +170,57 @@ it.each(['moonraker', 'bambu', 'elegoo-mqtt'] as const)(
     expect(farm.prints[0]?.usage).toMatchObject([{ spool: 'S', source: 'estimated' }]);
   },
 );
+
+describe.each(['job', 'outside'] as const)('the material of a print without spool records (%s)', (origin) => {
+  const CHANGE = { type: 'printer.changeSpool', id: 'P', slot: 1, from: null, spool: 'PETG' } as const;
+  const wrongIn = ({ shop }: UsageFixture, report: ReturnType<UsageFixture['report']>) =>
+    wrongMaterial(shop, shop.printer('P'), report)?.has.material;
+
+  async function pausedOn(kind: DriverKind, hasChanger: boolean) {
+    const farm = new UsageFixture(kind);
+    farm.hasChanger = hasChanger;
+    farm.machine.slots = [newSpool('PLA', '#000000')];
+    for (const id of ['S', 'S2', 'S3', 'S4']) farm.shop.do({ type: 'spool.retire', id });
+    await farm.wait(10);
+    if (origin === 'job') await farm.start({ spool: undefined });
+    else farm.startAtPanel();
+    await farm.wait(41);
+    farm.machine.runOut(1);
+    await farm.wait(10);
+    farm.shop.do(spool('PETG', {}, { material: 'PETG' }));
+    return farm;
+  }
+
+  // A Centauri Carbon does not hand out the file that it is printing.
+  const kinds = origin === 'job' ? IMITATED_KINDS : SERVING_KINDS.filter((kind) => kind !== 'elegoo-sdcp');
+
+  it.each(kinds)('is known from its file on %s', async (kind) => {
+    const farm = await pausedOn(kind, false);
+    expect(farm.shop.refusal(CHANGE)).toEqual({
+      code: 'changesMaterial',
+      params: { wants: 'PLA', has: 'PETG' },
+    });
+    farm.shop.do({ type: 'spool.move', id: 'PETG', printer: 'P', slot: 1 });
+    expect(wrongIn(farm, farm.report())).toBe('PETG');
+    farm.shop.do({ ...CHANGE, from: 'PETG', anyway: true });
+    expect(wrongIn(farm, farm.report())).toBeUndefined();
+  });
+
+  it('outlasts the tray’s memory, and is compared with what the tray reports next', async () => {
+    const farm = await pausedOn('bambu', true);
+    const state = {
+      type: 'printer.setFilament',
+      id: 'P',
+      filament: { material: 'PLA', colour: 'Black' },
+    } as const;
+    expect(farm.shop.refusal(CHANGE)).toMatchObject({ code: 'changesMaterial' });
+    farm.machine.load(1, newSpool('PLA', '#ffffff'));
+    expect(wrongIn(farm, farm.report())).toBeUndefined();
+    farm.machine.load(1, newSpool('PETG', '#000000'));
+    await farm.wait(10);
+    farm.shop.do(state);
+    expect(wrongIn(farm, farm.report())).toBe('PETG');
+    farm.shop.do({ ...state, filament: { material: 'PETG', colour: 'Black' }, anyway: true });
+    expect(wrongIn(farm, farm.report())).toBeUndefined();
+  });
+});

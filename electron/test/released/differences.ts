@@ -338,7 +338,7 @@ const after13 = ({ name }: Fixture): Differences => ({
       ({ cameraUrl }) => (cameraUrl as string | null)?.replace(/\/snapshot.+/, '/***') ?? null,
     ),
   ],
-  prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs')],
+  prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs'), set('slotFilaments', [])],
   parts: [
     ...['printed', 'printCost'].map(dropped),
     ...['lots', 'hasHistory'].map(unchecked),

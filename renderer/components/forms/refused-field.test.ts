@@ -117,6 +117,7 @@ const CASES: {
   noCopyLeft: [[new Set(['job']), { code: 'noCopyLeft', params: { job: 'J-1' } }, 'job']],
   tooFewCopies: [[job, { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } }, null]],
   tooManySpoolChanges: [[job, { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } }, null]],
+  changesMaterial: [[job, { code: 'changesMaterial', params: { wants: 'PETG', has: 'PLA' } }, null]],
   noMaterial: [[job, { code: 'noMaterial', params: {} }, null]],
   noWeight: [[new Set(), { code: 'noWeight', params: {} }, null]],
   materialsConflict: [[new Set(), { code: 'materialsConflict', params: { field: 'weightMg' } }, null]],

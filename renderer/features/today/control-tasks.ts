@@ -1,5 +1,5 @@
 import type { ControlAction } from '#shared/contract/controls.ts';
-import { runOutFeed } from '#shared/contract/run-out.ts';
+import { runOutFeed, wrongMaterial } from '#shared/contract/run-out.ts';
 import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
 import { getLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -19,9 +19,9 @@ export function taskBehind(action: ControlAction, id: string): OpenDialog | null
     const hasBegun = print.outside !== null || print.attempt?.began === true;
     return hasBegun && print.resolution === null ? { form: 'print.fail', id: print.id } : null;
   }
-  const hasRunOut =
-    action === 'resume' && status?.faults.some(({ kind, past }) => kind === 'runout' && !past);
-  return hasRunOut && !runOutFeed(tables, printer, status).isFresh
+  if (action !== 'resume' || status === undefined) return null;
+  const hasRunOut = status.faults.some(({ kind, past }) => kind === 'runout' && !past);
+  return (hasRunOut && !runOutFeed(tables, printer, status).isFresh) || wrongMaterial(tables, printer, status)
     ? { form: 'printer.changeSpool', id }
     : null;
 }

@@ -1,7 +1,9 @@
 /** What a person needs to know before walking to a printer. */
 import { Trans } from 'react-i18next';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
+import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -14,7 +16,7 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { formatContents } from '../orders/format-order.ts';
 import { OrderFinish } from '../orders/order-times.tsx';
 import { customerReferenceOf } from '../orders/selectors.ts';
-import { spareSpool } from './spool-change.ts';
+import { filamentFor, spareSpool } from './spool-change.ts';
 
 /** How long the printer has stood still, if that is known. */
 export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
@@ -75,21 +77,23 @@ export function Bring({ item }: Readonly<{ item: ItemOf<'runout' | 'spoolChange'
   const translator = useTranslator();
   const lines = useLivePrinter(item.subject.id, (live, shop) => {
     if (item.kind === 'spoolChange')
-      return item.loads.flatMap(({ spool, link }) =>
-        link ? [] : formatSpool(translator, shop, spool, true),
-      );
+      return item.loads.flatMap(({ spool, link }) => (link ? [] : formatSpool(translator, shop, spool)));
     const spare = spareSpool(shop, live);
-    return [formatSpool(translator, shop, spare || (item.from ?? ''), spare !== '')];
+    if (spare !== '') return [formatSpool(translator, shop, spare)];
+    const printed = filamentFor(shop, live.printer, item);
+    const old = shop.filaments.get(shop.spools.get(item.from)?.filament);
+    if (old && familyOf(old) === (printed?.material ?? familyOf(old)))
+      return [translator.t('today.noSpare', { filament: productName(old) })];
+    return printed ? [translator.t('today.bring', { filament: formatMaterial(translator, printed) })] : [];
   });
   return <p className="muted">{lines?.join(' · ')}</p>;
 }
 
-function formatSpool({ t, printerName }: Translator, shop: Shop, id: string, isSpare: boolean): string {
+function formatSpool({ t, printerName }: Translator, shop: Shop, id: string): string {
   const spool = shop.spools.get(id);
   const product = shop.filaments.get(spool?.filament);
   if (!spool || !product) return '';
   const place = spool.printer === null ? spool.location : printerName(spool.printer);
   const filament = productName(product);
-  if (!isSpare) return t('today.noSpare', { filament });
   return t(place === '' ? 'today.bring' : 'today.bringFrom', { filament, place });
 }

@@ -1,12 +1,15 @@
 /** What the dialog for a spool change suggests. */
 import { type Feed, runOutFeed } from '#shared/contract/run-out.ts';
-import { colourMatches } from '#shared/domain/filaments/matching.ts';
+import { colourDistance, colourMatches } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
-import type { Shop } from '#shared/domain/model.ts';
-import { likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
+import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
+import type { Filament, Printer, Shop } from '#shared/domain/model.ts';
+import { printFilament } from '#shared/domain/printers/print-filament.ts';
+import type { PrintFilament } from '#shared/domain/prints/schema.ts';
+import { describedAs, likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
 import { currentPrintId, isInTurn } from '#shared/domain/printers/spool-change.ts';
 import { countedMg } from '#shared/domain/prints/usage.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
@@ -14,23 +17,51 @@ import type { LivePrinter } from '../../store/live/live-state.ts';
 import { estimateUsedMg } from '../printers/progress-selectors.ts';
 import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
 import { filamentToAdd, NEW_FILAMENT, newSpoolOf } from '../filament/new-spool.ts';
+import { filamentsInOrder } from '../filament/selectors.ts';
+import { NO_RECORD } from './slot-choices.ts';
+
+/** Whether the choice needs a material and colour. */
+export const isDescribed = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
 
 const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
   print?.materials.filter((one) => one.spool === from || (one.spool === '' && one.slot === slot)) ?? [];
 
+/** The filament that the running print takes from the feed, if that is known. */
+export function filamentFor(
+  shop: Shop,
+  printer: Printer,
+  feed: Pick<Feed, 'slot' | 'from'>,
+): PrintFilament | null {
+  const print = shop.prints.get(currentPrintId(printer));
+  return print ? printFilament(shop, print, feed) : null;
+}
+
+/** The shop's filament that a new spool should be of: the old spool's, or else the closest one that suits the print. */
+function likeliestFilament(
+  shop: Shop,
+  from: string | null,
+  printed: PrintFilament | null,
+): Filament | undefined {
+  const old = shop.filaments.get(shop.spools.get(from)?.filament);
+  if (printed === null || (old && familyOf(old) === printed.material)) return old;
+  const { colour } = printed;
+  if (colour === null) return undefined;
+  return filamentsInOrder(shop.filaments)
+    .filter((filament) => !filament.retired && filamentSuits({ ...printed, colourRequired: true }, filament))
+    .toSorted((a, b) => colourDistance(colour, a) - colourDistance(colour, b))[0];
+}
+
 function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | undefined, offersOld: boolean) {
   const { from, next, slot } = feed;
-  const materials = materialsOn(live, feed);
-  const like = shop.filaments.get(shop.spools.get(from)?.filament);
+  const printed = filamentFor(shop, live.printer, feed);
+  const like = likeliestFilament(shop, from, printed);
   const tray = live.printer.connection?.machine.trays.find((one) => one.slot === slot);
-  const wanted =
-    reportedContent(tray) ??
-    shop.jobs.get(live.print?.job)?.materials.find(({ tool }) => tool === materials[0]?.tool);
+  const wanted = printed ?? reportedContent(tray);
   const isPlanned = (id: string) => id === next || isInTurn(live.print, id);
   const spools = withFilaments(shop).filter(({ spool }) =>
     spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || isPlanned(spool.id)),
   );
-  const [likely] = tray && !like ? likelySpools(tray, spools) : [];
+  const [likely] = tray && from === null ? likelySpools(tray, spools) : [];
   const wish: Wish = {
     first: [suggested, next, offersOld && from, likely?.spool.printer === null && likely.spool.id].flatMap(
       (id) => id || [],
@@ -38,13 +69,13 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
     like,
     material: wanted?.material,
     colour: wanted?.colour,
-    neededMg: sumBy(materials, 'weightMg') * (1 - (live.status?.progress ?? 0)),
+    neededMg: sumBy(materialsOn(live, feed), 'weightMg') * (1 - (live.status?.progress ?? 0)),
   };
-  return { wish, ranked: rankSpools(spools, wish) };
+  return { wish, printed, ranked: rankSpools(spools, wish) };
 }
 
 /**
- * The picker's values for the spools that can go into a slot, best first.
+ * The picker's values for what can go into a slot, best first.
  * @param keepsOld the old spool is not empty. During a pause it is offered too, since its filament may only have broken.
  */
 export function replacementsFor(
@@ -55,12 +86,15 @@ export function replacementsFor(
   keepsOld: boolean,
 ): string[] {
   const offersOld = keepsOld && live.status?.state === 'paused';
-  const { wish, ranked } = rank(shop, live, feed, suggested, offersOld);
+  const { wish, printed, ranked } = rank(shop, live, feed, suggested, offersOld);
   const ids = ranked.map(({ spool }) => spool.id);
-  if (!wish.like || wish.like.retired) return ids;
-  // A new spool like the old one is likelier than any but those that would be chosen for the person.
+  const unrecorded = shop.spools.get(feed.from)?.printingMg ? [] : [NO_RECORD];
+  // More of the same filament is likelier than any spool but those that would be chosen for the person.
+  const same = wish.like?.retired === false ? [newSpoolOf(wish.like.id)] : [];
+  if (printed && feed.from === null) same.push(...unrecorded);
+  if (printed && !wish.like) same.push(NEW_FILAMENT);
   const others = ranked.findIndex((one) => bestSpool([one], wish) === '');
-  return ids.toSpliced(others < 0 ? ids.length : others, 0, newSpoolOf(wish.like.id));
+  return distinct([...ids.toSpliced(others < 0 ? ids.length : others, 0, ...same), ...unrecorded]);
 }
 
 /** The spool to suggest after a run-out, or an empty string. */
@@ -111,22 +145,21 @@ export function changeValues(
 
 type Mismatch = Readonly<{ kind: 'material' | 'colour'; has: string; wants: string }>;
 
-/** How the form's spool differs from the filament that it would continue. Null if no print uses the feed. */
+/** How the form's spool differs from the filament that it would continue. Null if that is not known, or no print uses the feed. */
 export function mismatchOf(
   shop: Shop,
   live: LivePrinter,
   feed: Feed,
   { spool = '', material = '', colour = '' }: Partial<Values>,
 ): Mismatch | null {
-  const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id)?.filament);
-  const old = filamentOf(feed.from);
-  const isDescribed = spool === NEW_FILAMENT && material.trim() !== '' && colour.trim() !== '';
-  const described =
-    old && isDescribed ? { ...old, id: '', maker: '', material, colour, hex: null } : undefined;
-  const chosen = filamentOf(spool) ?? filamentToAdd(shop, spool) ?? described;
-  const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;
-  if (!old || !chosen || !isUsed || old.id === chosen.id || isInTurn(live.print, spool)) return null;
-  if (familyOf(old) !== familyOf(chosen))
-    return { kind: 'material', has: chosen.material, wants: old.material };
-  return colourMatches(old.colour, chosen) ? null : { kind: 'colour', has: chosen.colour, wants: old.colour };
+  const printed = filamentFor(shop, live.printer, feed);
+  const described = isDescribed(spool) && material.trim() !== '' ? describedAs(material, colour) : undefined;
+  const chosen =
+    shop.filaments.get(shop.spools.get(spool)?.filament) ?? filamentToAdd(shop, spool) ?? described;
+  if (!printed || !chosen || isInTurn(live.print, spool)) return null;
+  if (familyOf(chosen) !== printed.material)
+    return { kind: 'material', has: chosen.material, wants: printed.material };
+  return printed.colour === null || chosen.colour.trim() === '' || colourMatches(printed.colour, chosen)
+    ? null
+    : { kind: 'colour', has: chosen.colour, wants: printed.colour };
 }

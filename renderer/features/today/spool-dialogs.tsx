@@ -4,12 +4,15 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
+import { type Feed, feedsOf, runOutFeed, wrongMaterial } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import { emptyToolsOf } from '#shared/domain/machines/status.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { recordedSlots, slotLabel } from '#shared/domain/machines/slot-states.ts';
+import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
+import type { PrintFilament } from '#shared/domain/prints/schema.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -29,7 +32,7 @@ import { isReadyAfter } from '../dispatch/selectors.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './spool-picker.tsx';
-import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
+import { changeValues, filamentFor, isDescribed, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds } from './spool-ranking.ts';
 import { allOf, isWholeChange, type Loaded, type Start } from './direct-start.ts';
 import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
@@ -38,20 +41,33 @@ import { NEW_FILAMENT, resolveSpool } from '../filament/new-spool.ts';
 
 const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
 
-/** Whether the choice needs a material and colour. */
-const isDescribed = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
+/** Requires the `FilamentFields` that are shown. */
+function requireFilaments(values: Readonly<Record<string, unknown>>, context: z.RefinementCtx): void {
+  for (const [name, value] of Object.entries(values)) {
+    const slot = /^(?:material|colour)(\d*)$/.exec(name)?.[1];
+    if (slot !== undefined && isDescribed(String(values[`spool${slot}`])) && String(value).trim() === '')
+      context.addIssue({ code: 'custom', path: [name], params: { reason: 'empty' } });
+  }
+}
 
-const lacksFilament = ({
-  spool,
+const inWords = (translator: Translator, { material, colour }: PrintFilament) => ({
   material,
-  colour,
-}: Partial<Record<'spool' | 'material' | 'colour', string>>) =>
-  isDescribed(spool) && !(material?.trim() && colour?.trim());
+  colour: formatMaterial(translator, { colour }),
+});
 
-/** The values of `FilamentFields` for what a slot is known to hold. */
-function filamentValues(shop: Shop, printer: Printer, slot: number | null) {
-  const { content } = recordedSlots(shop, printer).find((one) => one.slot === slot) ?? {};
-  return { material: content?.material ?? 'PLA', colour: content?.colour ?? '' };
+/** The values of `FilamentFields`: what the running print takes from the slot, or else what that is known to hold. */
+function filamentValues(
+  translator: Translator,
+  shop: Shop,
+  printer: Printer,
+  feed: Pick<Feed, 'slot' | 'from'>,
+) {
+  const printed = filamentFor(shop, printer, feed);
+  if (printed) return inWords(translator, printed);
+  const { content } = recordedSlots(shop, printer).find(({ slot }) => slot === feed.slot) ?? {};
+  // A guess could continue a print in the wrong material.
+  const usual = currentPrintId(printer) === null ? 'PLA' : '';
+  return { material: content?.material ?? usual, colour: content?.colour ?? '' };
 }
 
 /** Asks for the material and colour, if the choice has none. */
@@ -118,7 +134,8 @@ export function ChangeSpool(props: ChangeProps) {
 }
 
 function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const { decimal } = useSchemas();
   const client = useClients().printers;
   const { id } = current;
@@ -131,6 +148,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
     const isMeant = (feed: Feed) =>
       slot === undefined ? feed.slot === likeliest.slot && feed.from === likeliest.from : feed.slot === slot;
     const first = Math.max(0, feeds.findIndex(isMeant));
+    const wrong = live.status?.state === 'paused' ? wrongMaterial(shop.tables, current, live.status) : null;
     const openedAt = Date.now();
     const valuesFor = (index: number): Values => {
       const feed = feeds[index] ?? likeliest;
@@ -139,9 +157,22 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
         now: openedAt,
         decimal,
       });
-      const isUnrecorded = !keepsSpools(shop.tables) || current.stated.some((one) => one.slot === feed.slot);
+      const isUnrecorded =
+        !keepsSpools(shop.tables) ||
+        current.stated.some((one) => one.slot === feed.slot) ||
+        (feed.from === null && filamentFor(shop.tables, current, feed) !== null);
+      const initial = { ...values, ...filamentValues(translator, shop.tables, current, feed), anyway: '' };
       const spool = values.spool || (isUnrecorded ? NO_RECORD : '');
-      return { ...values, ...filamentValues(shop.tables, current, feed.slot), spool };
+      if (!wrong || feed.slot !== likeliest.slot) return { ...initial, spool };
+      // The form starts from what is in the printer, so that the person is asked about it.
+      const isLoaded = (choice: string) =>
+        mismatchOf(shop.tables, live, feed, { spool: choice })?.kind === 'material';
+      const loaded = [current.loaded[(feed.slot ?? 0) - 1] ?? '', spool].find(isLoaded);
+      return {
+        ...initial,
+        ...inWords(translator, wrong.has),
+        spool: loaded ?? (isUnrecorded ? NO_RECORD : NEW_FILAMENT),
+      };
     };
     return { live, feeds, first, likeliest, valuesFor, target: controlTargetOf(live) };
   });
@@ -155,26 +186,29 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
   const startWith = useSpoolStart(id);
   const startOf = (values: Partial<Values>) =>
     startWith({ slot: feedOf(values).slot ?? 1, spool: values.spool });
-  const schema = z.object({
-    feed: z.string(),
-    spool: Id.or(z.literal(NO_RECORD)),
-    ...FILAMENT_FIELDS,
-    retire: z.string(),
-    usedMg: isCounted ? z.string().transform(() => undefined) : grams(Mg, decimal),
-  });
+  const schema = z
+    .object({
+      feed: z.string(),
+      spool: Id.or(z.literal(NO_RECORD)),
+      ...FILAMENT_FIELDS,
+      retire: z.string(),
+      anyway: z.string(),
+      usedMg: isCounted ? z.string().transform(() => undefined) : grams(Mg, decimal),
+    })
+    .superRefine(requireFilaments);
   return (
     <CommandForm
       title={t('tasks.spool.title', { printer: id })}
       description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
       submit={<ChangeLabel canResume={canResume === true} startOf={startOf} feedOf={feedOf} />}
       schema={schema}
-      defaults={{ feed: String(first), resume: 'yes', anyway: '', ...valuesFor(first) }}
+      defaults={{ feed: String(first), resume: 'yes', ...valuesFor(first) }}
       isBlocked={(values) =>
-        lacksFilament(values) ||
-        (values.anyway !== 'yes' &&
-          mismatchOf(useReplica.getState().tables, live, feedOf(values), values)?.kind === 'material')
+        values.anyway !== 'yes' &&
+        mismatchOf(useReplica.getState().tables, live, feedOf(values), values)?.kind === 'material'
       }
-      command={({ spool: chosen, retire, usedMg, feed, material, colour }) => {
+      command={({ spool: chosen, retire, usedMg, feed, material, colour, ...answers }) => {
+        const anyway = answers.anyway === 'yes' || undefined;
         const { slot, from } = feedOf({ feed });
         const { spool, add } = resolveSpool(useReplica.getState().tables, chosen, from, { material, colour });
         if (spool === NO_RECORD) {
@@ -183,6 +217,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
             id,
             slot: slot ?? 1,
             filament: { material, colour },
+            anyway,
           } as const;
           return retire === 'yes' && from !== null
             ? {
@@ -207,6 +242,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
             from,
             spool,
             usedMg,
+            anyway,
             retire: retire === 'yes' && from !== null,
             print: live.print?.id ?? live.printer.connection?.external?.print,
           },
@@ -259,6 +295,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
   const feed = feedOf(values);
   const filamentOf = (spool: string | null) => tables.filaments.get(tables.spools.get(spool)?.filament);
   const old = filamentOf(feed.from);
+  const printed = filamentFor(tables, live.printer, feed);
   const mismatch = mismatchOf(tables, live, feed, values);
   const index = (feed.slot ?? 0) - 1;
   const occupant = current.loaded[index] ?? null;
@@ -280,26 +317,22 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
       {feeds.length > 1 && (
         <ChoiceField name="feed" label={t('tasks.spool.slot')} choices={choices} onPick={pickFeed} />
       )}
-      {tables.spools.size > 0 && (
-        <SpoolPicker
-          key={values.feed}
-          inline
-          name="spool"
-          label={t('tasks.spool.new')}
-          replaces={feed.from}
-          others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
-          values={() => [
-            ...replacementsFor(
-              tables,
-              live,
-              feed,
-              valuesFor(Number(values.feed)).spool,
-              values.retire !== 'yes',
-            ),
-            ...(tables.spools.get(feed.from)?.printingMg ? [] : [NO_RECORD]),
-          ]}
-        />
+      {printed && (
+        <p className="task-print">
+          {t('tasks.spool.printsIn', { filament: formatMaterial(translator, printed) })}
+        </p>
       )}
+      <SpoolPicker
+        key={values.feed}
+        inline
+        name="spool"
+        label={t('tasks.spool.new')}
+        replaces={feed.from}
+        others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
+        values={() =>
+          replacementsFor(tables, live, feed, valuesFor(Number(values.feed)).spool, values.retire !== 'yes')
+        }
+      />
       <FilamentFields />
       <div role="status" className="task-done">
         {mismatch && (
@@ -391,15 +424,16 @@ export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slo
       title={t('tasks.choose.title', { printer: id, count: rows.length })}
       description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
       submit={t('forms.save')}
-      schema={z.record(z.string(), z.string())}
+      schema={z.record(z.string(), z.string()).superRefine(requireFilaments)}
       defaults={Object.fromEntries(
-        rows.flatMap(({ slot, preselected }) =>
-          Object.entries({ spool: preselected, ...filamentValues(tables, printer, slot) }).map(
-            ([name, value]) => [`${name}${slot}`, value],
-          ),
+        rows.flatMap(({ slot, from, preselected }) =>
+          Object.entries({
+            spool: preselected,
+            ...filamentValues(translator, tables, printer, { slot, from }),
+          }).map(([name, value]) => [`${name}${slot}`, value]),
         ),
       )}
-      isBlocked={(values) => answers(values).length === 0 || answers(values).some(lacksFilament)}
+      isBlocked={(values) => answers(values).length === 0}
       command={(values) =>
         allOf(
           ...answers(values).flatMap((answer) => {

@@ -36,6 +36,7 @@ import { WarningCure } from '../shop/warning-cure.tsx';
 import { ChooseEarlierOrders } from '../stores/earlier-orders.tsx';
 import { allOf } from './direct-start.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
+import { taskBehind } from './control-tasks.ts';
 import { Cure } from './cure.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
@@ -426,11 +427,16 @@ function Resume({ printer }: Readonly<{ printer: string }>) {
     await client.control(seen, { action: 'resume' }, `printer:${printer}`);
     setBusy(false);
   };
+  const ask = (seen: ControlTarget) => {
+    const dialog = taskBehind('resume', printer);
+    if (dialog) openDialog(dialog);
+    else setAsking(seen);
+  };
   const changeSpool = t('printers.actions.changeSpool');
   return (
     <Allowed needs="prints.control">
       {target?.actions.includes('resume') ? (
-        <BusyButton busy={busy} icon={<Play {...ICON} />} onClick={() => setAsking(target)}>
+        <BusyButton busy={busy} icon={<Play {...ICON} />} onClick={() => ask(target)}>
           {t('live.actions.resume')}
         </BusyButton>
       ) : (

@@ -211,7 +211,9 @@ describe('a spool that is corrected', () => {
 
 describe('a spool that is changed in mid-print', () => {
   const changed = (to: string, usedMg = 50_000, from = 'S1') =>
-    ordered(4).start(J1, { spool: from }).do({ type: 'job.changeSpool', id: J1, spool: to, usedMg });
+    ordered(4)
+      .start(J1, { spool: from })
+      .do({ type: 'job.changeSpool', id: J1, spool: to, usedMg, anyway: true });
   const finished = (shop: OrderShop) => books(shop.finish(J1));
 
   it.each([

@@ -208,12 +208,13 @@ export function slotStates(
   });
 }
 
-/** A printer's slots, as the records have them. */
+/** A printer's slots, as the records have them, or with what it has `reported` since. */
 export const recordedSlots = (
   { spools, filaments }: { [T in 'spools' | 'filaments']: Pick<Shop[T], 'get'> },
   printer: Printer,
+  reported?: Machine | null,
 ) =>
-  slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
+  slotStates(printer, reported ?? printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
     const spool = spools.get(id);
     const filament = filaments.get(spool?.filament);
     return spool && filament && { spool, filament };

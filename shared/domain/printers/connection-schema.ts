@@ -54,6 +54,7 @@ export const PRINTER_PROBLEMS = [
   'held',
   'plateNotClear',
   'plateUnknown',
+  'wrongMaterial',
   'outOfRange',
   'unknownObject',
   'lastObject',

@@ -9,8 +9,9 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
+import { AnyMaterial, checkMaterial, chooseFilament } from './print-filament.ts';
 import { linkSpool } from './slot-handlers.ts';
-import { load, mount, slotOf, unload } from '../slots/slots.ts';
+import { load, mount, slotOf, unload, withFilament } from '../slots/slots.ts';
 import { postPrints } from '../prints/posting.ts';
 import { ByPrint, runningPrint } from '../prints/handlers.ts';
 import { reservationsOf, type SpoolReservation } from '../prints/schema.ts';
@@ -35,6 +36,7 @@ export const changeSpool = command(
     spool: Id,
     /** Total used from the old spool. */
     usedMg: Mg.optional(),
+    anyway: AnyMaterial,
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Running'], 'Running', meta);
@@ -43,6 +45,10 @@ export const changeSpool = command(
     if (isResult(print)) return print;
     const old = chooseMaterial(draft, print, body.spool, body.tool);
     if (isResult(old)) return old;
+    const filament = withFilament(draft, body.spool)?.filament;
+    const place = { slot: old.slot, from: old.spool || null };
+    const refusal = filament && !body.anyway ? checkMaterial(draft, print, place, filament) : null;
+    if (refusal !== null) return refusal;
     // The slot's spool was unknown, so this only links it: nothing says that the slot ever held another spool.
     if (old.spool === '' && old.slot !== null) {
       const linked = linkSpool.handle(
@@ -50,6 +56,7 @@ export const changeSpool = command(
         { id: body.spool, printer: print.printer, slot: old.slot },
         meta,
       );
+      if (filament) chooseFilament(draft, print.id, old.slot, filament);
       return linked.ok ? accept(job.id) : linked;
     }
     const to = draft.get('spools', body.spool);

@@ -5,12 +5,13 @@ import { colourName } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { filamentFields, MaterialName } from '../filaments/schema.ts';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
-import { PositiveMg, Slots } from '../quantities.ts';
+import { AnyWeight, PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
 import type { Draft } from '../state/draft.ts';
-import { mayHoldShelved, reportedContent, statedIn } from '../machines/slot-states.ts';
+import { AnyMaterial, chooseFilament, slotFilamentsOf } from './print-filament.ts';
+import { describedAs, mayHoldShelved, reportedContent, statedIn } from '../machines/slot-states.ts';
 import { slotOf, slotsIn, spoolIn, unload } from '../slots/slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
@@ -42,6 +43,7 @@ export const addSpoolFromTray = command(
   ById.extend({
     slot: Slots.default(1),
     totalMg: PositiveMg.optional(),
+    anyway: AnyWeight,
     from: Id.nullish().meta({
       description: "The slot's spool, or null. Refused if another has replaced it.",
     }),
@@ -81,8 +83,9 @@ export const setFilament = command(
       .object({ material: MaterialName, colour: filamentFields.colour.schema })
       .nullable()
       .meta({ description: 'The colour is a name or `#rrggbb`. Null takes back what was said.' }),
+    anyway: AnyMaterial,
   }),
-  (draft, { id, slot, filament }) => {
+  (draft, { id, slot, filament, anyway }) => {
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
     if (printer.retired) return retired('printers', id);
@@ -96,15 +99,17 @@ export const setFilament = command(
       ? { action: 'printer.setFilament', printer: id, note: `${filament.material} ${filament.colour}` }
       : { action: 'printer.clearFilament', printer: id, note: '' };
     const print = draft.get('prints', printer.print ?? printer.connection?.external?.print);
-    if (print && filament)
+    if (print && filament) {
       edit(draft, 'prints', print.id, { withoutSpool: distinct([...print.withoutSpool, slot]) });
+      if (anyway) chooseFilament(draft, print.id, slot, describedAs(filament.material, filament.colour));
+    }
     return edit(draft, 'printers', id, { stated: filament ? [...others, { slot, ...filament }] : others });
   },
 );
 
 /**
- * Call after each command. It ends what people have said about slots that have changed, and notes for a new print which
- * slots have no spool by choice.
+ * Call after each command. It ends what people have said about slots that have changed, and notes for a new print what
+ * the slots hold, and which have no spool by choice.
  */
 export function reviewSlots(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
@@ -135,7 +140,9 @@ function doubtAfterChanges(draft: Draft, id: Id): void {
 }
 
 function noteSlots(draft: Draft, id: Id): void {
-  const slots = slotsIn(draft, draft.get('prints', id)?.printer);
+  const print = draft.get('prints', id);
+  const slots = slotsIn(draft, print?.printer);
+  if (print?.outcome === 'running') edit(draft, 'prints', id, { slotFilaments: slotFilamentsOf(slots) });
   const filamentOf = (filament: Id) => draft.get('filaments', filament);
   const chosen = slots.filter(
     (slot) => !slot.linked && !mayHoldShelved(slot, draft.all('spools'), filamentOf),

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { CONNECTED_SETUP, reportsOf, tray } from '../testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
@@ -65,4 +65,24 @@ it('adds a tray’s spool once', () => {
   );
   const add = { type: 'printer.addSpool', id: 'P1', slot: 2, from: null } as const;
   expect(shop.do(add).refusal(add)).toMatchObject({ code: 'alreadyDone' });
+});
+
+describe('another material', () => {
+  const MISMATCH = { code: 'changesMaterial', params: { wants: 'PLA', has: 'PETG' } };
+  beforeEach(() => {
+    shop.do(spool('PETG', {}, { material: 'PETG' }), spool('PETG2', {}, { material: 'PETG' }));
+  });
+
+  it('goes into an idle printer without a question', () => {
+    expect(shop.do({ ...CHANGE, spool: 'PETG' }).printer('M').loaded).toEqual(['PETG']);
+  });
+
+  it.each([
+    ['printer.changeSpool', { ...CHANGE, spool: 'PETG', usedMg: 40_000 }],
+    ['job.changeSpool', { type: 'job.changeSpool', id: 'J', spool: 'PETG', usedMg: 40_000 }],
+  ] as const)('continues a print through %s only with `anyway`, which is not needed twice', (_, change) => {
+    expect(start().refusal(change)).toEqual(MISMATCH);
+    shop.do({ ...change, anyway: true }, { ...CHANGE, from: 'PETG', spool: 'PETG2', usedMg: 10_000 });
+    expect(shop.printer('M').loaded).toEqual(['PETG2']);
+  });
 });

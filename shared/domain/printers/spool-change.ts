@@ -7,6 +7,7 @@ import { releaseWaiting, reserveWaiting, waitingReservations } from '../jobs/res
 import { currentActivity } from '../journal/rows.ts';
 import type { Print, Printer, PrintMaterial } from '../model.ts';
 import { continueMaterial, MAX_SPOOL_CHANGES } from './continue-print.ts';
+import { AnyMaterial, checkMaterial, chooseFilament } from './print-filament.ts';
 import { spoolsInTurn } from '../prints/schema.ts';
 import { split } from '../prints/usage.ts';
 import { recordWeighing } from '../prints/weighing.ts';
@@ -15,7 +16,7 @@ import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, inIdOrder } from '../text.ts';
-import { slotOf, unload } from '../slots/slots.ts';
+import { slotOf, unload, withFilament } from '../slots/slots.ts';
 
 const Change = ById.extend({
   slot: Slots.nullable()
@@ -34,6 +35,7 @@ const Change = ById.extend({
     description:
       "What the job's print has used from `from`. By default, a connected printer's count decides.",
   }),
+  anyway: AnyMaterial,
 });
 type Change = z.output<typeof Change>;
 
@@ -62,6 +64,13 @@ export const replaceSpool = command(
     const materials = isInTurn(print, spool) ? [] : fed;
     const refusal = check(draft, printer, print, materials, change);
     if (refusal !== null) return refusal;
+    const filament = withFilament(draft, spool)?.filament;
+    if (print && filament) {
+      const mismatch =
+        change.anyway || isInTurn(print, spool) ? null : checkMaterial(draft, print, change, filament);
+      if (mismatch !== null) return mismatch;
+      if (slot !== null) chooseFilament(draft, print.id, slot, filament);
+    }
     if (spool === from) {
       confirmSpool(draft, spool);
       return accept(id);

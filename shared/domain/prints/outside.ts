@@ -285,8 +285,10 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
   const tools = distinct([...weights, ...print.materials].map(({ tool }) => tool)).sort((a, b) => a - b);
   const materials = tools.flatMap((tool) => {
     const old = print.materials.find((one) => one.tool === tool);
-    const weightMg = weights.find((one) => one.tool === tool)?.weightMg;
-    return weightMg === undefined && !old?.usedMg ? [] : { ...unused, ...old, tool, weightMg: weightMg ?? 0 };
+    const { weightMg, sliced } = weights.find((one) => one.tool === tool) ?? {};
+    if (weightMg === undefined && !old?.usedMg) return [];
+    const isNeeded = sliced && print.outcome === 'running';
+    return { ...unused, ...old, tool, weightMg: weightMg ?? 0, ...(isNeeded && { sliced }) };
   });
   return {
     ...print,

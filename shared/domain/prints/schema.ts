@@ -23,6 +23,17 @@ export type SpoolUsage = z.output<typeof SpoolUsage>;
 const SpoolReservation = z.strictObject({ spool: z.string(), plannedMg: Count }).readonly();
 export type SpoolReservation = z.output<typeof SpoolReservation>;
 
+export const PrintFilament = z.strictObject({
+  material: z.string(),
+  colour: z.string().nullable().meta({ description: 'A name or `#rrggbb`.' }),
+});
+export type PrintFilament = Readonly<z.output<typeof PrintFilament>>;
+
+const SlotFilament = PrintFilament.extend({
+  slot: Count,
+  isChosen: z.literal(true).optional().meta({ description: 'A person put it in during the print.' }),
+});
+
 /** One material of a print, and the spools that supply it. */
 const PrintMaterial = z.strictObject({
   tool: Count,
@@ -36,6 +47,7 @@ const PrintMaterial = z.strictObject({
   earlier: z.array(SpoolUsage).readonly().meta({ description: 'Spools that were replaced or ran out.' }),
   next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
   byHand: z.literal(true).optional().meta({ description: 'A person loads it when the print pauses.' }),
+  sliced: PrintFilament.optional().meta({ description: 'What the file of a running outside print says.' }),
 });
 export type PrintMaterial = Readonly<z.output<typeof PrintMaterial>>;
 
@@ -167,6 +179,10 @@ export const printFields = {
   }),
   spoolChanges: managed(z.array(SpoolChange).default([]), {
     description: 'The spools that were replaced with `printer.changeSpool` while it ran, oldest first.',
+  }),
+  slotFilaments: managed(z.array(SlotFilament).default([]), {
+    description: "What the printer's slots held when it began, and then what people chose instead.",
+    derived: true,
   }),
   /** The total deducted from all the print's spools so far. */
   usedMg: managed(Count.default(0)),

@@ -6,12 +6,12 @@ import { RunIdentity } from '../printers/connection-schema.ts';
 import { Count, Mg, Parts, Seconds } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { Reading } from './usage-schema.ts';
-import { Seen } from './schema.ts';
+import { PrintFilament, Seen } from './schema.ts';
 
 /** What an outside print's file says about it. */
 export const FileDetails = z.object({
   weights: z
-    .array(z.object({ tool: Count.max(MAX_TOOLS - 1), weightMg: Mg }))
+    .array(z.object({ tool: Count.max(MAX_TOOLS - 1), weightMg: Mg, sliced: PrintFilament.optional() }))
     .max(MAX_TOOLS)
     .readonly(),
   estimateSeconds: Seconds.nullable(),

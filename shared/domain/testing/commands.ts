@@ -181,7 +181,13 @@ const advanced: readonly fc.WeightedArbitrary<CommandInput>[] = [
   },
   {
     weight: 5,
-    arbitrary: fc.record({ type: type('job.changeSpool'), id: job, spool, usedMg: maybe(used) }),
+    arbitrary: fc.record({
+      type: type('job.changeSpool'),
+      id: job,
+      spool,
+      usedMg: maybe(used),
+      anyway: fc.constant(true),
+    }),
   },
   {
     weight: 6,

@@ -283,7 +283,7 @@ const answer = fc
   .map(([pick, type, retry]): Step => (shop) => ({ type, id: pick(shop)?.id ?? 'none', retry }));
 const replace = fc.tuple(spoolId, fc.boolean()).map(([spool, retire]): Step => (shop, id) => {
   const from = shop.printer(id).loaded[0] ?? null;
-  return { type: 'printer.changeSpool', id, from, spool, retire };
+  return { type: 'printer.changeSpool', id, from, spool, retire, anyway: true };
 });
 const usageStep = fc.oneof(
   { weight: 4, arbitrary: step },

@@ -51,6 +51,8 @@ export const live: Translation<typeof english> = {
     unsupportedControl: 'Dieser Drucker unterstützt diesen Befehl nicht.',
     printing: 'Das ist während eines Drucks nicht möglich.',
     held: 'Der Drucker ist nach einer Störung gesperrt. Bitte zuerst prüfen und freigeben.',
+    wrongMaterial:
+      'Im Drucker ist ein anderes Material als das dieses Drucks. Bitte die Spule wechseln oder sie trotzdem verwenden.',
     plateNotClear: 'Bitte zuerst die Platte räumen.',
     plateUnknown: 'Ob die Platte frei ist, ist nicht bekannt. Bitte zuerst nachsehen.',
     outOfRange: 'Dieser Wert liegt außerhalb der Grenzen dieses Druckers.',

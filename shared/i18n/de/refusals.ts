@@ -56,6 +56,8 @@ export const refusals: Translation<typeof english> = {
   tooFewCopies: 'Von {{job}} sind {{copies}} Stück gedruckt oder im Druck: weniger geht nicht.',
   tooManySpoolChanges:
     'In diesem Druck von {{job}} wurde die Spule {{changes}}-mal gewechselt: mehr lässt sich nicht eintragen. Die Spulen bitte danach wiegen.',
+  changesMaterial:
+    'Dieser Druck ist aus {{wants}}, die Spule aber aus {{has}}. Bitte eine andere Spule wählen oder sie trotzdem verwenden.',
   noMaterial: 'Bitte angeben, für welche Spule oder welches Material der Auftrag ist.',
   noWeight: 'Das Filamentgewicht für den Auftrag fehlt.',
   materialsConflict:

@@ -53,6 +53,7 @@ export const tasks: Translation<typeof english> = {
     mayStart: 'Zuerst das Filament einlegen. Ein Auftrag kann sofort starten.',
     slot: 'Platz',
     new: 'Neue Spule',
+    printsIn: 'Der Druck ist aus {{filament}}.',
     noRecord: 'Filament ohne erfasste Spule',
     retire: 'Die alte Spule ist leer: {{spool}} ausmustern',
     anyway: 'Trotzdem verwenden',

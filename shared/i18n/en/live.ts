@@ -45,6 +45,8 @@ export const live = {
     unsupportedControl: 'This printer does not support that command.',
     printing: 'This is not possible during a print.',
     held: 'The printer is held after a fault. Check it first.',
+    wrongMaterial:
+      'The printer holds another material than this print is in. Change the spool, or use it anyway.',
     plateNotClear: 'Clear the plate first.',
     plateUnknown: 'The plate is not known to be clear. Check it first.',
     outOfRange: 'That value is outside this printer’s limits.',

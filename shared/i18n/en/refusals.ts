@@ -47,6 +47,8 @@ export const refusals = {
   tooFewCopies: '{{job}} already has {{copies}} copies printed or printing, so it cannot have fewer.',
   tooManySpoolChanges:
     'This print of {{job}} has reached the limit of {{changes}} spool changes. Weigh the spools when it ends.',
+  changesMaterial:
+    'This print is in {{wants}}, but the spool is {{has}}. Choose another spool, or use it anyway.',
   noMaterial: 'Choose a spool or a material for the job.',
   noWeight: 'Enter the weight of filament that the job needs.',
   materialsConflict: 'The field "{{field}}" does not match the list of materials. Change the list instead.',

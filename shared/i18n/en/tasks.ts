@@ -51,6 +51,7 @@ export const tasks = {
     mayStart: 'Load the filament first. A job may start right away.',
     slot: 'Slot',
     new: 'New spool',
+    printsIn: 'The print is in {{filament}}.',
     noRecord: 'Filament without a spool record',
     retire: 'The old spool is empty: retire {{spool}}',
     anyway: 'Use it anyway',
