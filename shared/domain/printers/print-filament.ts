@@ -42,7 +42,7 @@ function materialsAt(
 }
 
 /** Whether a print may take filament from a place. An outside print has no materials until its file is read. */
-export const isFedFrom = (print: Print, place: Place): boolean =>
+const isFedFrom = (print: Print, place: Place): boolean =>
   print.materials.length === 0 || materialsAt(print, place).length > 0;
 
 /** Null if the print takes nothing from the place, or nothing tells what. */
