@@ -17,7 +17,8 @@ vi.mock('../../domain/orders/schema.ts', async (importOriginal) => {
 
 /** `externalId`, `lines` and `items` are in other columns. */
 const WITHOUT_OWN_COLUMN = [
-  'externalId', 'storeRef',
+  'externalId',
+  'storeRef',
   'priority',
   'currency',
   'taxPercent',
