@@ -325,7 +325,14 @@ function loggedOrder(change: Fields): Fields {
  * fixture, and `format-14/migration.test.ts` checks the rest.
  */
 const after13 = ({ name }: Fixture): Differences => ({
-  settings: [set('accessHeld', false), set('postageCents', null), set('packaging', [])],
+  settings: [
+    set('accessHeld', false),
+    set('postageCents', null),
+    set('packaging', []),
+    set('methodsPrintedUnpaid', []),
+    set('methodsPaidFirst', []),
+  ],
+  stores: [set('readAt', null), set('missed', null)],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
   // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.

@@ -97,7 +97,7 @@ export const optionScreens: Translation<typeof english> = {
     remember: 'Immer verwenden, wenn die Angabe fehlt',
     combination: 'Für diese Werte zusammen hat das Produkt keine Teile.',
     plain: 'Jetzt und künftig ohne Text drucken',
-    withheld: 'Nicht gespeichert, da es persönlich sein kann. Im Onlineshop nachlesen.',
+    withheld: 'Kann persönlich sein, daher im Onlineshop nachlesen',
     texts_one: '„{{value}}“, einmal bestellt',
     texts_other: '„{{value}}“, {{count}}-mal bestellt',
     oneEach: 'Auf jedes einen davon',

@@ -94,7 +94,7 @@ export const optionScreens = {
     remember: 'Use this whenever an order does not say',
     combination: 'The product has no parts for these values together.',
     plain: 'Print it without a text, now and in future',
-    withheld: 'Not kept, since it may be personal. Read it in the store.',
+    withheld: 'May be personal, so read it in the store',
     texts_one: '“{{value}}”, ordered once',
     texts_other: '“{{value}}”, ordered {{count}} times',
     oneEach: 'One of these on each',
