@@ -350,6 +350,7 @@ const after13 = ({ name }: Fixture): Differences => ({
     ...['printed', 'printCost'].map(dropped),
     ...['lots', 'hasHistory'].map(unchecked),
     set('missing', []),
+    set('onHandAtMerge', null),
     set('adjustments', []),
     derived('scrapped', (part) => (isCondemned(part) ? part['stock'] : [])),
     derived('stock', (part) => (isCondemned(part) ? [] : part['stock'])),
