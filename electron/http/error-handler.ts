@@ -2,7 +2,8 @@
 import type { Logger } from '../platform/logging/logger.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { Forbidden, Unauthenticated } from '../api/authorize.ts';
-import { CHALLENGE, HttpError } from './errors.ts';
+import { authError, CHALLENGE, HttpError } from './errors.ts';
+import { AccessHeld, HELD } from './auth/authenticator.ts';
 
 /** Messages for Fastify's built-in errors. */
 const FASTIFY_MESSAGES: Readonly<Record<string, string>> = {
@@ -29,6 +30,7 @@ export function toHttpError(
 ): HttpError {
   if (error instanceof HttpError) return error;
   if (error instanceof Unauthenticated) return new HttpError(401, error.message, CHALLENGE);
+  if (error instanceof AccessHeld) return authError(HELD);
   if (error instanceof Forbidden)
     return new HttpError(403, error.message, {}, 'forbidden', { params: { permission: error.permission } });
   if (error instanceof Unavailable) {

@@ -7,7 +7,7 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { FREE_ATTEMPTS } from './attempts.ts';
-import { type Authenticator, LINK_MS, SESSION_MS } from './authenticator.ts';
+import { AccessHeld, type Authenticator, LINK_MS, SESSION_MS } from './authenticator.ts';
 import { digest, MAX_QUEUED_HASHES, PasswordHasher } from './hashing.ts';
 import { loadOwnerToken } from './owner-token.ts';
 import { openSessionStore } from './session-store.ts';
@@ -184,9 +184,6 @@ it("holds an earlier session and a slicer's key after a restore, but not the own
   const { token } = await addToken(auth, 'slicer');
   await solo.execute({ type: 'settings.edit', accessHeld: true });
   expect(await auth.fromCookie(cookie, 'loopback')).toBeNull();
-  await expect(auth.fromToken(token, 'lan', 'slicer')).rejects.toMatchObject({
-    status: 403,
-    code: 'accessHeld',
-  });
+  await expect(auth.fromToken(token, 'lan', 'slicer')).rejects.toThrow(AccessHeld);
   expect((await auth.fromToken(OWNER_TOKEN, 'loopback'))?.isValid()).toBe(true);
 });

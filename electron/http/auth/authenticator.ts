@@ -11,7 +11,6 @@ import { AttemptLimiter } from './attempts.ts';
 import { digest, PasswordHasher, randomSecret, type ScryptCost } from './hashing.ts';
 import type { Listener, SessionStore } from './session-store.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { authError } from './auth-error.ts';
 
 /** Failed attempts are counted per channel, so nobody on the network can lock a person out of the app window. */
 export type Channel = Listener | 'window';
@@ -58,6 +57,10 @@ const ACCESS_TABLES: ReadonlySet<TableName> = new Set([
 
 export const HELD: AuthFailure = { ok: false, error: 'accessHeld' };
 
+export class AccessHeld extends Error {
+  override readonly name = 'AccessHeld';
+}
+
 /** A credential that was verified. `hash` is what the shop stores for it. */
 type Verified = Readonly<{ ok: true; principal: Principal; hash: string }>;
 
@@ -92,7 +95,7 @@ export class Authenticator {
   }
 
   /**
-   * Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out. Rejects with HttpError for one
+   * Tokens cannot be guessed, so they are not rate-limited and nobody can lock them out. Rejects with AccessHeld for one
    * that waits for a review.
    * @param integration the API being called. Without it, an integration's token is invalid.
    */
@@ -100,7 +103,7 @@ export class Authenticator {
     const verified = await this.#verifyToken(token, listener, integration);
     if (!verified.ok) return null;
     const { principal, hash } = verified;
-    if (this.#isHeld(principal)) throw authError(HELD);
+    if (this.#isHeld(principal)) throw new AccessHeld();
     const isValid = () => this.#hashOf(principal) === hash && !this.#isHeld(principal);
     return { principal, channel: listener, isValid };
   }

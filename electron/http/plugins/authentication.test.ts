@@ -206,6 +206,16 @@ describe('the original API', () => {
   });
 });
 
+it('tells a token why it waits after a restore', async () => {
+  const served = await serve();
+  const { bearer } = await addToken(served.auth, 'admin');
+  await served.solo.execute({ type: 'settings.edit', accessHeld: true });
+  expect(await call(served, 'GET', '/api/v2/jobs', undefined, bearer)).toMatchObject({
+    status: 403,
+    body: { code: 'accessHeld' },
+  });
+});
+
 describe('roles', () => {
   it('names the missing permission', async () => {
     const served = await serve();

@@ -14,9 +14,8 @@ import type { ClientSession } from '../../api/client-session.ts';
 import { type Authenticator, type Caller, type NewSession, ownerCaller } from '../auth/authenticator.ts';
 import { createSocketSession } from '../auth/client-sessions.ts';
 import type { Listener } from '../auth/session-store.ts';
-import { CHALLENGE, HttpError } from '../errors.ts';
+import { authError, CHALLENGE, HttpError } from '../errors.ts';
 import { onResponseClosed } from '../responses.ts';
-import { authError } from '../auth/auth-error.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {

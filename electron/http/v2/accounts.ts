@@ -18,7 +18,7 @@ import { OWN_RECORDS } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { refusalToHttpError } from './errors.ts';
 import { IdParams, problems, ReadQuery } from './schemas.ts';
-import { authError } from '../auth/auth-error.ts';
+import { authError } from '../errors.ts';
 
 const USERS = '/api/v2/users';
 const TOKENS = '/api/v2/tokens';

@@ -6,7 +6,7 @@ import { identityOf } from '../auth/client-sessions.ts';
 import { type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';
-import { authError } from '../auth/auth-error.ts';
+import { authError } from '../errors.ts';
 
 /**
  * The most password attempts from one address, on top of the limit per account. It stops one password from being tried
