@@ -82,12 +82,9 @@ export const RestoreRequest = z.strictObject({
   path: Path,
   name: line(80).optional().meta({ description: "This workstation's name. Defaults to the computer's." }),
   passphrase: Passphrase.optional(),
-  withoutSecrets: z
-    .boolean()
-    .optional()
-    .meta({
-      description: 'Leaves out the secrets. A backup of an earlier release then needs no passphrase.',
-    }),
+  withoutSecrets: z.boolean().optional().meta({
+    description: 'Leaves out the secrets. A backup of an earlier release then needs no passphrase.',
+  }),
 });
 export type RestoreRequest = z.infer<typeof RestoreRequest>;
 

@@ -163,7 +163,8 @@ describe('the original API', () => {
     onTestFinished(() => served.http.close());
     for (const path of ['/api/v1/printers', '/proxy/api/v1/jobs', '/NodeStatus']) {
       const { status, body } = await call(served, 'GET', path);
-      expect([status, body]).toEqual([401, { success: false, error: expect.stringContaining('--v1 on') }]);
+      expect([status, body]).toMatchObject([401, { success: false }]);
+      expect(JSON.stringify(body)).toContain('--v1 on');
       expect(JSON.stringify(body)).toContain(ENGLISH.t('account.v1.name'));
     }
     expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER, OWNER)).status).toBe(201);

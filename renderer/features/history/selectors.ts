@@ -48,8 +48,7 @@ export const mayHaveArchivedPrints = ({ jobs, prints }: Pick<Shop, 'jobs' | 'pri
   [...jobs.values()].filter(({ completedAt }) => completedAt !== null).length >= RECENT_JOBS ||
   [...prints.values()].filter(({ job }) => job === null).length >= RECENT_OUTSIDE_PRINTS;
 
-export const isEstimate = (source: Figure['source']): boolean =>
-  source === 'estimated' || source === 'unknown';
+const isEstimate = (source: Figure['source']): boolean => source === 'estimated' || source === 'unknown';
 
 const marked = (text: string, { source }: Pick<Figure, 'source'>) =>
   isEstimate(source) ? `≈\u00a0${text}` : text;

@@ -60,7 +60,7 @@ const Payment = z.object({
 });
 export type Payment = z.output<typeof Payment>;
 
-export const ORDER_LIMITS = [
+const ORDER_LIMITS = [
   'tooManyLines',
   'tooManyUnits',
   'tooManyPlates',
