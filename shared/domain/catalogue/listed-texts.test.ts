@@ -22,6 +22,24 @@ it.each([
   '* Ida\n* Tom',
   '• Ida • Tom',
   '1x Ida, 1x Tom',
+  'Ida,\nTom',
+  'Ida、Tom',
+  'Ida，Tom',
+  'Ida\tTom',
+  'Ida • Tom',
+  'Ida - Tom',
+  'Ida et Tom',
+  '① Ida ② Tom',
+  '1\ufe0f\u20e3 Ida\n2\ufe0f\u20e3 Tom',
+  '1st: Ida 2nd: Tom',
+  '-  Ida\n-  Tom',
+  '•  Ida\n•  Tom',
+  '→ Ida\n→ Tom',
+  '\uf0b7 Ida\n\uf0b7 Tom',
+  '- Ida - Tom',
+  'Names:\n- Ida\n- Tom',
+  'Names: Ida, Tom',
+  'Name: Ida\nName: Tom',
 ])('reads %j as two names', (text) => expect(entriesOf(text, 2)).toEqual(['Ida', 'Tom']));
 
 it.each([
@@ -34,6 +52,14 @@ it.each([
   ['Ida 1. Mai, Tom 2. Juni', 2, ['Ida 1. Mai', 'Tom 2. Juni']],
   ['2x Ida, Tom', 3, ['Ida', 'Ida', 'Tom']],
   ['• Ida', 1, ['Ida']],
+  ['Ida, Tom, and Jo', 3, ['Ida', 'Tom', 'Jo']],
+  ['1. Ida, 2. Tom, and 3. Jo', 3, ['Ida', 'Tom', 'Jo']],
+  ['- 007\n- Tom', 2, ['007', 'Tom']],
+  ['1. Platz 2. Platz 3. Platz', 3, ['1. Platz', '2. Platz', '3. Platz']],
+  ['#7 Ida\n#23 Tom', 2, ['#7 Ida', '#23 Tom']],
+  ['#7 Ida #8 Tom', 2, ['#7 Ida', '#8 Tom']],
+  ['Ida 12/05/2031 / Tom 01/06/2031', 2, ['Ida 12/05/2031', 'Tom 01/06/2031']],
+  ['7/10/23', 3, ['7', '10', '23']],
 ])('reads %j for %i as one for each', (text, quantity, entries) => {
   expect(entriesOf(text, quantity)).toEqual(entries);
 });
@@ -61,8 +87,19 @@ it.each([
   '*Star*',
   '-5 °C',
   'Acme, Inc.',
+  'Ida - 2031',
+  'Anne-Marie',
+  '• Ida •',
+  'Name: Ida',
 ])('leaves %j whole', (text) => {
   expect([entriesOf(text, 1), entriesOf(text, 5)]).toEqual([undefined, undefined]);
 });
+
+it.each([
+  ['12/05/2031', 3],
+  ['Season 2030/2031', 2],
+  ['Ida - 2031', 2],
+  ['• Ida •', 2],
+])('does not ask about %j for %i', (text, quantity) => expect(entriesOf(text, quantity)).toBeUndefined());
 
 it('takes a couple for one text on 50 favours', () => expect(entriesOf('Emma & Liam', 50)).toBeUndefined());

@@ -1,36 +1,54 @@
 /** A buyer who orders two of a thing often types both names into its one field. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
+import { lowerCase } from '../letter-case.ts';
 import type { LineValue, OrderedValue } from './option-schema.ts';
 
-/** The strongest first, so that `Emma & Tom, Liam & Jo` can be two. */
-const SEPARATORS = [/\n/, /[\n;|/]/, /[\n;|/,]/, /[\n;|/,&+]| [au]nd /i];
+/** The strongest first. The slashes of `12/05/2031` separate nothing. */
+const SEPARATOR_RANKS = [
+  String.raw`\n`,
+  String.raw`[\t;；|]|/(?!\d{1,2}/\d{4}|\d{4})`,
+  String.raw`[、，]|,(?: (?:[au]nd|&) )?`,
+  String.raw`[&+]| (?:[au]nd|et|y) `,
+  String.raw`(?<=\p{L}) [-–—•·] (?=\p{L})`,
+];
+/** Each rank with the stronger ones, so that `Emma & Tom, Liam & Jo` can be two. */
+const SEPARATORS = SEPARATOR_RANKS.map(
+  (_, rank) => new RegExp(SEPARATOR_RANKS.slice(0, rank + 1).join('|'), 'iu'),
+);
 /** These suggest a list whatever the quantity, unlike the slashes of a date or the comma of "Acme, Inc.". */
-const PLAIN_SEPARATOR = /[\n;|]|\/(?!\d)|,(?! ?(?:inc|ltd|llc|jr|sr)\b)/i;
+const PLAIN_SEPARATOR = /[\n;；|、，]|\/(?!\d)|,(?! ?(?:inc|ltd|llc|jr|sr)\b)/i;
 /** "Emma & Liam" may be two for each of 4 tags, but is one text for 50 wedding favours. */
 const JOINER = /[&+]| [au]nd /i;
 const MAX_UNITS_PER_JOINED_ENTRY = 2;
 
-const BULLET = /^(?:[•·◦▪‣●]|[-–—*>] ?(?=\p{L})(?!.*[-–—*<]$))\s?/u;
+/** Word's bullet is pasted as U+F0B7. The stars of `*Ida*` are an ornament. */
+const BULLET = /^(?:[•·◦▪‣●→\uf0b7]|(?:[-–—*>]\s*(?=\p{L})|-\s+(?=[\d"“„]))(?!.*[-–—*<]$))\s*/u;
 const INLINE_BULLET = /(?=[•◦▪‣●])/;
 
-/** Such as `1.`, `1)`, `(1)`, `#1`, `1 -` or `a)`. */
-const MARK = String.raw`(?:[#(]?(\d{1,3})(?:\.\)|[.):]| ?[-–])(?!\d)|#(\d{1,3})(?!\d)|\(?([a-z])\))`;
+const HEADING = /^(?:names?|namen) ?:/gim;
+const TRAILING_SEPARATOR = /(?: ?[,;|/&])?(?: [au]nd)?$/;
+
+/** Such as `1.`, `1)`, `(1)`, `#1`, `1 -`, `a)`, `①` or an emoji's keycap. */
+const MARK = String.raw`(?:[#(]?(\d{1,3})(?:\.\)|[.):]| ?[-–])(?!\d)|#(\d{1,3})(?!\d)|\(?([a-z])\)|([①-⑳])|(\d)\ufe0f?\u20e3)`;
 const marksLike = (source: string) => new RegExp(String.raw`(?<=^|[\s,;|/])${source}`, 'giu');
 const NUMBERING = marksLike(MARK);
 /** "Name 1:" and a bare "1" number a list only if several were ordered. On one sign, "Line 1:" says where a text goes. */
 const LOOSE_NUMBERINGS = [
   marksLike(String.raw`\p{L}{2,12} ?#?(\d{1,3}) ?[:=–-](?!\d)`),
+  marksLike(String.raw`(\d{1,3})(?:st|nd|rd|th) ?:`),
   marksLike(String.raw`(\d{1,3})(?= \p{L})`),
 ];
 const LEADING_NUMBER = new RegExp(String.raw`^${MARK}\s?(?=\S)`, 'iu');
+/** The first entry of a list whose numbers are to be printed: a shirt's "#7 Ida", or a trophy's "1. Platz". */
+const OWN_NUMBER = /^(?:#(?!1(?!\d))\d|\d+\. ?(?:platz|preis|rang|advent)\b)/i;
 
 /** Such as `2x Ida` or `Ida x2`. */
 const COUNTED = /^(\d{1,3}) ?[x×] (.+)$|^(.+) \(?[x×] ?(\d{1,3})\)?$/i;
 
-/** Base 36 makes the letters count up as digits do. */
+/** Letters and circled numbers count up by their code points. */
 function numberOf([, ...groups]: RegExpMatchArray): number {
   const mark = groups.find(Boolean) ?? '';
-  return parseInt(mark, /\d/.test(mark) ? 10 : 36);
+  return /\d/.test(mark) ? Number(mark) : (lowerCase(mark).codePointAt(0) ?? 0);
 }
 
 const cut = (text: string, separator: RegExp) => text.split(separator).flatMap((piece) => piece.trim() || []);
@@ -45,11 +63,12 @@ function numberedEntries(text: string, numbering: RegExp): string[] | undefined 
       : /(?:^|[:\n])$/.test(text.slice(0, mark.index).replace(/ $/, ''));
     if (isNext) marks.push(mark);
   }
+  const keepsNumbers = OWN_NUMBER.test(text.slice(marks[0]?.index));
   const entries = marks.map((mark, position) =>
     text
-      .slice(mark.index + mark[0].length, marks[position + 1]?.index)
+      .slice(mark.index + (keepsNumbers ? 0 : mark[0].length), marks[position + 1]?.index)
       .trim()
-      .replace(/ ?[,;|/&]$| [au]nd$/, ''),
+      .replace(TRAILING_SEPARATOR, ''),
   );
   // The numbers of "1 Main St, 2 Main St" are what tells its entries apart.
   const isList = entries.length > 1 && !entries.includes('');
@@ -59,8 +78,11 @@ function numberedEntries(text: string, numbering: RegExp): string[] | undefined 
 /** "1. FC Köln" keeps its number, unless the other entries have numbers of their own. */
 function withoutMarks(entries: readonly string[]): string[] {
   const numbers = entries.map((entry) => LEADING_NUMBER.exec(entry)?.[0].trim());
-  const isNumbered = !numbers.includes(undefined) && distinct(numbers).length > 1;
-  return entries.map((entry) => entry.replace(isNumbered ? LEADING_NUMBER : BULLET, ''));
+  const isNumbered =
+    !numbers.includes(undefined) && distinct(numbers).length > 1 && !OWN_NUMBER.test(entries[0] ?? '');
+  return entries.map((entry) =>
+    entry.replace(isNumbered ? LEADING_NUMBER : BULLET, '').replace(/(?<=.)[,;]$/, ''),
+  );
 }
 
 function bulletedEntries(text: string): string[] | undefined {
@@ -83,7 +105,7 @@ function multiplied(entries: readonly string[], quantity: number): readonly stri
 /** The entries of a text that may be a list, without their numbers or bullets. As many as `quantity`, if it can be read so. */
 function entriesOf({ value, isText }: LineValue, quantity: number): readonly string[] | undefined {
   if (!isText) return undefined;
-  const text = value.trim();
+  const text = (quantity > 1 ? value.replace(HEADING, '') : value).trim();
   const numberings = quantity > 1 ? [NUMBERING, ...LOOSE_NUMBERINGS] : [NUMBERING];
   const marked = [...numberings.map((numbering) => numberedEntries(text, numbering)), bulletedEntries(text)];
   if (quantity === 1) return marked.find(Boolean);
