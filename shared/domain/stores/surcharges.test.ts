@@ -22,6 +22,14 @@ it.each([
   'Alex (+2.00)',
   'Alex (+ 2,00 € inkl. MwSt.)',
   'Alex + $2.00',
+  'Alex (+$2.00)  ',
+  'Alex (+$.50)',
+  'Alex (+2 Euro)',
+  'Alex (+3,90 BGN)',
+  'Alex（+500円）',
+  'Alex (+$2.00 (incl. VAT))',
+  'Alex (+3 × $2.00)',
+  'Alex + 2,00 EUR',
 ])('takes the price off %s', (text) => expect(withoutPrice(text)).toBe('Alex'));
 
 it.each([
@@ -34,6 +42,10 @@ it.each([
   'Large (+5 cm)',
   'Jo (+2 kids)',
   'Cocoa (70%)',
+  'Sword (+5 STR)',
+  'Jo (-20 LBS)',
+  'Marathon (SUB 3.30)',
+  'Ida + 2 Kr',
   'Rex (+49 171 2345678)',
   '<span>Jo</span>',
   'A (+ $2.00) B',

@@ -2,23 +2,26 @@
 import type { OrderedValue } from '../catalogue/option-schema.ts';
 
 const SYMBOL = String.raw`[A-Z]{0,3}\p{Sc}`;
-const ABBREVIATION = String.raw`(?:[A-Z]{3}|R[Mps]?|Ft|lei|[kK]r|zł|Kč|kn|S?Fr|TL|KM|din|лв|руб|грн|дин|ден|S/|円|元|원|đ|บาท|[دجر]\.\p{L})\.?`;
+/** Not any three capitals, since "Sword (+5 STR)" is a text. */
+const CODE = `(?:${Intl.supportedValuesOf('currency').join('|')})`;
+const ABBREVIATION = String.raw`(?:${CODE}|[Ee]uro?|R[Mps]?|Ft|lei|[kK]r|zł|Kč|kn|S?Fr|TL|KM|din|лв|руб|грн|дин|ден|S/|円|元|원|đ|บาท|[دجر]\.\p{L})\.?`;
 const CURRENCY = `(?:${SYMBOL}|${ABBREVIATION})`;
-const AMOUNT = String.raw`\d(?:[\d.,'’]|\s\d){0,12}[-–]?`;
+const AMOUNT = String.raw`\.?\d(?:[\d.,'’]|\s\d){0,12}[-–]?`;
 const moneyIn = (currency: string) => String.raw`(?:${currency}\s?${AMOUNT}|${AMOUNT}\s?${currency})`;
 const SIGN = String.raw`[+−-]\s?`;
 
-/** Such as `+490 Ft`, `+10%`, `+ $2.00 each` or `+2.00`. "+1" and "+5 cm" are no prices. */
+/** Such as `+490 Ft`, `+10%`, `+ $2.00 each`, `+3 × $2.00` or `+2.00`. "+1" and "+5 cm" are no prices. */
 const SURCHARGE = new RegExp(
-  String.raw`^${SIGN}(?:(?:${moneyIn(CURRENCY)}|${AMOUNT}\s?%)(?:[\s/].*)?|\d{1,6}[.,]\d\d)$`,
+  String.raw`^${SIGN}(?:\d{1,3} ?[x×] ?)?(?:(?:${moneyIn(CURRENCY)}|${AMOUNT}\s?%)(?:[\s/].*)?|\d{1,6}[.,]\d\d)$`,
   'u',
 );
 const MONEY = new RegExp(`^${moneyIn(CURRENCY)}$`, 'u');
 const CENTS = /[.,]\d\d(?!\d)/;
 
-/** Brackets at the end of a text, or of one of several ticked boxes in it. */
-const BRACKETS = /[^\S\n]?[([]([^()[\]\n]{1,60})[)\]](?=[^\S\n]?(?:$|[,;|\r\n]))/g;
-const UNBRACKETED = new RegExp(String.raw`\s(?:\|\s)?\+\s?${moneyIn(SYMBOL)}$`, 'u');
+/** Brackets at the end of a text, or of one of several ticked boxes in it. They may end in their own, as for `(incl. VAT)`. */
+const BRACKETS =
+  /[^\S\n]?[([（]([^()（）[\]\n]{1,60})(?:\([^()\n]{1,30}\))?[)\]）](?:[^\S\n]{1,4}$|(?=[^\S\n]?(?:$|[,;|\r\n])))/g;
+const UNBRACKETED = new RegExp(String.raw`\s(?:\|\s)?\+\s?${moneyIn(`(?:${SYMBOL}|${CODE})`)}$`, 'u');
 const MARKUP = /<\/?(?:span|bdi|small)\b[^<>]{0,200}>/g;
 const DIRECTION_MARKS = /[\u200e\u200f]/g;
 
