@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { wantedBy } from './colours.ts';
 import { listingText } from './listed-texts.ts';
-import { inChosenColours, isVariantIn } from './option-colours.ts';
+import { areRivals, inChosenColours, isVariantIn } from './option-colours.ts';
 import {
   isCalled,
   isColourName,
@@ -308,7 +308,9 @@ export function alternativesOf(product: Configurable): Product['parts'][] {
 function isPossible({ parts }: Configurable, choices: readonly Choice[]): boolean {
   const single = choices.filter(({ option }) => !['parts', 'text'].includes(option.kind));
   const isClear = ({ option, entry }: Choice) =>
-    single.every((one) => one.option !== option || one.entry.value === entry.value);
+    single.every((other) =>
+      other.option === option ? other.entry.value === entry.value : !areRivals(other, { option, entry }),
+    );
   const hasParts = ({ entry }: Choice) =>
     entry.parts.length === 0 ||
     entry.parts.some((position) => position < parts.length && isMade(choices, position));

@@ -1,14 +1,30 @@
 /** Gives a product's parts the colours that its options choose. */
-import { colourMatches } from '../filaments/matching.ts';
+import { colourMatches, normalizeColour } from '../filaments/matching.ts';
 import type { Library } from '../parts/plates.ts';
 import { type Colours, coloursOf, type PartChoice } from '../parts/schema.ts';
 import { inColours, splitFor, withColours } from './colours.ts';
-import type { Choice } from './option-schema.ts';
+import type { Choice, ProductOption } from './option-schema.ts';
 
 const at = (filament: number, colour: string): Colours => [...Array<null>(filament).fill(null), colour];
 
 const overlay = (below: Colours, above: Colours): Colours =>
   Array.from({ length: Math.max(below.length, above.length) }, (_, n) => above[n] ?? below[n] ?? null);
+
+type Target = Pick<ProductOption, 'kind' | 'filament' | 'parts'>;
+
+/** Whether two options would both decide one colour. One for the whole product gives way to one for a part. */
+export const setSameColour = (a: Target, b: Target): boolean =>
+  a.kind === 'colour' &&
+  b.kind === 'colour' &&
+  a.filament === b.filament &&
+  (a.parts.length + b.parts.length === 0 || a.parts.some((position) => b.parts.includes(position)));
+
+/** Whether two choices give the same filament of a part different colours. */
+export const areRivals = (a: Choice, b: Choice): boolean =>
+  setSameColour(a.option, b.option) &&
+  a.entry.colour !== null &&
+  b.entry.colour !== null &&
+  normalizeColour(a.entry.colour) !== normalizeColour(b.entry.colour);
 
 /** Whether the parts are the variant in this colour. Giving it to them would only recolour those that go with it. */
 export const isVariantIn = (parts: readonly PartChoice[], wanted: string): boolean =>

@@ -50,6 +50,13 @@ const SIZE = {
 };
 
 describe('an option', () => {
+  it('asks if two options give one part different colours', () => {
+    const options = ['Body', 'Shell'].map((name) => ({ name, kind: 'colour' }));
+    const shop = new OrderShop().do(product({ options }));
+    shop.do(ordered('A', 'Body=Red', 'Shell=Blue'), ordered('B', 'Body=Red', 'Shell=red'));
+    expect([asked(shop), made(shop, 'A'), made(shop, 'B').length]).toEqual([['combination 1'], [], 1]);
+  });
+
   it('chooses between parts, multiplies them, or means nothing', () => {
     const pack = { name: 'Pack', kind: 'quantity', values: [{ value: 'Pack of 10', quantity: 10 }] };
     const shop = new OrderShop().do(

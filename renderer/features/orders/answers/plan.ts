@@ -3,6 +3,7 @@
  * brings up its options, and an option its values, so everything can be answered at once.
  */
 import type { z } from 'zod';
+import { setSameColour } from '#shared/domain/catalogue/option-colours.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type OptionAnswer, type ValueAnswer, withAnswers } from '#shared/domain/catalogue/answers.ts';
@@ -19,7 +20,7 @@ import { getOrAdd } from '#shared/lib/maps.ts';
 import { asFieldName } from '../../../components/forms/field-name.ts';
 import { amount, blankAsNull, WHOLE } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { customIssue, setSameColour } from '../../products/options/option-values.ts';
+import { customIssue } from '../../products/options/option-values.ts';
 import { splitKeys } from '../form/lines.ts';
 import {
   type Choices,

@@ -1,5 +1,6 @@
 /** A product's options as form values, which are flat text. They name its parts by the keys of their lines. */
 import type { z } from 'zod';
+import { setSameColour } from '#shared/domain/catalogue/option-colours.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import { mayBeLeftOut } from '#shared/domain/catalogue/configure.ts';
 import { OptionInput, OptionName, OptionValueInput } from '#shared/domain/catalogue/option-input.ts';
@@ -135,13 +136,6 @@ export const customIssue = (field: string, reason: string): Issue => ({
 });
 
 type Target = Purpose & Readonly<{ parts: readonly number[] }>;
-
-/** Whether two options would both decide one colour. One for the whole product gives way to one for a part. */
-export const setSameColour = (a: Target, b: Target): boolean =>
-  a.kind === 'colour' &&
-  b.kind === 'colour' &&
-  a.filament === b.filament &&
-  (a.parts.length + b.parts.length === 0 || a.parts.some((one) => b.parts.includes(one)));
 
 const VALUE = OptionValueInput.shape;
 
