@@ -333,6 +333,37 @@ it("keeps a tag's phone number, and says that the buyer has left a note", async 
   expect(today()).toEqual([expect.stringContaining('Note from the buyer #1001')]);
 });
 
+it('keeps a hidden field only for the product that names it', async () => {
+  const { shop, connect, connection, place, entries } = await start();
+  shop.do(product({ id: 'PET', sku: 'PET', options: [{ name: 'Name', aliases: ['_Pet'], kind: 'text' }] }));
+  const customAttributes = [
+    { key: '_pet', value: 'Rex' },
+    { key: '_name', value: 'Secret' },
+  ];
+  place([item('a', { sku: 'PET', customAttributes }), item('b', { customAttributes })]);
+  await connect(connection);
+  expect(shop.orders.get('O-0001')?.lines).toMatchObject([
+    { product: 'PET', values: [{ value: 'Rex', isText: true }] },
+    { product: 'PD', values: [] },
+  ]);
+  expect(JSON.stringify(entries)).not.toContain('Secret');
+});
+
+it("takes a cart's field for a note, unless it is hidden, blank or ignored", async () => {
+  const { shop, connect, connection, place, entries, today } = await start();
+  shop.do({ type: 'store.ignore', option: 'Delivery date' });
+  for (const [key, value] of [
+    ['Name on the lid', 'Secret'],
+    ['delivery-date', 'Friday'],
+    ['_visitor', '1'],
+    ['Wishes', ' '],
+  ])
+    place([item('a')], { customAttributes: [{ key, value }] });
+  await connect(connection);
+  expect(today()).toEqual([expect.stringContaining('Note from the buyer #1001: ')]);
+  expect(JSON.stringify(entries)).not.toContain('Secret');
+});
+
 it('says which days it has missed after more than 60 days off, until that is dismissed', async () => {
   const { shop, connect, connection, place, poll, orders, today, wait } = await start();
   await connect(connection);

@@ -30,6 +30,7 @@ const orderFields = (lines: string) => `
   paymentGatewayNames currencyCode taxesIncluded note totalRefundedSet ${MONEY} totalTipReceivedSet ${MONEY}
   shippingLine { discountedPriceSet ${MONEY} currentDiscountedPriceSet ${MONEY} ${TAX} }
   billingAddress { name }
+  customAttributes { key value }
   lineItems(${lines}) {
     pageInfo { hasNextPage endCursor }
     nodes {
@@ -70,6 +71,8 @@ const Tax = z
   .catch([])
   .transform((taxes) => sumBy(taxes, 'priceSet'));
 
+const Attributes = z.array(z.object({ key: Text, value: z.string().nullable() }));
+
 const Item = z.object({
   id: z.string(),
   sku: Text.nullable(),
@@ -85,7 +88,7 @@ const Item = z.object({
   /** False by default for a custom item, which may well be printed. */
   requiresShipping: z.boolean(),
   isGiftCard: z.boolean().catch(false),
-  customAttributes: z.array(z.object({ key: Text, value: z.string().nullable() })),
+  customAttributes: Attributes,
   originalUnitPriceSet: z.object({ shopMoney: z.object({ amount: z.coerce.number() }) }),
 });
 
@@ -105,6 +108,8 @@ const Order = z.object({
   /** Whether the prices of lines and of shipping include their `taxLines`. */
   taxesIncluded: z.boolean().catch(false),
   note: Text.catch(''),
+  /** The cart's. */
+  customAttributes: Attributes.catch([]),
   totalRefundedSet: Money,
   totalTipReceivedSet: Money,
   /** All shipping together, before and after refunds. */
@@ -177,10 +182,10 @@ const isTip = (order: Order, item: z.output<typeof Item>) =>
 function toLine(order: Order, item: z.output<typeof Item>): StoreLine {
   const price = toCents(item.originalUnitPriceSet.shopMoney.amount);
   const { net, gross } = paidFor(order, item);
-  // Apps keep their own records under keys that start with `_`.
-  const extras = item.customAttributes.filter(({ key }) => !key.startsWith('_'));
   const variant = parseValues(item.variantTitle?.replace(/^Default Title$/, '') ?? '');
-  const typed = extras.map(({ key, value }) => withoutPrices({ option: key, value: value ?? '' }));
+  const typed = item.customAttributes.map(({ key, value }) =>
+    withoutPrices({ option: key, value: value ?? '' }),
+  );
   return {
     key: item.id,
     sku: item.sku || null,
@@ -233,6 +238,7 @@ function toOrder(order: Order): StoreOrder {
     ...(isTooLong && { limit: 'tooManyLines' }),
     ...((status === 'paid' || status === 'unreadable') && { pendingMethod: pendingMethodOf(order) }),
     hasNote: order.note !== '',
+    cartFields: order.customAttributes.flatMap(({ key, value }) => (value?.trim() ? key : [])),
     modifiedAt: order.updatedAt,
     paidAt: order.processedAt,
     placedAt: order.processedAt,

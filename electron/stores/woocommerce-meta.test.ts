@@ -7,6 +7,7 @@ it.each([
   [{ key: 'pa_size', value: 'x-large', display_key: 'Size', display_value: 'XL' }, 'Size=XL'],
   [{ key: 'Name', value: 'Jo\nMax', display_value: 'Jo Max' }, 'Name=Jo\nMax'],
   [{ key: 'Name (&#36;2.00)', value: 'Alex (+&nbsp;&#36;2.00)' }, 'Name=Alex'],
+  [{ key: '_pet', value: 'Rex', display_key: 'Pet' }, '_pet=Rex'],
   [{ key: 'record', value: { id: 1 } }, ''],
 ])('reads %j', (meta, expected) => {
   expect(

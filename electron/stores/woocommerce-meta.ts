@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
 import { nameWithoutPrice, withoutPrice } from '#shared/domain/stores/surcharges.ts';
-import { decodeEntities } from '#shared/domain/stores/values.ts';
+import { decodeEntities, isHidden } from '#shared/domain/stores/values.ts';
 
 const Shown = z.string().optional().catch(undefined);
 export const Meta = z.object({
@@ -13,8 +13,8 @@ export const Meta = z.object({
 });
 type Meta = z.output<typeof Meta>;
 
-/** Keys that start with `_` are internal. WooCommerce itself notes a backorder, in the store's language. */
-const INTERNAL_KEY = /^_|^(?:backordered|nachbestellt|lieferrückstand)$/i;
+/** WooCommerce itself notes a backorder, in the store's language. */
+const INTERNAL_KEY = /^(?:backordered|nachbestellt|lieferrückstand)$/i;
 
 const Raw = z.object({ raw_value: Shown, raw: Shown });
 
@@ -41,6 +41,9 @@ export function valuesIn(meta: readonly Meta[]): OrderedValue[] {
     // An attribute is stored as a slug. What the buyer typed is shown without its line breaks.
     const text = decodeEntities(key.startsWith('pa_') ? (shown ?? String(value)) : String(value));
     const raw = typed.find((own) => text.startsWith(own) && withoutPrice(text.slice(own.length)) === '');
-    return { option: nameWithoutPrice(decodeEntities(name)), value: raw ?? withoutPrice(text) };
+    return {
+      option: isHidden(key) ? key : nameWithoutPrice(decodeEntities(name)),
+      value: raw ?? withoutPrice(text),
+    };
   });
 }

@@ -14,7 +14,7 @@ import { z } from 'zod';
 import { customerName } from '#shared/domain/stores/customer.ts';
 import { feesAs, NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
 import { hostOf, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
-import { decodeEntities, parseValues, splitName } from '#shared/domain/stores/values.ts';
+import { decodeEntities, isHidden, parseValues, splitName } from '#shared/domain/stores/values.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
@@ -156,7 +156,9 @@ function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typ
     key: String(item.id),
     sku: item.sku || null,
     listing: item.product_id === 0 ? null : `${host}:${item.product_id}`,
-    title: values.some(({ value }) => inName.includes(value)) ? title : item.name,
+    title: values.some(({ option, value }) => !isHidden(option) && inName.includes(value))
+      ? title
+      : item.name,
     values,
     ...(bundle && { bundle }),
     quantity: keptUnits(item, refunds),

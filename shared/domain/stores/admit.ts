@@ -1,17 +1,32 @@
 /** Applies the shop's own answers to what a connector has read, before any of it enters the log. */
+import { nameKey } from '../catalogue/option-names.ts';
 import { isActive } from '../orders/schema.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
+import { type Id, sameText } from '../text.ts';
 import { awaitedValues } from './changes.ts';
-import { askedBy, withKeptValues } from './lines.ts';
+import { askedBy, productOf, withKeptValues } from './lines.ts';
 import { printsUnpaid } from './payment.ts';
-import type { StoreOrder } from './schema.ts';
+import type { StoreLine, StoreOrder } from './schema.ts';
+import { isHidden } from './values.ts';
 import { bySku } from '../state/keys.ts';
 
+/** A hidden field counts only if the product names it with its `_`, since an app's `_name` need not be the buyer's "Name". */
+function admittedLine(draft: Draft, line: StoreLine): StoreLine {
+  const isNamed = (field: string) =>
+    productOf(draft, line)?.options.some(({ name, aliases }) =>
+      [name, ...aliases].some((own) => sameText(own, field)),
+    );
+  const values = line.values.filter(({ option }) => !isHidden(option) || isNamed(option));
+  return withKeptValues(draft, { ...line, values });
+}
+
 /** An order keeps its `pendingMethod` only while nobody has said whether that is printed before its payment. */
-export function admitted(draft: Draft, { pendingMethod, ...order }: StoreOrder): StoreOrder {
+export function admitted(draft: Draft, { pendingMethod, cartFields = [], ...given }: StoreOrder): StoreOrder {
+  const ignored = new Set(draft.settings.ignoredOptions.map(nameKey));
+  const hasCartNote = cartFields.some((name) => !isHidden(name) && !ignored.has(nameKey(name)));
+  const order = { ...given, ...(hasCartNote && { hasNote: true }) };
   const isDue = pendingMethod === undefined || printsUnpaid(draft.settings, pendingMethod);
-  if (isDue) return { ...order, lines: order.lines.map((line) => withKeptValues(draft, line)) };
+  if (isDue) return { ...order, lines: order.lines.map((line) => admittedLine(draft, line)) };
   const unpaid: StoreOrder = { ...order, status: 'unpaid', lines: [], payment: undefined };
   return isDue === undefined ? { ...unpaid, pendingMethod } : unpaid;
 }

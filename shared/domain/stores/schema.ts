@@ -88,6 +88,8 @@ export const StoreOrder = z.object({
   pendingMethod: PaymentMethod.optional(),
   /** Whether the buyer has written a note for the whole order. The note itself stays in the store. */
   hasNote: z.boolean().optional(),
+  /** The names of the fields that the buyer has filled in for the whole order. `admitted` turns them into `hasNote`. */
+  cartFields: z.array(z.string()).optional(),
   /** Epoch milliseconds, by the store's clock. */
   modifiedAt: Timestamp,
   paidAt: Timestamp,

@@ -26,8 +26,11 @@ function isPrivate({ option, value }: OrderedValue): boolean {
   const name = nameKey(option);
   if (ADDRESS.test(name) || (NOTE.test(name) && !/personn?ali[sz]|engrav|gravur/.test(name))) return true;
   if (PHONE.test(name) && /\d(?:[ ()/.-]{0,2}\d){5}/.test(value)) return true;
-  return /\S@\S+\.\S/.test(value) && (name.includes('mail') || !mayBeText(option));
+  return /\S@[^\s@]+\.\S/.test(value) && (name.includes('mail') || !mayBeText(option));
 }
+
+/** Apps keep their own records under names that start with `_`, and some keep the buyer's text there too. */
+export const isHidden = (name: string): boolean => name.startsWith('_');
 
 const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
 
@@ -64,7 +67,7 @@ export function keptValues(given: readonly OrderedValue[], askedFor?: AskedFor):
 /** Leaves out all that `keptValues` keeps only for some products, so that editing a product changes no store's line. */
 export const commonValues = (values: readonly OrderedValue[]): OrderedValue[] =>
   values
-    .filter((field) => !isMessage(field) && !isDeclined(field))
+    .filter((field) => !isHidden(field.option) && !isMessage(field) && !isDeclined(field))
     .map((field) => (isPrivate(field) ? { ...field, value: WITHHELD } : field));
 
 const ENTITIES = new Map(
