@@ -1,6 +1,6 @@
 /**
  * Plans the import of a file of orders. Rows with the same order number make one order, which is created once. A later
- * import changes only what was refunded. If any row has an error, there are no commands.
+ * import changes only what was refunded or withheld. If any row has an error, there are no commands.
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import {
@@ -17,6 +17,7 @@ import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { missingRefunds } from '../../domain/stores/price.ts';
 import { configure, optionContext } from '../../domain/catalogue/configure.ts';
+import { isWithheld } from '../../domain/catalogue/option-schema.ts';
 import { bySku } from '../../domain/state/keys.ts';
 import { customerOf, identify, type Identity } from './identity.ts';
 import { dueAfter, orderLineOf } from './lines.ts';
@@ -46,6 +47,7 @@ import {
 import { type Origin, paymentIn, priceInputs } from './price.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
+import { completedLines } from './withheld.ts';
 
 type Options = ImportOptions & Readonly<{ limits: Readonly<{ commands: number; rows: number }> }>;
 
@@ -179,7 +181,10 @@ class OrderPlanner {
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const identity = identify(this.#dryRun.shop, order, this.#preset);
     const { existing } = identity;
-    if (existing !== undefined) this.#followRefund(order, existing);
+    if (existing !== undefined) {
+      const hasChanged = [this.#followRefund(order, existing), this.#fillIn(wanted, existing)].includes(true);
+      (hasChanged ? this.#changes : this.#same).push({ line: rows[0].line, id: existing.id });
+    }
     if (wanted.length === 0) {
       const reasons = rows.flatMap(({ given }) => reasonOf(given) ?? []);
       this.#skip(order, reasons.find((reason) => reason !== 'notPhysical') ?? 'notPhysical', existing);
@@ -194,14 +199,22 @@ class OrderPlanner {
   }
 
   /** A connected store is more up to date than a file. An older file never takes a refund back. */
-  #followRefund({ rows }: FileOrder, existing: Order): void {
+  #followRefund({ rows }: FileOrder, existing: Order): boolean {
     const { id, source, shipments } = existing;
     const isFollowed = source === null && (isOrdered(existing) || shipments.length > 0);
     const refunds = isFollowed ? this.#laterRefunds(rows, existing) : [];
     const results = refunds.map(({ line, cents }) =>
       this.#dryRun.try({ type: 'order.refund', id, line: line ?? undefined, cents }),
     );
-    (results.some(({ ok }) => ok) ? this.#changes : this.#same).push({ line: rows[0].line, id });
+    return results.some(({ ok }) => ok);
+  }
+
+  #fillIn(wanted: readonly OrderFileRow[], existing: Order): boolean {
+    if (!existing.lines.some(({ values }) => values.some(isWithheld))) return false;
+    const draft = new Draft(this.#dryRun.shop);
+    const rows = wanted.map(({ given }) => orderLineOf(draft, given, this.#preset));
+    const lines = completedLines(draft, existing, rows);
+    return lines !== null && this.#dryRun.try({ type: 'order.edit', id: existing.id, lines }).ok;
   }
 
   /** Each row stands for the next line with its SKU, and without a price of its own it has that line's. */

@@ -66,6 +66,38 @@ it('says which of two texts it lacks, if the product asks for that only later', 
   expect(today()).toEqual([expect.stringContaining('does not have the text for Phone number')]);
 });
 
+it('fills in the texts that a product has come to ask for, when the file is imported again', () => {
+  const csv = `${row('Pet name: Rex | Phone: 0100 000000')}1,LID,1,Pet name: Bo | Phone: 0200 000000\n`;
+  const { shop, today } = imported([text('Pet name')], csv);
+  const plan = (file = csv) => drain(planFileSteps('orders', file, shop));
+  expect(plan().commands).toEqual([]);
+  shop.do({ type: 'product.answer', id: 'PD', options: [{ name: 'Phone', kind: 'text' }] });
+  expect(plan(csv.replace('Rex', 'Max').replace('Bo', 'Jo')).commands).toEqual([]);
+  shop.do({ type: 'batch', commands: plan().commands });
+  expect(shop.orders.get('O-0001')?.lines.map(({ values }) => values.map(({ value }) => value))).toEqual([
+    ['Rex', '0100 000000'],
+    ['Bo', '0200 000000'],
+  ]);
+  expect([plan().commands, today().join()]).toEqual([[], expect.not.stringContaining('does not have')]);
+});
+
+it('does not give a line the text that a person has typed in for another', () => {
+  const csv = `${row('Phone: 0100 000000')}1,LID,1,Phone: 0200 000000\n`;
+  const { shop } = imported([], csv);
+  shop.do({ type: 'product.answer', id: 'PD', options: [{ name: 'Phone', kind: 'text' }] });
+  const values = [{ option: 'Phone', value: '0100 000000' }];
+  const lines = [
+    { id: 1, quantity: 1, values },
+    { id: 2, quantity: 1 },
+  ];
+  shop.do({ type: 'order.edit', id: 'O-0001', lines });
+  shop.do({ type: 'batch', commands: drain(planFileSteps('orders', csv, shop)).commands });
+  expect(shop.orders.get('O-0001')?.lines.map((line) => line.values[0]?.value)).toEqual([
+    '0100 000000',
+    '0200 000000',
+  ]);
+});
+
 it("asks about a custom item in Shopify's file, which needs no shipping by default", () => {
   const custom = {
     'Lineitem name': 'Custom bracket',
