@@ -34,7 +34,7 @@ const PERSONAL_COLUMNS = [
   /payment(?!.?status)|(?<!\p{L})card|iban|zahlung(?!sstatus)/u,
 ];
 
-/** Whether a header names an address, contact or payment detail. These are never stored, as the log is never erased. */
+/** Whether a header names an address, contact or payment detail. These are stored only if a product asks for them. */
 export const isPersonalColumn = (header: string): boolean =>
   PERSONAL_COLUMNS.some((pattern) => pattern.test(header.toLowerCase()));
 

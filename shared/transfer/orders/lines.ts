@@ -1,5 +1,5 @@
 /** Reads what a row of an order file orders, and when that is due. */
-import { OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
+import { isPersonalColumn, OPTION_FIELD, type OrderPreset } from '../../contract/import-export.ts';
 import { isCalled } from '../../domain/catalogue/option-names.ts';
 import { type ProductOption, WITHHELD } from '../../domain/catalogue/option-schema.ts';
 import { isPlainColour } from '../../domain/filaments/matching.ts';
@@ -24,12 +24,12 @@ const OPTION_COLUMNS: Readonly<Record<string, string>> = {
 
 /**
  * @param row has a SKU or an item name
- * @param texts the product's options for the buyer's text
+ * @param options those of its product that mean something
  */
 function toStoreLine(
   row: OrderRow,
   preset: OrderPreset | undefined,
-  texts: readonly ProductOption[] = [],
+  options: readonly ProductOption[] = [],
 ): StoreLine {
   const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
   const item = decode(row.item ?? '');
@@ -42,14 +42,17 @@ function toStoreLine(
   const hasVariant =
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
   const named = hasVariant ? split : { title: item, variant: '' };
-  const isText = (name: string) => texts.some((option) => isCalled(option, name));
+  const kindOf = (name: string) => options.find((option) => isCalled(option, name))?.kind;
+  const isText = (name: string) => kindOf(name) === 'text';
   const chosen =
     row.variations === undefined
       ? parseValues(named.variant)
       : readVariations(decode(row.variations), isText);
   const columns = Object.entries(row).flatMap(([field, value]) => {
     const option = field.startsWith(OPTION_FIELD) ? field.slice(OPTION_FIELD.length) : OPTION_COLUMNS[field];
-    return option !== undefined && typeof value === 'string' && value.trim() !== '' ? { option, value } : [];
+    // For any other product, the column "Phone" is the buyer's own number.
+    const isWanted = option !== undefined && (!isPersonalColumn(option) || kindOf(option) !== undefined);
+    return isWanted && typeof value === 'string' && value.trim() !== '' ? { option, value } : [];
   });
   const values = [...chosen, ...columns].map((given) => (preset === 'etsy' ? given : withoutPrices(given)));
   return {
@@ -67,10 +70,11 @@ function toStoreLine(
 /** Shopify's file lacks the buyer's text. An empty one makes the line wait, where it would be made without it. */
 export function orderLineOf(draft: Draft, row: OrderRow, preset: OrderPreset | undefined) {
   const read = toStoreLine(row, preset);
-  const texts = productOf(draft, read)?.options.filter(({ kind }) => kind === 'text') ?? [];
+  const options = productOf(draft, read)?.options.filter(({ kind }) => kind !== 'nothing') ?? [];
+  const texts = options.filter(({ kind }) => kind === 'text');
   const line = toOrderLine(
     draft,
-    withKeptValues(draft, texts.length > 0 ? toStoreLine(row, preset, texts) : read),
+    withKeptValues(draft, options.length > 0 ? toStoreLine(row, preset, options) : read),
   );
   const lacking = preset === 'shopify' && row.personalised === undefined ? texts : [];
   return {

@@ -43,6 +43,24 @@ it.each([
   expect([shop.openJobs(), today()]).toEqual([[], [expect.stringContaining(`Read in the store: ${name}`)]]);
 });
 
+it.each(['Phone number', 'Town'])('reads the column %s only for the product that asks for it', (name) => {
+  const csv = `Order,SKU,Quantity,${name}\n1,LID,1,0100 000000\n2,OTHER,1,0200 000000\n`;
+  const { shop, values, log } = imported([text(name)], csv);
+  expect([values(), openQuestions(shop)]).toEqual([['0100 000000'], []]);
+  expect(log).not.toContain('0200');
+  expect(imported([{ name, kind: 'nothing' }], csv).log).not.toContain('000000');
+  const columns = [{ header: name, field: 'note' }];
+  expect(drain(planFileSteps('orders', csv, shop, { columns })).errors).toMatchObject([
+    { reason: { code: 'personalColumn' } },
+  ]);
+});
+
+it('reads the column of a choice whose name only sounds like a contact detail', () => {
+  const options = [{ name: 'Phone model', kind: 'quantity', values: [{ value: 'Fold', quantity: 2 }] }];
+  const { shop } = imported(options, 'Order,SKU,Quantity,Phone model\n1,LID,1,Fold\n');
+  expect(shop.openJobs()).toMatchObject([{ parts: 2 }]);
+});
+
 it('keeps a choice whose name only sounds like an address', () => {
   const options = [{ name: 'Address plate', kind: 'quantity', values: [{ value: 'Pair', quantity: 2 }] }];
   expect(imported(options, row('Address plate: Pair')).shop.openJobs()).toMatchObject([{ parts: 2 }]);

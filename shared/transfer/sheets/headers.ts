@@ -1,5 +1,5 @@
 /** Matches the headers of a CSV file to a sheet's columns. */
-import { type ImportOptions, isPersonalColumn } from '../../contract/import-export.ts';
+import { type ImportOptions, isPersonalColumn, OPTION_FIELD } from '../../contract/import-export.ts';
 import { unescapeFormula } from '../csv.ts';
 import { unitFactor } from './decimals.ts';
 import { type Column, readableColumns, type TableLayout } from './sheet.ts';
@@ -140,12 +140,18 @@ export function findColumn(sheet: TableLayout, target: string): Column | undefin
   return column?.computed === false ? column : undefined;
 }
 
-/** @param field what the column is to be read as */
-export const isDiscarded = (
-  { hasPersonalData = false, flagField }: TableLayout,
-  header: string,
-  field?: string | null,
-): boolean => hasPersonalData && isPersonalColumn(header) && !(field && field === flagField);
+/**
+ * A column that is named after a product's option can be read as that option, such as a pet's tag's "Phone number".
+ * @param field what the column is to be read as
+ */
+export function isDiscarded(sheet: TableLayout, header: string, field?: string | null): boolean {
+  if (!sheet.hasPersonalData || !isPersonalColumn(header) || (field && field === sheet.flagField))
+    return false;
+  const option = sheet.columns.find(
+    (column) => column.field.startsWith(OPTION_FIELD) && headerKey(column.header) === headerKey(header),
+  );
+  return option === undefined || (field ?? option.field) !== option.field;
+}
 
 /** Matches by the user's mapping, then by the columns' own headers and aliases, then by synonyms. */
 export function matchHeaders(
