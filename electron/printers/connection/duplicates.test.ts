@@ -9,6 +9,8 @@ const HOSTS: Partial<Record<string, string>> = { 'lefty.local': '10.0.0.5' };
 const ports = { addressesOf: (host: string) => Promise.resolve([HOSTS[host] ?? host]) };
 const PI = { name: 'voron', board: '1', macs: ['b8:27:eb:00:00:01'], instance: 'one.cfg' };
 const BARE = { name: 'voron' };
+const K1 = { name: 'K1C-34E2' };
+const K1_STOCK = { ...K1, board: K1.name, macs: ['FCEE280034E2'] };
 
 function withLefty(marks: Partial<Marks>) {
   const shop = new ShopFixture().do(printer('Lefty'), connect('Lefty', { url: 'lefty.local' }));
@@ -28,6 +30,20 @@ it.each<[string, Partial<Marks>, ReturnType<typeof answerAt>, boolean]>([
   ['the port behind its proxy', BARE, answerAt('10.0.0.5:7125', BARE), true],
   ['its other network interface', PI, answerAt('10.0.1.9', PI), true],
   ['its other protocol', PI, answerAt('10.0.0.5', { macs: ['B827EB000001'] }, 'creality'), true],
+  [
+    'its other protocol, if it names no network interface',
+    K1,
+    answerAt('10.0.0.5', K1_STOCK, 'creality'),
+    true,
+  ],
+  ['a namesake with another protocol elsewhere', K1, answerAt('10.0.0.6', K1_STOCK, 'creality'), false],
+  [
+    'another printer that has been given its address',
+    BARE,
+    answerAt('10.0.0.5', K1_STOCK, 'creality'),
+    false,
+  ],
+  ['another server on its computer', BARE, answerAt('10.0.0.5:5000', BARE, 'octoprint'), false],
   ['a clone on another board', PI, answerAt('10.0.0.6', { ...PI, board: '2', macs: ['other'] }), false],
   ['a clone that says nothing of its board', BARE, answerAt('10.0.0.6', BARE), false],
   ['a second printer on its computer', PI, answerAt('10.0.0.5:7126', { ...PI, instance: 'two.cfg' }), false],

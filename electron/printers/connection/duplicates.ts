@@ -32,19 +32,35 @@ export async function findDuplicate(
     if (!connection?.identified) continue;
     if (isSettled && (other.createdAt - own.createdAt || byId(other.id, own.id)) > 0) continue;
     if (isSameMachine(connection, answer)) return other;
+    if (isNamesake(connection, answer) && (await isSameHost(ports, url, connection.url))) return other;
     const isLookalike = connection.kind === kind && looksAlike(connection, answer);
     if (isLookalike && (await isSameServer(ports, answer, connection.url))) return other;
   }
   return undefined;
 }
 
+/**
+ * Whether two protocols give a host name that comes from a board, such as `K1C-34E2`. They may have nothing else in
+ * common, because Moonraker lists no network interfaces on BusyBox.
+ */
+function isNamesake(first: Answer, second: Answer): boolean {
+  const { name } = first.marks;
+  const isOfBoard = name !== null && [first, second].some(({ marks }) => marks.board === name);
+  return first.kind !== second.kind && isOfBoard && second.marks.name === name;
+}
+
 /** Whether two addresses lead to one server. A host's standard port is a proxy for the server that has the same id. */
-async function isSameServer({ addressesOf }: DuplicatePorts, { url, identity }: Answer, otherUrl: string) {
-  if (!addressesOf) return false;
+async function isSameServer(ports: DuplicatePorts, { url, identity }: Answer, otherUrl: string) {
   const one = new URL(url);
   const other = new URL(otherUrl);
   const isProxied = identity !== null && (one.port === '' || other.port === '');
   if (one.pathname !== other.pathname || (one.port !== other.port && !isProxied)) return false;
-  const [ips, otherIps] = await Promise.all([addressesOf(one.hostname), addressesOf(other.hostname)]);
+  return isSameHost(ports, url, otherUrl);
+}
+
+async function isSameHost({ addressesOf }: DuplicatePorts, url: string, otherUrl: string) {
+  if (!addressesOf) return false;
+  const lookUp = (address: string) => addressesOf(new URL(address).hostname);
+  const [ips, otherIps] = await Promise.all([lookUp(url), lookUp(otherUrl)]);
   return ips.some((ip) => otherIps.includes(ip));
 }
