@@ -1,6 +1,10 @@
-/** The real electron-updater against a feed on loopback. Nothing is installed. */
-import { once } from 'node:events';
-import { readFile, rm, writeFile } from 'node:fs/promises';
+/** The real electron-updater against a feed on loopback. Only a script is installed, in a temporary folder. */
+import { EventEmitter, once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import type { AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { isPosix } from '#shared/testing/platform.ts';
@@ -15,12 +19,18 @@ import { InvalidFeedError, UpdateService } from './service.ts';
 import { createUpdater } from './updater.ts';
 
 const CONTENTS = 'new version '.repeat(20_000);
+const STARTS = '#!/bin/sh\n: > "$STARTED"\n';
 const READY = { phase: 'ready', version: '99.0.0' };
 
-async function setup(type: PackageType = 'deb', extension = 'deb', key = parsePublicKey(UPDATE_KEY)) {
+async function setup(
+  type: PackageType = 'deb',
+  extension = 'deb',
+  key = parsePublicKey(UPDATE_KEY),
+  contents = CONTENTS,
+) {
   const profile = await createTempDir();
   const cache = await createTempDir();
-  const feed = await startFeed(type, `PrintRaft.${extension}`, Buffer.from(CONTENTS));
+  const feed = await startFeed(type, `PrintRaft.${extension}`, Buffer.from(contents));
   const config = join(profile, 'app-update.yml');
   await writeFile(config, 'updaterCacheDirName: updater');
   const updater = createUpdater(type, config, {
@@ -282,6 +292,52 @@ it.each([
   expect(steps.at(-1)).toBe('start');
   await service.run('check');
   expect(await downloads()).toEqual([CONTENTS]);
+});
+
+/** After an installation, the library announces the restart through Electron. */
+function standInForElectron(): void {
+  const { cache, resolve } = createRequire(import.meta.url);
+  cache[resolve('electron')] = {
+    exports: { autoUpdater: new EventEmitter() },
+    loaded: true,
+  } as NodeJS.Module;
+  onTestFinished(() => void Reflect.deleteProperty(cache, resolve('electron')));
+}
+
+it.runIf(isPosix).each(['PrintRaft-1.0.0-linux-x86_64.AppImage', 'PrintRaft.AppImage'])(
+  'installs an update under the name %s, which the login item starts',
+  async (name) => {
+    const { service, enable, useRealInstaller } = await setup('appImage', 'AppImage', undefined, STARTS);
+    const folder = await createTempDir();
+    const image = join(folder, name);
+    await writeFile(image, 'old');
+    vi.stubEnv('APPIMAGE', image);
+    standInForElectron();
+    vi.stubEnv('STARTED', join(folder, 'started'));
+    useRealInstaller();
+    await enable();
+    void service.run('restart');
+    await until('the new version to start', () => existsSync(join(folder, 'started')));
+    expect((await readdir(folder)).sort()).toEqual([name, 'started']);
+    expect(await readFile(image, 'utf8')).toBe(STARTS);
+  },
+);
+
+it('asks for an update through the proxy that the environment names', async () => {
+  const { service } = await setup();
+  const tunnels: (string | undefined)[] = [];
+  const proxy = createServer().on('connect', ({ url }, socket) => {
+    tunnels.push(url);
+    socket.end('HTTP/1.1 502 Bad Gateway\r\n\r\n');
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => proxy.close().closeAllConnections());
+  const host = `127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  vi.stubEnv('https_proxy', `http://${host}`);
+  for (const name of ['no_proxy', 'NO_PROXY']) vi.stubEnv(name, '');
+  await service.configure({ enabled: true, feed: `https://${host}/` });
+  await until('the check', () => service.state.phase === 'failed');
+  expect(tunnels).toEqual([host]);
 });
 
 it.runIf(isPosix)('does not ask for the password again after the user declines', async () => {

@@ -1,5 +1,5 @@
 /** Wraps electron-updater. Import this module dynamically, so that it does not slow down the launch. */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import {
@@ -8,7 +8,7 @@ import {
   request as httpRequest,
   type RequestOptions,
 } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import { Agent, request as httpsRequest } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import {
   AppImageUpdater,
@@ -31,10 +31,21 @@ import { MANIFEST_FILE, MAX_MANIFEST_BYTES, type Package, type PackageType } fro
 import { CHECKSUM_MISMATCH, type Updater } from './service.ts';
 import { discardFile } from '../../platform/files.ts';
 
+/** The library would name the file after the new version, which leaves the login item and shortcuts with nothing to start. */
+class InPlaceAppImageUpdater extends AppImageUpdater {
+  protected override doInstall(): boolean {
+    const image = process.env.APPIMAGE ?? '';
+    // The download may be on another file system.
+    execFileSync('mv', ['-f', '--', this.installerPath ?? '', image]);
+    void this.spawnLog(image, [], { ...process.env, APPIMAGE_SILENT_INSTALL: 'true' });
+    return true;
+  }
+}
+
 const UPDATERS = {
   nsis: NsisUpdater,
   mac: MacUpdater,
-  appImage: AppImageUpdater,
+  appImage: InPlaceAppImageUpdater,
   deb: DebUpdater,
   rpm: RpmUpdater,
 };
@@ -54,7 +65,9 @@ class SecureExecutor extends ElectronHttpExecutor {
     if (!isSecureSource({ protocol, hostname })) throw new Error(`${protocol}//${hostname} is not secure.`);
     if (++this.requests > MAX_REQUESTS) throw new Error('Too many redirects.');
     const send = protocol === 'https:' ? httpsRequest : httpRequest;
-    const target = { ...options, hostname: hostname.replace(/^\[|\]$/g, ''), agent: false };
+    // Plain HTTP is allowed only on this computer, so it needs no proxy.
+    const agent = protocol === 'https:' && new Agent({ proxyEnv: process.env });
+    const target = { ...options, hostname: hostname.replace(/^\[|\]$/g, ''), agent };
     const request: ClientRequest = send(target, (response) => {
       try {
         onResponse(response);
@@ -105,10 +118,7 @@ class App extends ElectronAppAdapter {
   }
 }
 
-/**
- * A download can wait in the cache folder for weeks. The library does not check it again, and deletes the running
- * AppImage before it looks for the new one.
- */
+/** A download can wait in the cache folder for weeks. The library does not check it again. */
 async function verifyDownload({ downloadedFile, files }: UpdateDownloadedEvent): Promise<void> {
   const hash = createHash('sha512');
   const actual = await pipeline(createReadStream(downloadedFile), hash).then(
