@@ -135,8 +135,40 @@ it.each([
   expect(liveParts(into)).toEqual(liveParts(shop).map((part) => ({ ...part, adjustments: [] })));
   expect(into.order('A').items).toEqual(shop.orders.get('A')?.items);
   expect(into.order('early').items).toMatchObject([{ part: 'clip' }]);
-  expect(into.job('J')).toMatchObject({ parts: 8, copies: 2 });
+  expect(into.job('J')).toMatchObject({ part: 'clip', fileId: fileId('new'), parts: 8, copies: 2 });
   expect(restore(exported(shop), into).commands).toEqual([]);
+});
+
+it('gives a job without an order its file when that arrives, and keeps its copies and filament', () => {
+  const shop = new ShopFixture().do(LID_FILE, {
+    type: 'job.create',
+    id: 'J',
+    fileId: LID,
+    copies: 3,
+    material: 'ASA',
+    colour: 'Blue',
+  });
+  const into = laterShop(file('box'));
+  restore(exported(shop), into);
+  const { materials, estimateSeconds } = shop.job('J');
+  expect(into.do(LID_FILE).job('J')).toMatchObject({ fileId: LID, copies: 3, materials, estimateSeconds });
+});
+
+it('does not give a waiting job a plate in another material that arrives first', () => {
+  const [pla, petg] = ['PLA', 'PETG'].map((material) =>
+    file(material, { plates: [plate({ filaments: [{ ...plate().filaments[0]!, material }] })] }),
+  );
+  const plates = ['PLA', 'PETG'].map((name) => ({ fileId: fileId(name), quantity: 1 }));
+  const shop = new ShopFixture().do(
+    pla!,
+    petg!,
+    { type: 'part.create', id: 'clip', name: 'Clip', plates },
+    { type: 'job.create', id: 'J', fileId: fileId('PETG') },
+  );
+  const into = laterShop();
+  restore(exported(shop), into);
+  expect(into.do(pla!).job('J')).toMatchObject({ fileId: null, material: 'PETG' });
+  expect(into.do(petg!).job('J')).toMatchObject({ fileId: fileId('PETG'), material: 'PETG' });
 });
 
 it('keeps what the importing shop has said about the plates, and its stock', () => {

@@ -30,7 +30,7 @@ const MAX_STEM = 50;
  * The id that an exported part has in the shop. Every shop numbers its parts as files arrive, so a taken id is no
  * conflict: it gets a suffix, which is the same each time that the file is imported.
  */
-function partId(exported: Id, file: State, shop: State): Id {
+export function partId(exported: Id, file: State, shop: State): Id {
   let part = file.parts.get(exported);
   for (let merges = 0; part?.mergedInto && merges < MAX_MERGES; merges += 1)
     part = file.parts.get(part.mergedInto);

@@ -10,7 +10,7 @@ import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { spoolsOnOrder } from '../domain/buying/to-buy.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
-import type { Spool, State } from '../domain/model.ts';
+import type { JobView, Spool, State } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { canonical } from '../domain/canonical.ts';
 import { usedSecondsOf } from '../domain/maintenance/due.ts';
@@ -19,7 +19,7 @@ import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
 import { dealLots } from './restore-lots.ts';
-import { mayLackOldOrders, type OrderRecord, orderRecords, partRecords } from './restore-orders.ts';
+import { mayLackOldOrders, type OrderRecord, orderRecords, partId, partRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 import {
@@ -73,7 +73,7 @@ export function* restoreSteps(
   planner.restorePackaging(file);
   for (const sheet of Object.values<Sheet>(SHEETS).filter(isRestoredByRows))
     for (const row of restoreOrder(sheet, file)) {
-      planner.restore(sheet, row);
+      planner.restore(sheet, sheet.table === 'jobs' ? withAwaitedPart(row, file, shop) : row);
       yield;
     }
   planner.restoreSpoolsOnOrder(file);
@@ -99,6 +99,13 @@ function restoreOrder(
     (a, b) => numberOf(a) - numberOf(b),
   );
   return [...all.filter(isFirst), ...all.filter((row) => !isFirst(row))];
+}
+
+/** A job whose file is not in the library waits for it with its part. An order gives its own jobs theirs. */
+function withAwaitedPart(row: Fields, file: State, shop: State): Fields {
+  const { part, order, fileId }: Partial<JobView> = row;
+  const isWaiting = part && order === null && !shop.files.has(fileId ?? '');
+  return isWaiting ? { ...row, awaitedPart: partId(part, file, shop) } : row;
 }
 
 class RestorePlanner {
@@ -250,6 +257,7 @@ class RestorePlanner {
     const given = columns.filter(({ computed }) => !computed).map(({ field }) => [field, row[field]]);
     // Jobs are created in queue order, so their sort dates are enough to reproduce it.
     if (table === 'jobs') given.push(['orderDueAt', row['orderDueAt']]);
+    if (dryRun.shop.parts.has(String(row['awaitedPart']))) given.push(['awaitedPart', row['awaitedPart']]);
     if (table === 'spools') given.push(['weightDoubts', row['weightDoubts']]);
     // The library knows how many a plate makes.
     if (dryRun.shop.files.has(String(row['fileId']))) given.push(['partsPerPlate', undefined]);

@@ -259,6 +259,9 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
   );
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, job);
+  // After an import, the files arrive one by one. A PETG job lets the PLA plate pass while its own may still come.
+  const awaitsFiles = job.fileId === null && part.plates.some(({ fileId }) => !draft.get('files', fileId));
+  if (awaitsFiles && !isInMaterial(plate, mainMaterial(job.materials))) return job;
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
   // The colours of an order or of stock are what was asked for.
   const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
@@ -271,8 +274,8 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
 
 /** A material that a person chose instead of the plate's outlives a change of plate. */
 function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): LibraryPlate {
-  if (plate.filaments.length > 1 || canBeSame(materialOf(library, job), mainMaterial(job.materials)))
-    return plate;
+  const slicedFor = job.fileId === null ? mainMaterial(plate.filaments) : materialOf(library, job);
+  if (plate.filaments.length > 1 || canBeSame(slicedFor, mainMaterial(job.materials))) return plate;
   return { ...plate, filaments: plate.filaments.map((one) => ({ ...one, material: job.material })) };
 }
 

@@ -23,7 +23,7 @@ import { copyMgOn, availableOn, releaseWaiting, tryReserve, waitingReservations 
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
 import { Copies, Parts, Timestamp } from '../quantities.ts';
 import { viewIn, withFigures } from './figures.ts';
-import { libraryOf } from '../parts/plates.ts';
+import { lookUpPart, libraryOf } from '../parts/plates.ts';
 import {
   accept,
   ById,
@@ -81,6 +81,10 @@ const NewJob = createSchema(jobViewFields)
     approval: z.enum(['pending', 'approved']).nullable().optional(),
     recordOnly: z.boolean().optional(),
     orderDueAt: Timestamp.nullable().optional().meta({ description: 'The date to sort by, if not `dueAt`.' }),
+    awaitedPart: Id.optional().meta({
+      description:
+        'For imports: the part of a job whose file is not in the library. It gets the file once that is added.',
+    }),
     anyway: z.boolean().optional().meta({
       description: 'Reserves the assigned spools even if that leaves jobs ahead of this one short.',
     }),
@@ -89,12 +93,15 @@ const NewJob = createSchema(jobViewFields)
 export const createJob = command(
   { permission: 'jobs.submit', summary: 'Add a job to the queue and reserve its filament.' },
   NewJob,
-  (draft, { id, anyway, anyColour, ...body }, meta) => {
+  (draft, { id, anyway, anyColour, awaitedPart, ...body }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
     if ((anyway === true || body.priority > 0) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     if (body.approval === 'approved' && !actorCan(draft, meta, 'jobs.approve'))
       return forbidden('jobs.approve');
+    if (awaitedPart !== undefined && !actorCan(draft, meta, 'data.import')) return forbidden('data.import');
+    const awaited = awaitedPart === undefined ? undefined : lookUpPart(draft, { part: awaitedPart });
+    if (awaited !== undefined && 'code' in awaited) return refuse(awaited);
     const inputs = resolveFiles(draft, body);
     if ('code' in inputs) return refuse(inputs);
     const { file, fileId = null, plateIndex = null } = inputs;
@@ -103,7 +110,8 @@ export const createJob = command(
     if ('code' in materials) return refuse(materials);
     const request = { anyColour, colour: body.colour, materials: body.materials && inputs.materials };
     const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request);
-    return addJob(draft, id, { ...inputs, ...colours, file }, meta, anyway);
+    const part = inputs.part ?? awaited?.part.id ?? null;
+    return addJob(draft, id, { ...inputs, ...colours, file, part }, meta, anyway);
   },
 );
 

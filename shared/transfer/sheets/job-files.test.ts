@@ -30,19 +30,21 @@ function restore(shop: ShopFixture) {
 }
 
 describe.each([
-  ['CSV', (shop: ShopFixture) => importCsv('jobs', csvOf('jobs', source), shop)],
-  ['JSON', restore],
-])('a job with files and parts, through %s', (_, importInto) => {
+  ['CSV', (shop: ShopFixture) => importCsv('jobs', csvOf('jobs', source), shop), null],
+  ['JSON', restore, 'PT-0001'],
+])('a job with files and parts, through %s', (_, importInto, part) => {
   it('keeps its file and asks for the remaining parts', () => {
     const shop = library();
     importInto(shop);
     expect(shop.job('J')).toMatchObject({ ...remainder, fileId: fileId('clips'), part: 'PT-0001' });
   });
 
-  it('loses the files that the library lacks, with a warning', () => {
+  it('warns of a file that the library lacks, and can be printed by hand', () => {
     const shop = new ShopFixture();
     expect(importInto(shop).warnings.at(-1)?.message).toContain('not in the library');
-    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: null, part: null });
+    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: null, part });
+    shop.do(printer('P2'), spool('S2'), { type: 'job.start', id: 'J', printer: 'P2', spool: 'S2' });
+    expect(shop.do({ type: 'job.finish', id: 'J' }).job('J').goodParts).toBe(12);
   });
 
   it('is unchanged in its own shop', () => {
