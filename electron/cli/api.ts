@@ -47,6 +47,7 @@ export type ImportSettings = Readonly<{
   sheet?: string;
   keep?: ImportOptions['keep'];
   confirmWeights?: true;
+  confirmRepeats?: true;
   confirmPrices?: true;
   cancelled?: readonly string[];
 }>;
@@ -67,6 +68,7 @@ function importPath(settings: ImportSettings, dryRun: boolean): string {
     sheet,
     keep,
     confirmWeights,
+    confirmRepeats,
     confirmPrices,
     cancelled = [],
   } = settings;
@@ -77,6 +79,7 @@ function importPath(settings: ImportSettings, dryRun: boolean): string {
   if (sheet !== undefined) query.set('sheet', sheet);
   if (keep !== undefined) query.set('keep', keep);
   if (confirmWeights) query.set('weights', 'confirmed');
+  if (confirmRepeats) query.set('repeats', 'confirmed');
   if (confirmPrices) query.set('prices', 'confirmed');
   for (const number of cancelled) query.append('cancelled', number);
   if (dryRun) query.set('dryRun', 'true');

@@ -75,6 +75,7 @@ type SimpleIssues = Readonly<{
   materialImmutable: Readonly<{ material: string }>;
   filamentImmutable: Readonly<{ filament: string }>;
   totalAssumed: Readonly<{ grams: number }>;
+  repeatedSpool: Readonly<{ id: string }>;
   implausibleTotal: Readonly<{ total: number }>;
   implausibleRemaining: Readonly<{ total: number; left: number }>;
   noSpools: NoParams;
@@ -91,7 +92,6 @@ type SimpleIssues = Readonly<{
   noFilament: Readonly<{ number: string }>;
   materialUnknown: Readonly<{ name: string }>;
   filamentSkipped: NoParams;
-  initialWeightMissing: NoParams;
   numberSwapped: Readonly<{ number: string; spare: string; id: string }>;
   numberInUse: Readonly<{ number: string; spare: string }>;
   extraLeftOut: Readonly<{ max: number }>;

@@ -64,6 +64,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   tooManySpoolChanges: { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } },
   changesMaterial: { code: 'changesMaterial', params: { wants: 'PETG', has: 'PLA' } },
   noMaterial: { code: 'noMaterial', params: {} },
+  materialFixed: { code: 'materialFixed', params: { material: 'PLA' } },
   noWeight: { code: 'noWeight', params: {} },
   materialsConflict: { code: 'materialsConflict', params: { field: 'weightMg' } },
   noSuchTool: { code: 'noSuchTool', params: { job: 'J-1', tool: 2 } },

@@ -80,6 +80,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
     t('refusals.tooManySpoolChanges', { job, changes: number(changes) }),
   changesMaterial: ({ t }, { wants, has }) => t('refusals.changesMaterial', { wants, has }),
   noMaterial: ({ t }) => t('refusals.noMaterial'),
+  materialFixed: ({ t }, params) => t('refusals.materialFixed', params),
   noWeight: ({ t }) => t('refusals.noWeight'),
   materialsConflict: ({ t }, { field }) => t('refusals.materialsConflict', { field }),
   noSuchTool: ({ t }, { job, tool }) => t('refusals.noSuchTool', { job, tool }),

@@ -92,6 +92,7 @@ export type Refusal =
   | RefusalOf<'changesMaterial', { wants: string; has: string }>
   /** A job must specify a spool or a material. */
   | RefusalOf<'noMaterial', Readonly<Record<string, never>>>
+  | RefusalOf<'materialFixed', { material: string }>
   | RefusalOf<'noWeight', Readonly<Record<string, never>>>
   /** A single-material field contradicts the list of materials. */
   | RefusalOf<'materialsConflict', { field: string }>

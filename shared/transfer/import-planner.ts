@@ -62,6 +62,10 @@ export class ImportPlanner {
     return this.#dryRun.commands.length + this.#deferred.length;
   }
 
+  get creates(): readonly CreatedRow[] {
+    return this.#rows.creates;
+  }
+
   plan(row: Row): void {
     const { line, given } = row;
     const plan = this.#sheet.plan(given, this.#dryRun.shop);

@@ -50,7 +50,7 @@ export class JsonPlanBuilder {
   readonly warnings: PathNote[] = [];
   readonly dryRun: DryRun;
   #skipped = 0;
-  #changed: ReadonlySet<Id> = new Set();
+  readonly #changed = new Set<Id>();
 
   constructor(dryRun: DryRun) {
     this.dryRun = dryRun;
@@ -89,8 +89,8 @@ export class JsonPlanBuilder {
   }
 
   /** Those of these records that are listed in `same` count as changed. */
-  markChanged(ids: ReadonlySet<Id>): void {
-    this.#changed = ids;
+  markChanged(ids: readonly Id[]): void {
+    for (const id of ids) this.#changed.add(id);
   }
 
   /** Leaves a record out, with a warning that says why. */

@@ -47,7 +47,7 @@ False,008080,1.75,4,ASA,Lagoon,Contoso,800.0,4,2027-01-09 07:00:00.250000,11,Dry
 True,100000,2.85,5,ASA,Lagoon,Contoso,2300.0,5,,12,,2300.0
 False,,1.75,6,,Mystery,,50.0,6,,13,,0.0`;
 
-  it('imports spools once, and locates skipped ones by line', () => {
+  it('imports spools once, and locates warnings by line', () => {
     const { shop, spools, warnings } = load(csv, shopIn('Asia/Tokyo'));
     expect(spools).toMatchObject([
       {
@@ -59,6 +59,7 @@ False,,1.75,6,,Mystery,,50.0,6,,13,,0.0`;
         openedAt: Date.parse('2027-01-09T07:00:00.250Z'),
       },
       { id: 'S-SM-12', remainingMg: 0, hex: '#100000', diameterUm: 2_850, retired: true },
+      { id: 'S-SM-13', remainingMg: 50_000, material: 'UNKNOWN' },
     ]);
     expect(warnings[0]).toMatchObject({ line: 4, column: 'filament.material' });
     expect(plan(csv, shop)).toMatchObject({ commands: [], errors: [] });

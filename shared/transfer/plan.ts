@@ -13,6 +13,7 @@ import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { type ImportPlan, ImportPlanner } from './import-planner.ts';
 import { viewRecord } from '../domain/jobs/figures.ts';
 import { DryRun } from './dry-run.ts';
+import { findRepeatedSpools } from './repeated-spools.ts';
 import { readRows } from './rows.ts';
 import type { Sheet } from './sheets/sheet.ts';
 import { exportedRows } from './sheets/write.ts';
@@ -45,6 +46,8 @@ export function* planSteps(
     yield;
   }
   yield* planner.finish();
+  if (sheet.table === 'spools' && options.repeats !== 'confirmed')
+    planner.errors.push(...findRepeatedSpools(planner.creates, shop, dryRun.shop));
   const plan = planner.result(read.columns);
   const changedValues = valueComparer(sheet, shop, dryRun.shop);
   const changes = [];

@@ -63,7 +63,7 @@ export class SpoolmanExtras {
     this.#builder.tryAll('', [
       { type: 'settings.importSpoolman', spools: this.#spools, filaments: this.#filaments },
     ]);
-    this.#builder.markChanged(new Set(records.map(({ id }) => id)));
+    this.#builder.markChanged(records.map(({ id }) => id));
   }
 
   /** The values that the record lacks. One that cannot be stored gets a warning. */

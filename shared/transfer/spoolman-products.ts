@@ -8,6 +8,7 @@ import {
   missingTraits,
   type ProductDescription,
 } from '../domain/filaments/products.ts';
+import { NO_MATERIAL } from '../domain/filaments/schema.ts';
 import { fileMessage } from '../contract/file-issues.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import type { JsonPlanBuilder } from './json-plan.ts';
@@ -69,8 +70,9 @@ function isAnotherProduct(
   known: Filament,
   { material, name, color_hex: hex, diameter }: SpoolmanFilament,
 ): boolean {
-  if (!sameText(known.material, material?.trim().slice(0, 40) ?? '') || known.diameterUm !== milli(diameter))
-    return true;
+  const given = material?.trim().slice(0, 40) ?? '';
+  const isOtherMaterial = given !== '' && known.material !== NO_MATERIAL && !sameText(known.material, given);
+  if (isOtherMaterial || known.diameterUm !== milli(diameter)) return true;
   return Boolean(name && hex && !sameText(known.colour, name.trim()) && known.hex !== normaliseHex(hex));
 }
 
@@ -110,14 +112,17 @@ export class SpoolmanProducts {
     const { shop } = this.#builder.dryRun;
     const known = shop.filaments.get(id);
     if (known !== undefined) {
-      if (isAnotherProduct(known, filament)) this.#builder.skip(path, fileMessage('idConflict'));
-      else this.#mapToExisting(path, filament, known.id);
+      if (isAnotherProduct(known, filament)) return this.#builder.skip(path, fileMessage('idConflict'));
+      this.#mapToExisting(path, filament, id);
+      if (known.material === NO_MATERIAL) this.#addMaterial(path, id, filament);
       return;
     }
     const product = this.#product(path, filament);
-    // A placeholder would be permanent, because a filament's material cannot be edited.
-    if (product.material === '')
-      return this.#builder.skip(`${path}.material`, fileMessage('materialUnknown', { name: product.colour }));
+    if (product.material === NO_MATERIAL)
+      this.#builder.warnings.push({
+        path: `${path}.material`,
+        ...fileMessage('materialUnknown', { name: product.colour }),
+      });
     const existing = this.#findExisting(product);
     if (existing !== undefined) {
       const known = fileMessage('knownFilament', { product: productName(existing), id: existing.id });
@@ -128,6 +133,17 @@ export class SpoolmanProducts {
         this.#builder.tryAll(path, [{ ...added, type: 'filament.edit', id: existing.id }], NAMES);
     } else if (this.#builder.create(path, id, [{ ...product, type: 'filament.create', id }], NAMES))
       this.#imported.set(filament.id, id);
+  }
+
+  #addMaterial(path: string, id: string, filament: SpoolmanFilament): void {
+    const material = this.#materialOf(path, filament);
+    if (material === NO_MATERIAL) return;
+    this.#builder.tryAll(path, [{ type: 'filament.edit', id, material }], NAMES);
+    this.#builder.markChanged([id]);
+  }
+
+  #materialOf(path: string, { material }: SpoolmanFilament): string {
+    return upperCase(cleanText(this.#builder, `${path}.material`, material, 40)) || NO_MATERIAL;
   }
 
   #mapToExisting(path: string, { id: spoolmanId }: SpoolmanFilament, id: string): void {
@@ -156,7 +172,7 @@ export class SpoolmanProducts {
     const [hex = null, ...moreHexes] = hexes;
     return {
       maker: cleanText(builder, `${path}.vendor.name`, vendor, 80),
-      material: upperCase(cleanText(builder, `${path}.material`, filament.material, 40)),
+      material: this.#materialOf(path, filament),
       colour: cleanText(builder, `${path}.name`, filament.name, 80) || (hex ?? `Spoolman ${filament.id}`),
       hex,
       moreHexes,

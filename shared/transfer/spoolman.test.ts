@@ -247,19 +247,23 @@ describe('filaments of the same name', () => {
   });
 });
 
-it.each([
-  ['material', { filament: { ...filament, id: 8, material: null } }, /has no material/],
-  [
-    'weight',
-    { initial_weight: null, remaining_weight: null, filament: { ...filament, id: 8, weight: null } },
-    /weight is missing/,
-  ],
-])('skips a spool without a %s, and imports it once that is set', (_name, change, reason) => {
-  const { plan, shop } = runImport([spool, { ...spool, id: 4, ...change }]);
-  expect([...shop.spools.keys()]).toEqual(['S-SM-3']);
-  expect(plan.warnings[0]?.message).toMatch(reason);
-  runImport([spool, { ...spool, id: 4, filament: { ...filament, id: 8 } }], shop);
-  expect([...shop.spools.keys()]).toEqual(['S-SM-3', 'S-SM-4']);
+it('imports a spool without a material, and takes the material from a later file', () => {
+  const file = (material: string | null) => [{ ...spool, filament: { ...filament, material } }];
+  const { plan, shop } = runImport(file(null));
+  expect(plan.warnings).toMatchObject([{ reason: { code: 'materialUnknown' } }]);
+  expect(shop.spools.get('S-SM-3')).toMatchObject({ filament: 'F-SM-7', remainingMg: 749_543 });
+  expect(shop.filaments.get('F-SM-7')?.material).toBe('UNKNOWN');
+  expect(runImport(file(null), shop).plan.commands).toEqual([]);
+  expect(runImport(file('petg'), shop).plan.changes).toMatchObject([{ id: 'F-SM-7' }]);
+  expect(shop.filaments.get('F-SM-7')?.material).toBe('PETG');
+  expect(runImport(file(null), shop).plan).toMatchObject({ commands: [], warnings: [] });
+});
+
+it('imports a spool without a weight as about 1 kg, less what it has used', () => {
+  const weights = { initial_weight: null, remaining_weight: null, used_weight: 200 };
+  const { plan, shop } = runImport([{ ...spool, ...weights, filament: { ...filament, weight: null } }]);
+  expect(plan.warnings).toMatchObject([{ reason: { code: 'totalAssumed' } }]);
+  expect(shop.spools.get('S-SM-3')).toMatchObject({ remainingMg: 800_000, weightDoubts: ['imported'] });
 });
 
 it('does not add spools to another product with the same Spoolman id', () => {

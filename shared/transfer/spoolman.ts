@@ -1,9 +1,10 @@
 /**
  * Converts a Spoolman export to commands. Ids are derived from Spoolman's, so a repeated import recognises
- * its records and adds only the extra fields that they lack; the shop's versions may be newer.
+ * its records and adds only the material and extra fields that they lack; the shop's versions may be newer.
  */
 import { fileMessage } from '../contract/file-issues.ts';
 import type { State } from '../domain/model.ts';
+import { USUAL_SPOOL_MG } from '../domain/spools/usual-spool.ts';
 import { DryRun } from './dry-run.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 import { failedJsonPlan, JsonPlanBuilder, type JsonPlanOptions, type JsonPlan } from './json-plan.ts';
@@ -87,8 +88,13 @@ function importSpool(
     sourceFilament?.weight,
     typeof value.remaining_weight === 'number' ? value.remaining_weight + (value.used_weight ?? 0) : null,
   ];
-  const totalMg = milli(total.find((weight) => (weight ?? 0) > 0));
-  if (totalMg === null) return builder.skip(`${path}.initial_weight`, fileMessage('initialWeightMissing'));
+  const knownMg = milli(total.find((weight) => (weight ?? 0) > 0));
+  const totalMg = knownMg ?? USUAL_SPOOL_MG;
+  if (knownMg === null)
+    builder.warnings.push({
+      path: `${path}.initial_weight`,
+      ...fileMessage('totalAssumed', { grams: totalMg / 1_000 }),
+    });
   const leftMg = milli(value.remaining_weight);
   const usedMg = milli(value.used_weight) ?? (leftMg === null ? 0 : totalMg - leftMg);
   // A filament that the shop already had may have another price or reel.
@@ -99,6 +105,7 @@ function importSpool(
     filament: { id: product },
     totalMg,
     remainingMg: Math.max(0, totalMg - usedMg),
+    weightDoubts: knownMg === null ? ['imported'] : undefined,
     location: cleanText(builder, `${path}.location`, value.location, 80),
     lot: cleanText(builder, `${path}.lot_nr`, value.lot_nr, 80),
     note: cleanText(builder, `${path}.comment`, value.comment, 500),

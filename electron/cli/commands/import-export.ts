@@ -53,6 +53,7 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
       ),
     )
     .option('--confirm-weights', 'import weights that are implausible for a spool')
+    .option('--confirm-repeats', 'add partly used spools that look just like ones in the shop')
     .option('--confirm-prices', "take prices in another currency to be in the shop's")
     .option('--cancelled <numbers...>', 'save these new orders as cancelled, and do not print them')
     .option('--dry-run', 'preview the changes without applying them')

@@ -30,6 +30,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 403 | 404 | 409>>> = {
   printing: 409,
   changedSince: 409,
   alreadyDone: 409,
+  materialFixed: 409,
   printFinished: 409,
   superseded: 409,
 };

@@ -119,6 +119,7 @@ const CASES: {
   tooManySpoolChanges: [[job, { code: 'tooManySpoolChanges', params: { job: 'J-1', changes: 32 } }, null]],
   changesMaterial: [[job, { code: 'changesMaterial', params: { wants: 'PETG', has: 'PLA' } }, null]],
   noMaterial: [[job, { code: 'noMaterial', params: {} }, null]],
+  materialFixed: [[new Set(), { code: 'materialFixed', params: { material: 'PLA' } }, null]],
   noWeight: [[new Set(), { code: 'noWeight', params: {} }, null]],
   materialsConflict: [[new Set(), { code: 'materialsConflict', params: { field: 'weightMg' } }, null]],
   noSuchTool: [[new Set(), { code: 'noSuchTool', params: { job: 'J-1', tool: 2 } }, null]],

@@ -150,10 +150,11 @@ export function SheetField({ planned: { sheets = [] }, options, enabled, onChang
 
 const CONFIRMATIONS = {
   weights: { label: 'imports.confirmWeights', issues: ['implausibleTotal', 'implausibleRemaining'] },
+  repeats: { label: 'imports.confirmRepeats', issues: ['repeatedSpool'] },
   prices: { label: 'imports.confirmPrices', issues: ['foreignPrice'] },
 } as const;
 
-/** Lets the user confirm the weights or prices that the preview doubts. */
+/** Lets the user confirm the weights, spools or prices that the preview doubts. */
 export function ConfirmationField({
   name,
   planned,

@@ -52,6 +52,7 @@ export function PlanView(props: PlanViewProps) {
       <QuestionField name="decimal" {...mapping} />
       <QuestionField name="keep" {...mapping} />
       <ConfirmationField name="weights" {...mapping} />
+      <ConfirmationField name="repeats" {...mapping} />
       <ConfirmationField name="prices" {...mapping} />
       <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
         {counts.errors > 0 && <CircleAlert size={16} />}

@@ -1,7 +1,7 @@
 /** Command handlers for filaments. */
 import type { Draft } from '../state/draft.ts';
 import { createSchema, editSchema, newRecord } from '../fields.ts';
-import { editableFilamentFields, filamentFields, type Product } from './schema.ts';
+import { editableFilamentFields, filamentFields, MaterialName, NO_MATERIAL, type Product } from './schema.ts';
 import type { Filament } from '../model.ts';
 import { findIdentical, findProduct, missingTraits, type ProductDescription } from './products.ts';
 import { productKey } from '../state/keys.ts';
@@ -60,8 +60,14 @@ export const createFilament = command(
 
 export const editFilament = command(
   { permission: 'filament.manage', summary: 'Update a filament.' },
-  editSchema(editableFilamentFields).extend({ anyway: AnyWeight }),
+  editSchema(editableFilamentFields).extend({
+    material: MaterialName.optional().meta({ description: `Only while the material is \`${NO_MATERIAL}\`.` }),
+    anyway: AnyWeight,
+  }),
   (draft, { id, anyway: _, ...fields }, { at }) => {
+    const material = draft.get('filaments', id)?.material ?? NO_MATERIAL;
+    if (material !== NO_MATERIAL && (fields.material ?? material) !== material)
+      return refuse({ code: 'materialFixed', params: { material } });
     if (fields.maker) ensureVendor(draft, fields.maker, at);
     const result = edit(draft, 'filaments', id, fields);
     const edited = draft.get('filaments', id);

@@ -8,7 +8,7 @@ import { line, Note, requiredLine } from '../text.ts';
 /** The materials that forms suggest. Any other name is valid too. */
 export const MATERIALS = ['PLA', 'PETG', 'ABS', 'TPU', 'ASA', 'PC', 'PA', 'PP', 'PVA', 'HIPS'] as const;
 export type Material = string;
-/** Stored for a filament that a Spoolman client added without a material. */
+/** Stored for a filament that came from Spoolman or its clients without a material. */
 export const NO_MATERIAL = 'UNKNOWN';
 
 /**

@@ -58,7 +58,7 @@ export const addFilament = command(
 const spoolsOf = (draft: Draft, filament: Id): Spool[] =>
   [...draft.all('spools')].filter((spool) => spool.filament === filament);
 
-/** Unlike `filament.edit`, it can correct the material, as long as no job has reserved one of the spools. */
+/** Unlike `filament.edit`, it can correct a known material, as long as no job has reserved one of the spools. */
 export const updateFilament = command(
   { permission: 'filament.manage' },
   FilamentUpdate,

@@ -24,6 +24,7 @@ export const imports: Translation<typeof english> = {
   checkAgain: 'Erneut prüfen',
   done: 'Fertig',
   confirmWeights: 'Diese Gewichte stimmen',
+  confirmRepeats: 'Das sind andere Spulen: ebenfalls hinzufügen',
   confirmPrices: 'Diese Preise ohne Umrechnung übernehmen',
   sheet: 'Blatt',
   fileType: 'Dateityp',
@@ -333,6 +334,8 @@ export const imports: Translation<typeof english> = {
     materialImmutable: 'ist {{material}} und nicht änderbar: ein neues Filament anlegen',
     filamentImmutable: 'ist {{filament}} und nicht änderbar',
     totalAssumed: 'fehlt: {{grams}} g werden angenommen',
+    repeatedSpool:
+      'gleicht der Spule {{id}}: schon importierte Zeilen entfernen oder bestätigen, dass es andere Spulen sind',
     implausibleTotal: 'hat eine volle Spule wirklich {{total}} g? Korrigieren oder die Gewichte bestätigen',
     implausibleRemaining:
       'sind auf einer Spule mit {{total}} g wirklich noch {{left}} g? Korrigieren oder die Gewichte bestätigen',
@@ -348,7 +351,7 @@ export const imports: Translation<typeof english> = {
     cannotEndJob: 'ein Auftrag lässt sich nicht per CSV abschließen oder abbrechen',
     knownFilament: 'das ist hier {{product}}, als {{id}}: dazu zählen seine Spulen',
     noFilament: 'die Datei hat kein Filament {{number}}',
-    materialUnknown: '„{{name}}“ hat kein Material: in Spoolman angeben und erneut importieren',
+    materialUnknown: '„{{name}}“ hat kein Material: das Filament nach dem Import bearbeiten',
     filamentSkipped: 'das zugehörige Filament wurde nicht importiert',
     noSuchPart: 'die Bibliothek hat kein Teil und keine Datei „{{name}}“: zuerst die Datei hinzufügen',
     ambiguousPart:
@@ -381,6 +384,5 @@ export const imports: Translation<typeof english> = {
     numberInUse:
       'ist für Spoolman-Clients Spule {{spare}}, weil {{number}} nicht frei ist: ihr Etikett lässt sich in PrintRaft weiter scannen',
     extraLeftOut: 'ausgelassen: ein Eintrag kann {{max}} Zusatzfelder mit je 2.048 Zeichen haben',
-    initialWeightMissing: 'das Anfangsgewicht der Spule fehlt: in Spoolman angeben',
   },
 };

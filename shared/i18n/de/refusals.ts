@@ -59,6 +59,7 @@ export const refusals: Translation<typeof english> = {
   changesMaterial:
     'Dieser Druck ist aus {{wants}}, die Spule aber aus {{has}}. Bitte eine andere Spule wählen oder sie trotzdem verwenden.',
   noMaterial: 'Bitte angeben, für welche Spule oder welches Material der Auftrag ist.',
+  materialFixed: 'Dieses Filament ist {{material}}. Für ein anderes Material ein neues Filament anlegen.',
   noWeight: 'Das Filamentgewicht für den Auftrag fehlt.',
   materialsConflict:
     'Das Feld „{{field}}“ passt nicht zur Materialliste. Bitte stattdessen die Liste ändern.',

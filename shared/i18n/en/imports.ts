@@ -22,6 +22,7 @@ export const imports = {
   checkAgain: 'Check again',
   done: 'Done',
   confirmWeights: 'These weights are right',
+  confirmRepeats: 'These are other spools: add them too',
   confirmPrices: 'Import these prices as they are, without converting them',
   sheet: 'Sheet',
   fileType: 'File type',
@@ -331,6 +332,8 @@ export const imports = {
     materialImmutable: 'is {{material}} and cannot be changed: add a new filament instead',
     filamentImmutable: 'is {{filament}} and cannot be changed',
     totalAssumed: 'is missing: {{grams}} g is assumed',
+    repeatedSpool:
+      'looks just like spool {{id}}: remove the rows that were imported before, or confirm that they are other spools',
     implausibleTotal: 'is a full spool really {{total}} g? Correct it, or confirm the weights',
     implausibleRemaining:
       'are {{left}} g really left on a spool of {{total}} g? Correct it, or confirm the weights',
@@ -346,7 +349,7 @@ export const imports = {
     cannotEndJob: 'a job cannot be finished or cancelled by CSV',
     knownFilament: 'matches the existing filament {{product}} ({{id}}): its spools will be added there',
     noFilament: 'the file has no filament {{number}}',
-    materialUnknown: '“{{name}}” has no material: set it in Spoolman and import again',
+    materialUnknown: '“{{name}}” has no material: edit the filament after the import',
     filamentSkipped: 'its filament was not imported',
     noSuchPart: 'the library has no part or file called “{{name}}”: add its file first',
     ambiguousPart: 'the library has several parts or files called “{{name}}”: rename one, or use its ID',
@@ -377,6 +380,5 @@ export const imports = {
     numberInUse:
       'is spool {{spare}} for Spoolman clients, because {{number}} is not free: its label still scans in PrintRaft',
     extraLeftOut: 'left out: a record can have {{max}} extra fields of 2,048 characters each',
-    initialWeightMissing: 'the spool’s initial weight is missing: set it in Spoolman',
   },
 } as const;

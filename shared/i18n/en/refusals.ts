@@ -50,6 +50,7 @@ export const refusals = {
   changesMaterial:
     'This print is in {{wants}}, but the spool is {{has}}. Choose another spool, or use it anyway.',
   noMaterial: 'Choose a spool or a material for the job.',
+  materialFixed: 'This filament is {{material}}. Add a new filament for another material.',
   noWeight: 'Enter the weight of filament that the job needs.',
   materialsConflict: 'The field "{{field}}" does not match the list of materials. Change the list instead.',
   noSuchTool: '{{job}} has no material for tool {{tool}}.',

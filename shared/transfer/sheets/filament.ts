@@ -1,6 +1,6 @@
-/** The filament sheet. A filament's material cannot be edited. */
+/** The filament sheet. A filament's material cannot be edited once it is known. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import { filamentFields, MaterialName } from '../../domain/filaments/schema.ts';
+import { filamentFields, MaterialName, NO_MATERIAL } from '../../domain/filaments/schema.ts';
 import type { Filament } from '../../domain/model.ts';
 import { planEdit } from './plan-edit.ts';
 import { HEX_LIST, normaliseProduct, VARIANT_COLUMNS, withColourName } from './product-row.ts';
@@ -26,9 +26,10 @@ export const filamentSheet: Sheet = {
       const after = (id: string) => (retired === true ? [{ type: 'filament.retire', id } as const] : []);
       return { issues: [], question, create: { ...withColourName(given), type: 'filament.create' }, after };
     }
-    const edit = planEdit('filament.edit', given, filament);
+    const isFixed = filament.material !== NO_MATERIAL;
+    const edit = planEdit('filament.edit', isFixed ? { ...given, material: undefined } : given, filament);
     const issues: RowIssue[] = [...edit.issues];
-    if (material !== undefined && MaterialName.safeParse(material).data !== filament.material)
+    if (isFixed && material !== undefined && MaterialName.safeParse(material).data !== filament.material)
       issues.push({
         field: 'material',
         ...fileMessage('materialImmutable', { material: filament.material }),

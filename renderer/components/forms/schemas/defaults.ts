@@ -1,5 +1,5 @@
 /** Initial values of the entity forms: those of a record, or of a new one if it is null. */
-import { editableFilamentFields, type Filament } from '#shared/domain/filaments/schema.ts';
+import { filamentFields, type Filament } from '#shared/domain/filaments/schema.ts';
 import type { Printer } from '#shared/domain/printers/schema.ts';
 import type { Spool } from '#shared/domain/spools/schema.ts';
 import { formValues } from '../entity-form.ts';
@@ -12,7 +12,7 @@ export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | nu
   formValues(printerFormFields, decimal, printer);
 
 export const filamentDefaults = (decimal: DecimalSeparator, filament: Filament | null) =>
-  formValues(editableFilamentFields, decimal, filament);
+  formValues(filamentFields, decimal, filament);
 
 export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
   formValues(spoolFormFields, decimal, spool);

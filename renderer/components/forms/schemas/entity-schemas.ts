@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Commands } from '#shared/domain/commands.ts';
 import { printerEjectionFields } from '#shared/domain/ejection/schema.ts';
 import { fieldNames, omitFields } from '#shared/domain/fields.ts';
-import { editableFilamentFields, filamentFields } from '#shared/domain/filaments/schema.ts';
+import { filamentFields } from '#shared/domain/filaments/schema.ts';
 import { printerFields } from '#shared/domain/printers/schema.ts';
 import { editableSpoolFields } from '#shared/domain/spools/schema.ts';
 import { Id, line } from '#shared/domain/text.ts';
@@ -30,7 +30,7 @@ export function printerSchemas(decimal: DecimalSeparator) {
 
 export function filamentSchemas(decimal: DecimalSeparator) {
   return {
-    filamentEdit: formSchema(editableFilamentFields, decimal),
+    filamentEdit: formSchema(filamentFields, decimal),
   };
 }
 

@@ -1,3 +1,4 @@
+import { NO_MATERIAL } from '#shared/domain/filaments/schema.ts';
 import type { Filament } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
@@ -13,10 +14,11 @@ export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
   const { t } = translator;
   const { filamentEdit, decimal } = useSchemas();
   const { id, material } = filament;
+  const lacksMaterial = material === NO_MATERIAL;
   return (
     <CommandForm
       title={t('forms.filament.edit', { id: filamentName(id) })}
-      description={t('forms.filament.editDescription', { material })}
+      description={lacksMaterial ? undefined : t('forms.filament.editDescription', { material })}
       submit={t('forms.save')}
       edits
       schema={filamentEdit}
@@ -26,7 +28,7 @@ export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
       }
       command={(body, changed) => ({ type: 'filament.edit', id, ...pickChanged(body, changed) })}
     >
-      <ProductFields material={false} />
+      <ProductFields material={lacksMaterial} />
       <ProductDetails />
     </CommandForm>
   );

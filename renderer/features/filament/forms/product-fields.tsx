@@ -7,7 +7,7 @@ import { materialsOf } from '../selectors.ts';
 import { ColourValueField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 
-/** Fields that identify a filament. The material cannot change after creation. */
+/** Fields that identify a filament. The material cannot change once it is known. */
 export function ProductFields({ material = true }: Readonly<{ material?: boolean }>) {
   const { t } = useTranslator();
   return (
