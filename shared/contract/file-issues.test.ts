@@ -43,6 +43,8 @@ const EXAMPLES: FileIssueParams = {
   orderConflict: { line: 4 },
   orderDiffers: { number: '#1001', id: 'O-1' },
   lineMissing: { number: '#1001', id: 'O-1' },
+  nothingToCancel: { number: '#1001' },
+  notCancelled: { number: '#1001', id: 'O-1' },
   numberTaken: { number: '#1001', id: 'O-1' },
   noDueDate: { number: '#1001' },
   foreignPrice: { sign: '¥', currency: 'EUR' },

@@ -110,6 +110,8 @@ type SimpleIssues = Readonly<{
   orderDiffers: Readonly<{ number: string; id: string }>;
   orderCancelled: Readonly<{ number: string; id: string }>;
   lineMissing: Readonly<{ number: string; id: string }>;
+  nothingToCancel: Readonly<{ number: string }>;
+  notCancelled: Readonly<{ number: string; id: string }>;
   numberTaken: Readonly<{ number: string; id: string }>;
   noDueDate: Readonly<{ number: string }>;
   partlyRefunded: Readonly<{ number: string }>;

@@ -42,6 +42,12 @@ describe('formatImport', () => {
     );
   });
 
+  it('marks the orders that are saved as cancelled', () => {
+    const creates = ['7', '8'].map((number, n) => ({ line: n + 2, id: `O-${number}`, number }));
+    const result = { ...EMPTY, applied: true, counts: { ...EMPTY.counts, creates: 2 }, creates };
+    expect(formatImport('o.csv', result, ['8'])).toMatch(/2 +added +O-7\n3 +added as cancelled +O-8\n/);
+  });
+
   it('shows warnings and counts omitted rows', () => {
     const result: ImportResponse = {
       ...EMPTY,

@@ -55,7 +55,11 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
     .option('--confirm-weights', 'import weights that are implausible for a spool')
     .option('--confirm-repeats', 'add partly used spools that look just like ones in the shop')
     .option('--confirm-prices', "take prices in another currency to be in the shop's")
-    .option('--cancelled <numbers...>', 'save these new orders as cancelled, and do not print them')
+    .addOption(
+      new Option('--cancelled <number>', 'save this new order as cancelled, and do not print it; repeatable')
+        .argParser((number, earlier: readonly string[]) => [...earlier, number])
+        .default([], 'none'),
+    )
     .option('--dry-run', 'preview the changes without applying them')
     .addOption(keyOption())
     .action(async (path: string, { dryRun, ...settings }: ImportSettings & { dryRun?: true }) => {
@@ -68,7 +72,7 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
         const message = `Nothing would be imported: ${formatErrorCount(result.counts.errors)}.`;
         throw new ImportError(message, path, problemErrors(result.errors));
       }
-      print({ success: true, ...result }, formatImport(path, result));
+      print({ success: true, ...result }, formatImport(path, result, settings.cancelled));
     });
 
   const group = program.command('export').description('Export records as CSV or JSON.');
@@ -126,13 +130,18 @@ const KIND_LABELS: Readonly<Record<FileKind, string>> = {
   original: 'data from the original Python system',
 };
 
-export function formatImport(file: string, result: ImportResponse): string {
+/** @param cancelled the numbers of the new orders that are saved as cancelled */
+export function formatImport(
+  file: string,
+  result: ImportResponse,
+  cancelled: readonly string[] = [],
+): string {
   const { kind, applied, counts, warnings, ignored, left, leftOut } = result;
   const { creates, changes, same } = counts;
   const summary = applied
     ? `Imported ${file}: ${creates} added, ${changes} updated, ${same} unchanged.`
     : `${file} contains ${KIND_LABELS[kind]}: ${creates} to add, ${changes} to update, ${same} unchanged.`;
-  const parts = [`${escapeText(summary)}\n`, formatRows(result)];
+  const parts = [`${escapeText(summary)}\n`, formatRows(result, cancelled)];
   if (warnings.length > 0) {
     const notes = problemErrors(warnings);
     parts.push(formatFileErrors(file, notes) + andMore(counts.warnings - warnings.length));
@@ -144,9 +153,17 @@ export function formatImport(file: string, result: ImportResponse): string {
   return parts.filter((part) => part !== '').join('\n');
 }
 
-function formatRows({ creates, changes, counts, applied }: ImportResponse): string {
+function formatRows(
+  { creates, changes, counts, applied }: ImportResponse,
+  cancelled: readonly string[],
+): string {
+  const add = applied ? 'added' : 'add';
   const rows = [
-    ...creates.map((row) => ({ ...row, values: undefined, action: applied ? 'added' : 'add' })),
+    ...creates.map((row) => ({
+      ...row,
+      values: undefined,
+      action: row.number !== undefined && cancelled.includes(row.number) ? `${add} as cancelled` : add,
+    })),
     ...changes.map((row) => ({ ...row, action: applied ? 'updated' : 'update' })),
   ].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   if (rows.length === 0) return '';

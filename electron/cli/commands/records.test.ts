@@ -357,6 +357,16 @@ describe('orders and products', () => {
     expect(shown).toMatch(/Returned +2 × cable-clips, restocked\n/);
   });
 
+  it('imports the orders that --cancelled names as cancelled, even before the file', async () => {
+    const path = join(await createTempDir(), 'orders.csv');
+    await writeFile(path, 'Order,SKU,Quantity\n1,CLIP,1\n2,CLIP,1\n3,CLIP,1\n');
+    const output = await ok('import --cancelled 1 --cancelled 3', path);
+    expect(output).toMatch(
+      /2 +added as cancelled +O-0001\n3 +added +O-0002\n4 +added as cancelled +O-0003\n/,
+    );
+    expect(await json('orders list')).toMatchObject([{ id: 'O-0002' }]);
+  });
+
   it('adds the plate of a file, and cancels', async () => {
     expect(await cli('orders add --customer Zed CLIP=two')).toEqual(failure(2, /quantity of CLIP/));
     expect(await json('orders add --customer Zed', `${samplePath('parts-box.gcode.3mf')}:2=3`)).toMatchObject(

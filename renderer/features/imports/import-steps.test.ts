@@ -11,6 +11,7 @@ import {
   draftOf,
   isReady,
   mayStoreFile,
+  withColumn,
 } from './import-steps.ts';
 
 const CHOSEN = { name: 'printers.csv', file: null, kind: null };
@@ -119,4 +120,10 @@ describe('afterSend', () => {
     });
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'unavailable' })).toMatchObject({ step: 'choose' });
   });
+});
+
+it('forgets the unticked orders only when another column gives the order numbers', () => {
+  const options = { cancelled: ['1001'] };
+  expect(withColumn(options, 'Buyer', 'customer').cancelled).toEqual(['1001']);
+  expect(withColumn(options, 'Receipt', 'order').cancelled).toBeUndefined();
 });

@@ -65,6 +65,8 @@ function parseOptions(json = ''): ImportOptions | undefined {
 /** Maps a column to a field, or ignores it if `field` is null. */
 export const withColumn = (options: ImportOptions, header: string, field: string | null): ImportOptions => ({
   ...options,
+  // Unticked orders go by their numbers, which another column does not have.
+  ...(field === 'order' && { cancelled: undefined }),
   columns: [...(options.columns ?? []).filter((column) => column.header !== header), { header, field }],
 });
 

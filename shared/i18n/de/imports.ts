@@ -368,6 +368,10 @@ export const imports: Translation<typeof english> = {
     orderCancelled: '{{number}} wurde als {{id}} importiert und bleibt hier storniert',
     lineMissing:
       'wird nicht gedruckt: {{id}} wurde ohne diese Position von {{number}} oder mit weniger davon importiert: Bestellung bearbeiten',
+    nothingToCancel:
+      'die Datei hat keine Bestellung „{{number}}“ zum Stornieren: die Nummer wie in der Datei schreiben',
+    notCancelled:
+      '{{number}} wurde schon als {{id}} importiert und bleibt offen: diese Bestellung stornieren',
     numberTaken:
       '{{number}} wird als Bestellung eines anderen Shops angelegt, weil {{id}} diese Nummer, aber andere Angaben hat: Häkchen entfernen, falls es dieselbe ist',
     noDueDate: 'ist kein Datum, daher bekommt {{number}} keinen Termin',

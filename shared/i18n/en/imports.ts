@@ -365,6 +365,9 @@ export const imports = {
     orderCancelled: '{{number}} was imported as {{id}}, which is cancelled and stays so',
     lineMissing:
       'not printed: {{id}} was imported without this line of {{number}}, or with less of it: edit that order',
+    nothingToCancel:
+      'the file has no order “{{number}}” to save as cancelled: write its number as the file does',
+    notCancelled: '{{number}} was imported earlier as {{id}}, which stays open: cancel that order',
     numberTaken:
       '{{number}} is added as another store’s order, because {{id}} has that number but other details: if they are one order, untick it',
     noDueDate: 'is not a date, so {{number}} gets no due date',

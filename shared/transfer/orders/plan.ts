@@ -23,6 +23,7 @@ import { customerOf, identify, type Identity } from './identity.ts';
 import { dueAfter, orderLineOf } from './lines.ts';
 import { type Id, sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
+import { MAX_ERRORS } from '../limits.ts';
 import { compareNatural } from '../../lib/strings.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
 import {
@@ -78,12 +79,28 @@ export function* orderSteps(
     planned += order.rows.length;
     yield;
   }
-  const plan = planner.result(read.errors, read.columns);
+  const plan = planner.result(
+    read.errors.length > 0 ? read.errors : strayCancellations(orders, options.cancelled),
+    read.columns,
+  );
   return {
     ...plan,
     warnings: unprintedFirst([...read.warnings, ...plan.warnings]),
     ...(preset && { preset }),
   };
+}
+
+/** With `1001` for the file's `#1001`, the order that was meant would be printed. */
+function strayCancellations(orders: readonly FileOrder[], cancelled: readonly string[] = []): LineError[] {
+  const stray = new Set(cancelled).difference(new Set(orders.map(({ number }) => number)));
+  return [...stray]
+    .slice(0, MAX_ERRORS)
+    .map((number) => ({
+      line: 1,
+      column: null,
+      character: 1,
+      ...fileMessage('nothingToCancel', { number }),
+    }));
 }
 
 /** A long list is cut off, so it starts with the rows that are neither printed nor shipped. */
@@ -245,6 +262,8 @@ class OrderPlanner {
     const params = { number: order.number, id: existing.id };
     if (existing.state === 'cancelled')
       return this.#warn(order.rows[0], null, fileMessage('orderCancelled', params));
+    if (this.#cancelled.has(order.number) && isActive(existing))
+      return this.#warn(order.rows[0], null, fileMessage('notCancelled', params));
     const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
       sameText(existing.customer, customerOf(order)) &&

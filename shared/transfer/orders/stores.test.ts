@@ -128,6 +128,22 @@ it('saves an unticked order as cancelled, so that the next file does not print i
   expect(shop.openJobs()).toMatchObject([{ order: 'O-0002' }]);
 });
 
+it('imports nothing if an order to cancel is not in the file, since a slip would print it', () => {
+  expect(run(newShop(), shopifyCsv({ Name: '#1001' }), { cancelled: ['1001'] })).toMatchObject({
+    commands: [],
+    errors: ['1: the file has no order “1001” to save as cancelled: write its number as the file does'],
+  });
+});
+
+it('says that an order to cancel was imported earlier, and is still printed', () => {
+  const shop = newShop();
+  const csv = etsyCsv({ 'Order ID': '1' });
+  run(shop, csv);
+  expect(run(shop, csv, { cancelled: ['1'] }).warnings).toEqual([
+    '2: 1 was imported earlier as O-0001, which stays open: cancel that order',
+  ]);
+});
+
 describe('order dates', () => {
   const dueDays = (csv: string, options?: ImportOptions) => {
     const shop = newShop();
