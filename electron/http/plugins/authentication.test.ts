@@ -190,6 +190,15 @@ describe('the original API', () => {
     expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(201);
   });
 
+  it('waits for the review after a restore, since an admin may have closed it after the backup', async () => {
+    const served = await serve();
+    await served.solo.execute({ type: 'settings.edit', v1Enabled: true, accessHeld: true });
+    expect((await call(served, 'GET', '/api/v1/printers')).status).toBe(403);
+    expect((await call(served, 'POST', '/api/v1/printers', V1_PRINTER)).status).toBe(403);
+    await served.solo.execute({ type: 'settings.edit', accessHeld: false });
+    expect((await call(served, 'GET', '/api/v1/printers')).status).toBe(200);
+  });
+
   it("checks a token's role on the LAN, and marks its writes", async () => {
     const served = await serveLan();
     onTestFinished(served.close);

@@ -9,9 +9,16 @@ import fastifyCookie from '@fastify/cookie';
 import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
 import { can, type Permission, V1_CLIENT, viaV1 } from '#shared/domain/access/permissions.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { authorize, type AuthorizedWorkstation } from '../../api/authorize.ts';
 import type { ClientSession } from '../../api/client-session.ts';
-import { type Authenticator, type Caller, type NewSession, ownerCaller } from '../auth/authenticator.ts';
+import {
+  type Authenticator,
+  type Caller,
+  HELD,
+  type NewSession,
+  ownerCaller,
+} from '../auth/authenticator.ts';
 import { createSocketSession } from '../auth/client-sessions.ts';
 import type { Listener } from '../auth/session-store.ts';
 import { authError, CHALLENGE, HttpError } from '../errors.ts';
@@ -125,6 +132,7 @@ export async function registerAuthentication(
       request.headers.authorization === undefined
     ) {
       if (!(await isV1Open(auth))) throw new HttpError(401, V1_HELP, CHALLENGE);
+      if (settingsOf(auth.workstation.shop).accessHeld) throw authError(HELD);
       request.workstation = authorize(auth.workstation, V1_CLIENT);
       return;
     }

@@ -6,7 +6,7 @@ import { poll } from '../../lib/poll.ts';
 import { settingsHref } from '../../shell/route.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 
 const NoFields = z.object({});
@@ -18,6 +18,7 @@ export function ReviewAccessDialog() {
   const { ask } = useClients();
   const users = [...useTable('users').values()].filter(canSignIn);
   const tokens = [...useTable('tokens').values()];
+  const { v1Enabled } = useShopSettings();
   const [channels, setChannels] = useState<readonly string[]>([]);
   useEffect(
     () =>
@@ -32,7 +33,13 @@ export function ReviewAccessDialog() {
   );
   const groups = [
     ['people', users.map(({ name, role }) => `${name} (${t(`kinds.role.${role}`)})`)],
-    ['integrations', tokens.map(({ name, scope }) => `${name} (${t(`kinds.role.${scope}`)})`)],
+    [
+      'integrations',
+      [
+        ...tokens.map(({ name, scope }) => `${name} (${t(`kinds.role.${scope}`)})`),
+        ...(v1Enabled ? [t('account.v1.name')] : []),
+      ],
+    ],
     ['notifications', channels],
   ] as const;
   return (
