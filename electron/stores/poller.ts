@@ -78,9 +78,13 @@ export class Poller {
     const { preexistingOrderRefs, orderRefsToImport } = this.#store;
     if (preexistingOrderRefs === null || orderRefsToImport?.length) await this.#audit(connector);
     await this.#readChanges(connector);
-    const admitsMore = !this.#currentAdmissions().isSubsetOf(this.#admissions);
-    if (admitsMore || this.#ports.now() - this.#auditedAt >= AUDIT_MS) await this.#audit(connector);
+    if (this.admitsMore() || this.#ports.now() - this.#auditedAt >= AUDIT_MS) await this.#audit(connector);
     await this.#writeBack(connector);
+  }
+
+  /** Whether an answer lets through what the last comparison had to leave in the store. */
+  admitsMore(): boolean {
+    return !this.#currentAdmissions().isSubsetOf(this.#admissions);
   }
 
   async report(report: Report): Promise<void> {

@@ -9,7 +9,12 @@ import type { Store } from '#shared/domain/stores/schema.ts';
 import { inIdOrder } from '#shared/domain/text.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import { MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
-import { type RequestHandlers, Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
+import {
+  type ChangeBatch,
+  type RequestHandlers,
+  Unavailable,
+  UnknownOutcome,
+} from '../api/workstation-interface.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
 import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
 import { readJson } from '../platform/json.ts';
@@ -42,6 +47,8 @@ type Worker = {
   dueAt: number;
   last: Promise<void>;
   isBusy: boolean;
+  /** A product or a setting has changed, which is where people's answers are kept. */
+  mayBeAnswered?: boolean;
   orderRefsToImport?: Store['orderRefsToImport'];
 };
 
@@ -70,14 +77,22 @@ export class StoreService {
     this.#stopping.abort();
   }
 
+  changed({ changes }: Pick<ChangeBatch, 'changes'>): void {
+    if (changes.some(({ table }) => table === 'products' || table === 'settings'))
+      for (const worker of this.#workers.values()) worker.mayBeAnswered = true;
+  }
+
   periodicTick(): void {
     const { shop, isLeader, now } = this.#ports;
     if (!this.#hasStarted || this.#stopping.signal.aborted || !isLeader()) return;
     for (const store of shop().stores.values()) {
-      const { isBusy, dueAt, orderRefsToImport } = this.#workerOf(store);
+      const worker = this.#workerOf(store);
+      const { isBusy, dueAt, orderRefsToImport, mayBeAnswered, poller } = worker;
+      if (isBusy) continue;
+      worker.mayBeAnswered = false;
       const hasChosen =
         store.orderRefsToImport !== orderRefsToImport && Boolean(store.orderRefsToImport?.length);
-      if (!isBusy && (now() >= dueAt || hasChosen)) void this.#poll(store);
+      if (now() >= dueAt || hasChosen || (mayBeAnswered && poller.admitsMore())) void this.#poll(store);
     }
   }
 

@@ -413,6 +413,12 @@ describe("the buyer's text", () => {
     expect(textsIn(shop)).toEqual(['3: 0200 000000']);
   });
 
+  it('is fetched at once, since Today meanwhile offers to leave it out', async () => {
+    const { shop, answer } = await withOrder([tag('0100 000000')]);
+    answer({ type: 'product.answer', id: 'PD', options: [PHONE] });
+    await vi.waitFor(() => expect(textsIn(shop)).toEqual(['2: 0100 000000']));
+  });
+
   it('does not replace a line whose file a person has made', async () => {
     const { shop, poll } = await withOrder([tag('0100 000000')]);
     shop.do(

@@ -3,6 +3,7 @@ import { onTestFinished, vi } from 'vitest';
 import { formatItem } from '#shared/attention/messages.ts';
 import { storeItems } from '#shared/attention/stores.ts';
 import { StoreAction } from '#shared/contract/stores.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { StoreService } from '../service.ts';
@@ -51,6 +52,15 @@ export function createStoreShop(cert: string) {
     clock,
     send,
     poll,
+    /** Changes a product, and then lets the service do what is due without the clock having moved. */
+    answer: (command: CommandInput) => {
+      shop.do(command);
+      service.start();
+      service.changed({
+        changes: [...shop.products.values()].map((entity) => ({ table: 'products', id: entity.id, entity })),
+      });
+      service.periodicTick();
+    },
     failOver: () => void (service = createService()),
     connect: async (connection: object, change: object = {}) => {
       await send({ action: 'save', change: { connection, ...change } });

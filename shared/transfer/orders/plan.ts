@@ -93,14 +93,12 @@ export function* orderSteps(
 /** With `1001` for the file's `#1001`, the order that was meant would be printed. */
 function strayCancellations(orders: readonly FileOrder[], cancelled: readonly string[] = []): LineError[] {
   const stray = new Set(cancelled).difference(new Set(orders.map(({ number }) => number)));
-  return [...stray]
-    .slice(0, MAX_ERRORS)
-    .map((number) => ({
-      line: 1,
-      column: null,
-      character: 1,
-      ...fileMessage('nothingToCancel', { number }),
-    }));
+  return [...stray].slice(0, MAX_ERRORS).map((number) => ({
+    line: 1,
+    column: null,
+    character: 1,
+    ...fileMessage('nothingToCancel', { number }),
+  }));
 }
 
 /** A long list is cut off, so it starts with the rows that are neither printed nor shipped. */
