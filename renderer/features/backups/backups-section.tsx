@@ -8,6 +8,7 @@ import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { isOverLan } from '../../lib/browser.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow, Toggle } from '../settings/settings-controls.tsx';
 import { useBackupStatus } from './backup-client.ts';
@@ -29,9 +30,13 @@ export function BackupsSection() {
   const [failure, setFailure] = useState<string | null>(null);
   const [manualRun, setManualRun] = useState<'running' | 'done' | null>(null);
   const [dialog, setDialog] = useState<'save' | 'folder' | 'keep' | null>(null);
+  const sharesDisk = useReplica(({ health }) =>
+    health?.warnings.some(({ code }) => code === 'backupSameDisk'),
+  );
   if (status === null) return null;
 
-  const { lastSuccess, error, isDefaultFolder } = status;
+  const { lastSuccess, error, isDefaultFolder, copiedElsewhere } = status;
+  const isAtRisk = sharesDisk === true || (isDefaultFolder && !copiedElsewhere);
   const close = () => setDialog(null);
   const send = async (action: BackupAction) => {
     setFailure(null);
@@ -89,7 +94,7 @@ export function BackupsSection() {
               <span className="settings-path" translate="no">
                 {status.folder}
               </span>
-              {isDefaultFolder && <span className="backup-advice">{t('backups.folder.sameDisk')}</span>}
+              {isAtRisk && <span className="backup-advice">{t('backups.folder.sameDisk')}</span>}
             </>
           }
         >
