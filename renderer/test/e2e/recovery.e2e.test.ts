@@ -15,6 +15,7 @@ import {
   button,
   dialogOf,
   expectText,
+  fieldOf,
   fill,
   goTo,
   noticeOf,
@@ -102,12 +103,14 @@ async function chooseBackup(page: Page, path: string, how: 'type' | 'upload'): P
 describe('a shop of one', () => {
   it('restores a daily backup on a new computer', async () => {
     const [office, spare, drive] = await Promise.all([member(), joiner(), createTempDir()]);
-    await addPrinter(office, 'BEFORE');
+    await addPrinter(office, 'BEFORE', { connected: true });
     await goTo(office, 'Library');
     await dropFiles(office, samplePath('parts-box.gcode.3mf'));
     await office.getByRole('row', { name: 'parts-box #1' }).waitFor();
     await changeFolder(office, drive);
     await backUpNow(office);
+    // The test's "drive" is a folder on the same disk.
+    await expectText(backupsOf(office), 'If this disk fails');
     await addPrinter(office, 'AFTER');
     await kill(office);
 
@@ -124,6 +127,10 @@ describe('a shop of one', () => {
     await chooseBackup(spare, newest, 'type');
     await expectText(dialog, 'Northside', /Files\s*1/);
     await submit(dialog, 'Restore');
+    await expectText(todayRow(spare, /BEFORE/), 'access code is missing');
+    const connection = await openByButton(spare, 'Check connection', 'Connection for BEFORE');
+    expect(await fieldOf(connection, 'Access code').getAttribute('placeholder')).toBeNull();
+    await submit(connection.locator('footer'), 'Close');
     await addPrinter(spare, 'NEW');
     await expectPrinters(spare, 'BEFORE', 'NEW');
     await goTo(spare, 'Activity');

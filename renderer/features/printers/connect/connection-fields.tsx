@@ -65,11 +65,12 @@ function AddressFields({ form, tester, printer, kind, onSearch }: AddressFieldsP
   const { busy, result, lastProblem, test } = tester;
   const wantsKey = lastProblem === 'wrongKey' || lastProblem === 'keyMissing';
   const saved = printer?.connection ?? null;
-  const hasKey = saved !== null && saved.secretName !== null;
+  const liveProblem = useLive(({ statuses }) => printer && statuses.get(printer.id)?.problem?.code);
+  // A backup without a passphrase brings back the key's name, but not the key.
+  const hasKey = saved !== null && saved.secretName !== null && liveProblem !== 'keyMissing';
   const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
   // The workstation checks the pinned certificate before it sends the key.
   const losesKey = hasMoved && (saved?.kind !== kind || saved.fingerprint === null);
-  const liveProblem = useLive(({ statuses }) => printer && statuses.get(printer.id)?.problem?.code);
   const isReplaced = [liveProblem, lastProblem].some(
     (code) => code === 'identityChanged' || code === 'certificateChanged',
   );
