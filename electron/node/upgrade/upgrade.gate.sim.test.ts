@@ -258,9 +258,9 @@ it.each([
   expect(existsSync(join(directory, STAGING))).toBe(false);
 });
 
-it('gives a camera’s query a new key if a backup of format 8 is restored without its secrets', async () => {
+it('gives a camera’s path and query a new key if a backup of format 8 is restored without its secrets', async () => {
   const { records } = await readAsRelease(8, await oldFolder(8));
   const upgraded = await upgradeBackup(earlierRelease(8)!, records, 0, null);
   expect(keyIdsIn(records).length).toBeGreaterThan(1);
-  expect(keyIdsIn(upgraded.records)).toEqual([keyIdOf(upgraded.key!)]);
+  expect(keyIdsIn(upgraded.records)).toEqual(Array(2).fill(keyIdOf(upgraded.key!)));
 });

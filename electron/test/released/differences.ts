@@ -397,6 +397,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     derived('cost', ({ state, cost }) => (name === 'exports-json' && state === 'delivered' ? cost : ANY)),
     ...['expectedCost', 'margin', 'suggestedPrice'].map(unchecked),
   ],
+  // A release lost the extra fields of a spool when it imported its own export.
+  '/spools': name === 'exports-json' ? [unchecked('spoolman.extra')] : [],
   activity: [
     derived('changes', ({ changes }) =>
       (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
