@@ -43,7 +43,7 @@ export async function captureLogs(): Promise<CommandLog[]> {
       maxWorkers: '150%',
       testTimeout: 300_000,
       expect: { poll: { timeout: 30_000 } },
-      reporters: ['dot'],
+      reporters: ['./build/tools/test/progress-reporter.ts'],
     },
     { define: { __BUILD__: '"test"', __VERSION__: '"0.0.0-test"' } },
   );
