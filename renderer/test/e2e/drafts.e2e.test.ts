@@ -170,6 +170,7 @@ const INPUTS: Fields = {
   setupCents: '7',
   discountCents: '2',
   shippingCents: '4',
+  postageCents: '4.5',
   refundCents: '3',
   feeCents: '0.4',
   shopifyPercent: '3',
@@ -445,7 +446,7 @@ const FORMS: {
       return openByButton(settings, 'Correct a price…', 'Correct a price');
     },
     title: 'Correct a price',
-    refused: { wrong: '200', right: '20' },
+    refused: { price: '', wrong: '200', right: '20' },
     expectedError: /Choose/,
   },
   'orders.settings': {
