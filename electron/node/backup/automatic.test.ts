@@ -183,6 +183,12 @@ it("asks for another place while a shop's backups share its disk", async () => {
   expect(isAsked()).toBe(true);
 });
 
+it('has no warnings, and reads no shop, while the workstation is still opening', async () => {
+  const source = () => expect.unreachable('The shop is not open yet.');
+  const backups = new AutomaticBackups({ directory: await createTempDir(), source, log: testLogger([]) });
+  expect(backups.warnings()).toEqual([]);
+});
+
 it("keeps an earlier release's settings", async () => {
   const { start, directory, outside } = await setUp();
   const settings = { enabled: true, folder: outside, keep: 30 };

@@ -207,6 +207,8 @@ export class AutomaticBackups {
 
   /** A shop is asked about its backups once it has one, and something to lose. */
   #hasWork(): boolean {
+    // Warnings are also asked for before `start`, while the shop cannot be read yet.
+    if (this.#saved.last === null) return false;
     const shop = this.#options.source()?.state().shop;
     if (shop === undefined || this.status().lastSuccess === null) return false;
     return [shop.printers, shop.spools, shop.jobs, shop.files].some(({ size }) => size > 0);
