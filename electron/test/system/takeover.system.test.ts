@@ -8,6 +8,7 @@ import { runCli } from '../../cli/testing/run-cli.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { createTempDir, startEntry } from '../support/fixtures.ts';
 import { freePorts } from '../support/free-ports.ts';
+import { openV1 } from '../support/owner.ts';
 import { DIST } from '../support/run-entry.ts';
 import { RunningProcess } from '../support/running-process.ts';
 import { until } from '../support/until.ts';
@@ -118,6 +119,7 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('anothe
       text,
       ...rogue.flags,
     );
+    await openV1(url);
     await addPrinterWithRetry(rogue.url, 'P2');
     await until('the CA key', () => existsSync(join(data, 'identity', 'authority.json')));
     await until('the removal of the owner', async () => {

@@ -58,8 +58,8 @@ it('ships in part, replaces one part, refunds two others and cancels what is lef
   await fill(postage, { Postage: '4.50' });
   await submit(postage, 'Save');
   await expectText(history, '8 × Wall hook', /Postage \D*4.50 · RR1 · 1 × Mailer/);
-  // 20 screws, a mailer and the postage. The hooks were only counted.
-  await expectText(main, /Cost\s+≥\s\D*7.00/);
+  // 20 screws, the postage, and a mailer each for this parcel and the next. The hooks were only counted.
+  await expectText(main, /Cost\s+≥\s\D*7.50/);
 
   const refunded = await openByMenu(main, 'O-1', 'Record a return…', 'Return from Ada');
   await fill(refunded, { Hook: '2' });
