@@ -24,11 +24,11 @@ it('sorts by a column, and returns to the usual order', async () => {
   const { table, header } = await openOrders();
   const customers = () => table.getByRole('link').allInnerTexts();
   expect(await customers()).toEqual(['Cleo', 'Ada', 'Bob']);
-  await header('Price').getByRole('button').press('Enter');
+  await header('Income').getByRole('button').press('Enter');
   await expect.poll(customers).toEqual(['Bob', 'Cleo', 'Ada']);
-  await header('Price').getByRole('button').press('Enter');
+  await header('Income').getByRole('button').press('Enter');
   await expect.poll(customers).toEqual(['Ada', 'Cleo', 'Bob']);
-  expect(await header('Price').getAttribute('aria-sort')).toBe('descending');
+  expect(await header('Income').getAttribute('aria-sort')).toBe('descending');
   await header('Status').getByRole('button').click();
   await expect.poll(customers).toEqual(['Cleo', 'Ada', 'Bob']);
 });
