@@ -24,7 +24,7 @@ afterExtract: ./build/package/hooks.mjs
 # All dependencies are bundled. build/package/packed.desktop.test.ts checks this list.
 files:
   - package.json
-  - dist/node/{main,main-*,preload,scheme}.cjs
+  - dist/node/{main,main-*,worker-script-*,preload,scheme}.cjs
   - dist/node/packaged.mjs
   - dist/node/readers/*
   - dist/desktop/icons/tray-*.png

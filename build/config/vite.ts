@@ -101,6 +101,12 @@ const inlineWorkers: Plugin = {
   },
 };
 
+/** A worker's script is the same in both builds, so they share its file, which saves 1 MB of the npm package. */
+const chunkNames =
+  (pattern: string) =>
+  ({ name }: Rolldown.PreRenderedChunk) =>
+    name === 'worker-script' ? '[name]-[hash].cjs' : pattern;
+
 /** The entry points that run under plain Node. Dependencies are bundled, so dist/ is self-contained. */
 export const node: InlineConfig = {
   ...common,
@@ -123,7 +129,7 @@ export const node: InlineConfig = {
         format: 'cjs',
         strict: true,
         entryFileNames: '[name].js',
-        chunkFileNames: '[name]-[hash].js',
+        chunkFileNames: chunkNames('[name]-[hash].js'),
       },
     },
   },
@@ -144,10 +150,11 @@ export const main: InlineConfig = {
       output: {
         ...compactSource,
         format: 'cjs',
+        strict: true,
         // The code cache's loader offers only `require`.
         dynamicImportInCjs: false,
         entryFileNames: '[name].cjs',
-        chunkFileNames: 'main-[name]-[hash].cjs',
+        chunkFileNames: chunkNames('main-[name]-[hash].cjs'),
       },
     },
   },
