@@ -76,12 +76,9 @@ export const ImportOptions = z.object({
     .literal('confirmed')
     .optional()
     .meta({ description: 'Imports weights that are implausible for a spool.' }),
-  repeats: z
-    .literal('confirmed')
-    .optional()
-    .meta({
-      description: 'Adds partly used spools without an ID, although the shop has ones just like them.',
-    }),
+  repeats: z.literal('confirmed').optional().meta({
+    description: 'Adds partly used spools without an ID, although the shop has ones just like them.',
+  }),
   prices: z
     .literal('confirmed')
     .optional()

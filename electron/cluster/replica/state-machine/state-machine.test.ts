@@ -491,7 +491,7 @@ it("checks a forwarded write against its principal's role, and keeps credentials
   applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, ...proposals]));
   const { shop } = throughSnapshot(machine);
   expect(shop.credentials.size).toBe(5);
-  expect(shop.archive.activity.get('7')).toMatchObject({ note: 'Ben', role: 'viewer', principal: ADMIN });
+  expect(shop.archive.activity.get('6')).toMatchObject({ note: 'Ben', role: 'viewer', principal: ADMIN });
 });
 
 it('keeps undelivered notifications across a snapshot', () => {
