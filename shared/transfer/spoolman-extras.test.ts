@@ -92,3 +92,16 @@ it('keeps numbers and extra fields through a full export', () => {
   expect(numbers(restored)).toEqual(numbers(shop));
   expect(restored.spool('S-SM-42').spoolman.extra).toEqual(EXTRA);
 });
+
+it('adds the extra fields of more spools than one command takes', () => {
+  const shop = new ShopFixture();
+  const ids = Array.from({ length: 1_100 }, (_, index) => index + 1);
+  const plain = ids.map((id) => ({ ...PLAIN, id }));
+  load(shop, plain.slice(0, 550));
+  load(shop, plain.slice(550));
+  load(
+    shop,
+    plain.map((record) => ({ ...record, 'extra.gate': '-1' })),
+  );
+  expect([...shop.spools.values()].filter(({ spoolman }) => spoolman.extra.length === 1)).toHaveLength(1_100);
+});

@@ -3,6 +3,7 @@ import { fileMessage } from '../contract/file-issues.ts';
 import { vendorOf } from '../domain/filaments/spoolman-ids.ts';
 import type { Spool } from '../domain/model.ts';
 import { parseValue } from '../domain/spoolman/extra-fields.ts';
+import { MAX_RECORDS } from '../domain/spoolman/imports.ts';
 import { ExtraValues, type FieldEntity, MAX_EXTRA_FIELDS } from '../domain/spoolman/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { formatPath, type JsonPlanBuilder } from './json-plan.ts';
@@ -56,13 +57,14 @@ export class SpoolmanExtras {
     if (extra.length + vendorExtra.length > 0) this.#filaments.push({ id, extra, vendorExtra });
   }
 
-  /** One command serves all records, so that a file of 900 spools still fits one import. */
+  /** One command serves many records, so that a file of 900 spools still fits one import. */
   finish(): void {
     const records = [...this.#spools, ...this.#filaments];
-    if (records.length === 0) return;
-    this.#builder.tryAll('', [
-      { type: 'settings.importSpoolman', spools: this.#spools, filaments: this.#filaments },
-    ]);
+    while (this.#spools.length + this.#filaments.length > 0) {
+      const spools = this.#spools.splice(0, MAX_RECORDS);
+      const filaments = this.#filaments.splice(0, MAX_RECORDS);
+      this.#builder.tryAll('', [{ type: 'settings.importSpoolman', spools, filaments }]);
+    }
     this.#builder.markChanged(records.map(({ id }) => id));
   }
 

@@ -12,7 +12,7 @@ import { ExtraField, ExtraValues, type FieldEntity, MAX_EXTRA_FIELDS } from './s
 type Values = Readonly<z.infer<typeof ExtraValues>>;
 
 const Extra = ExtraValues.max(MAX_EXTRA_FIELDS).default([]);
-const MAX_RECORDS = 20_000;
+export const MAX_RECORDS = 1_000;
 const Range = z.tuple([z.number().nullable(), z.number().nullable()]);
 const Choices = ExtraField.shape.choices.unwrap();
 
