@@ -70,7 +70,7 @@ describe('listening', () => {
     const http = await start('localhost', 0);
     cleanups.push(() => http.close());
     expect(http.address.host).toBe('127.0.0.1');
-    expect((await fetch(`http://localhost:${http.address.port}/api/v2/health`)).status).toBe(200);
+    expect((await fetch(`http://localhost:${http.address.port}/peers`)).status).toBe(401);
   });
 
   it('frees the port when closed', async () => {
