@@ -8,6 +8,7 @@ import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 
 const SOURCES = [
   'shared/{domain,transfer}/**/*.test.ts',
+  'shared/reports/prices.test.ts',
   'electron/printers/*.test.ts',
   'electron/printers/{connection,controls,dispatch,outbox,ownership,photos,power,print-loop,uploads,usage}/*.test.ts',
   'electron/files/{folder,library}/*.test.ts',
