@@ -1,5 +1,5 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
-import { formatDestinations } from '#shared/attention/messages.ts';
+import { formatDestinations } from '#shared/attention/printer-messages.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { destinationsOf } from '#shared/domain/inventory/destinations.ts';
 import { customersOf } from '#shared/domain/orders/plate-customers.ts';
