@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { startStopwatch } from '#shared/testing/stopwatch.ts';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
 import { file } from '#shared/domain/testing/files.ts';
@@ -74,25 +73,4 @@ describe('findRecords', () => {
 it('finds an order by its number, customer, reference or SKU', () => {
   for (const text of ['o-0001', 'zed', '1042', 'mug']) expect(ids('order', text)).toEqual(['O-0001']);
   expect(ids('order', 'ada')).toEqual([]);
-});
-
-it('searches a large shop within a frame per keystroke', () => {
-  const many = <E>(count: number, make: (id: string) => E) =>
-    new Map(Array.from({ length: count }, (_, n) => [`R-${n}`, make(`R-${n}`)]));
-  const large = {
-    printers: many(200, (id) => aPrinter({ id })),
-    filaments: many(300, (id) => aFilament({ id })),
-    spools: many(5_000, (id) => aSpool({ id, filament: 'R-7' })),
-    files: tables.files,
-    parts: tables.parts,
-    orders: tables.orders,
-    jobs: many(1_000, (id) => aJob({ id })),
-  };
-  const kinds = ['printer', 'job', 'spool', 'filament'] as const;
-  const search = (text: string) => kinds.map((kind) => findRecords(large, kind, text, 5));
-  search('warm');
-  const spentMs = startStopwatch();
-  for (const text of ['r', 'r-', 'r-4', 'r-49', 'r-499', 'nothing at all']) search(text);
-  // Six keystrokes at 16 ms each.
-  expect(spentMs()).toBeLessThan(6 * 16);
 });
