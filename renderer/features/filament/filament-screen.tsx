@@ -108,7 +108,6 @@ function Header() {
         value={filter.search}
         onChange={(search) => setFilter('filament', { search })}
       />
-      <ImportButton />
       <AddSpool />
       <ImportExportMenu
         exports={{ filament: t('filament.exportFilament'), spools: t('filament.exportSpools') }}

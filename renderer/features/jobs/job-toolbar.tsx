@@ -47,30 +47,32 @@ export function JobToolbar(props: ToolbarProps) {
   const counts = jobCounts(props.jobs);
   return (
     <div className="jobs-bar">
-      <div className="job-chips">
-        <div role="group" aria-label={t('jobs.show')} className="segments">
-          {JOB_FILTERS.map((filter) => (
-            <button
-              key={filter}
-              type="button"
-              aria-pressed={filter === status}
-              onClick={() => setFilter('jobs', { status: filter })}
-            >
-              {t(`jobs.filters.${filter}`)}
-              {(filter === 'Queued' || filter === 'Running') && <Count value={counts[filter]} />}
-            </button>
-          ))}
+      <div className="filter-row">
+        <div className="job-chips">
+          <div role="group" aria-label={t('jobs.show')} className="segments">
+            {JOB_FILTERS.map((filter) => (
+              <button
+                key={filter}
+                type="button"
+                aria-pressed={filter === status}
+                onClick={() => setFilter('jobs', { status: filter })}
+              >
+                {t(`jobs.filters.${filter}`)}
+                {(filter === 'Queued' || filter === 'Running') && <Count value={counts[filter]} />}
+              </button>
+            ))}
+          </div>
+          <SubsetFilter {...props} />
         </div>
-        <SubsetFilter {...props} />
+        <SearchBox
+          label={t('jobs.search')}
+          value={search}
+          onChange={(typed) => setFilter('jobs', { search: typed })}
+        />
       </div>
-      <SearchBox
-        label={t('jobs.search')}
-        value={search}
-        onChange={(typed) => setFilter('jobs', { search: typed })}
-      />
       <button type="button" className="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
         <ListFilter size={15} />
-        {t('jobs.filter.title')}
+        <span className="wide-label">{t('jobs.filter.title')}</span>
         {active > 0 && ` (${number(active)})`}
       </button>
       {isOpen && <MoreFilters {...props} isActive={active > 0} />}

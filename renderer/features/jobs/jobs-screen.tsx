@@ -12,10 +12,8 @@ import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting, useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
-import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { useFilters } from '../filters-store.ts';
 import { ImportButton, ImportExportMenu } from '../imports/import-export-menu.tsx';
-import { NewOrderButton } from '../orders/new-order-button.tsx';
 import { ArchivedJobs } from './archive/archived-jobs.tsx';
 import { isSearch, mayHaveArchivedJobs } from './history-selectors.ts';
 import { JobTable } from './job-table.tsx';
@@ -46,10 +44,8 @@ export function JobsScreen() {
     );
   return (
     <div className="jobs-screen">
-      <ScreenHeader title={t('jobs.title')} summary={isPaused ? t('dispatch.waits.paused') : ''}>
+      <ScreenHeader compact title={t('jobs.title')} summary={isPaused ? t('dispatch.waits.paused') : ''}>
         <ViewSwitch isTimeline={isTimeline} />
-        <PickFilesButton target="queue" />
-        <NewOrderButton />
         <NewJob />
         <ImportExportMenu exports={{ jobs: t('jobs.export') }} />
       </ScreenHeader>
@@ -131,8 +127,6 @@ function NoJobs() {
       action={
         <div className="empty-actions">
           <NewJob />
-          <NewOrderButton />
-          <PickFilesButton target="queue" />
           <ImportButton />
         </div>
       }

@@ -8,8 +8,8 @@ export function OrdersHeader({ summary, children }: Readonly<{ summary: string; 
   const { t } = useTranslator();
   const screen = useScreen();
   return (
-    <>
-      <ScreenHeader title={t('shell.screens.orders')} summary={summary}>
+    <div className="tabbed-head">
+      <ScreenHeader compact title={t('shell.screens.orders')} summary={summary}>
         {children}
       </ScreenHeader>
       <nav className="screen-tabs" aria-label={t('shell.screens.orders')}>
@@ -19,6 +19,6 @@ export function OrdersHeader({ summary, children }: Readonly<{ summary: string; 
           </a>
         ))}
       </nav>
-    </>
+    </div>
   );
 }

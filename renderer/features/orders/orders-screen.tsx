@@ -1,6 +1,7 @@
-import { Package, SearchX } from 'lucide-react';
+import { Package, PackagePlus, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
@@ -10,7 +11,6 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { PackButton } from '../packing/pack-button.tsx';
-import { NewOrderButton } from './new-order-button.tsx';
 import { useOlderOrders, withOlder } from './older-orders.ts';
 import { OrderTable } from './order-table.tsx';
 import { OrdersHeader } from './orders-header.tsx';
@@ -29,7 +29,10 @@ export function OrdersScreen() {
     <>
       <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>
         <PackButton />
-        <NewOrderButton primary />
+        <DialogButton needs="order.create" className="button primary" dialog={{ form: 'order.create' }}>
+          <PackagePlus size={16} />
+          {t('orderScreens.new')}
+        </DialogButton>
         <ImportExportMenu exports={{ orders: t('jobs.export') }} />
       </OrdersHeader>
       {orders.size > 0 ? (
@@ -51,7 +54,7 @@ function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
   const shown = useMemo(() => findOrders(withOlder(orders, found), applied), [orders, found, applied]);
   return (
     <>
-      <div className="orders-bar">
+      <div className="orders-bar filter-row">
         <div role="group" aria-label={t('jobs.show')} className="segments">
           {ORDER_FILTERS.filter(
             (state) => state !== 'quote' || filter.state === state || countOrders(orders, state) > 0,

@@ -36,7 +36,7 @@ export function PrinterFilters({ ranked, searchable, sortable }: PrinterFiltersP
     ...(isChosenEmpty ? [{ tone: chosen, count: 0 }] : []),
   ];
   return (
-    <div className="printer-filters">
+    <div className="printer-filters filter-row">
       <div className="segments" role="group" aria-label={t('printers.filter.state')}>
         {options.map(({ tone, count }) => (
           <button

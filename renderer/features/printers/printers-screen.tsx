@@ -75,7 +75,7 @@ const Header = memo(function Header() {
     group !== null && groupNames(tables.printers).includes(group) ? group : null,
   );
   return (
-    <ScreenHeader title={t('printers.title')} summary="">
+    <ScreenHeader compact title={t('printers.title')}>
       <ViewSwitch />
       <a className="button open-wall" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
         <Tv size={16} />

@@ -126,7 +126,9 @@ it('queues every plate of the good files, explains the bad ones, and undoes the 
 it('asks only for what a picked file does not state', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
-  const [picker] = await Promise.all([page.waitForEvent('filechooser'), button(page, 'Queue files').click()]);
+  await button(page, 'New job').click();
+  const choose = button(dialogOf(page, 'New job'), 'Choose files…');
+  const [picker] = await Promise.all([page.waitForEvent('filechooser'), choose.click()]);
   await picker.setFiles(samplePath('spacer.gcode'));
   const dialog = dialogOf(page, 'Queue spacer.gcode');
   await fill(dialog, { Material: 'PETG' });

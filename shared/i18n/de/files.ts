@@ -134,7 +134,7 @@ export const files: Translation<typeof english> = {
     jobs: 'Aufträge',
     noJobs: 'Noch keine Aufträge.',
   },
-  pick: { library: 'Dateien hinzufügen', queue: 'Dateien einreihen', part: 'Platte hinzufügen' },
+  pick: { library: 'Dateien hinzufügen', queue: 'Dateien wählen …', part: 'Platte hinzufügen' },
   version: {
     title: 'Eine neue Version von {{name}}?',
     question_one: 'Was ist {{files}}?',

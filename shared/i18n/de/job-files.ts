@@ -3,6 +3,7 @@ import type { jobFiles as english } from '../en/job-files.ts';
 
 export const jobFiles: Translation<typeof english> = {
   none: 'Keine Datei',
+  queuedAtOnce: 'Geslicte Dateien werden sofort eingereiht.',
   deleted: 'Gelöschte Datei',
   part: 'Teil',
   ownPlates: 'Jeder Drucker nutzt seine eigene Platte. Die Angaben hier gelten für {{name}}.',

@@ -199,6 +199,8 @@ export const jobs: Translation<typeof english> = {
   timeline: {
     title: 'Zeitleiste',
     planning: 'Wird geplant …',
+    empty: 'Nichts wird gedruckt oder ist geplant',
+    allBlocked: 'Kein wartender Auftrag kann starten. Die Liste nennt den Grund.',
     range: 'Zeitraum',
     hours: '{{hours}} Std.',
     days_one: '1 Tag',

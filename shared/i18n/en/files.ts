@@ -126,7 +126,7 @@ export const files = {
     jobs: 'Jobs',
     noJobs: 'No jobs yet.',
   },
-  pick: { library: 'Add files', queue: 'Queue files', part: 'Add a plate' },
+  pick: { library: 'Add files', queue: 'Choose files…', part: 'Add a plate' },
   version: {
     title: 'A new version of {{name}}?',
     question_one: 'What is {{files}}?',

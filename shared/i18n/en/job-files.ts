@@ -1,6 +1,7 @@
 /** The part in the job form. */
 export const jobFiles = {
   none: 'No file',
+  queuedAtOnce: 'Sliced files go straight into the queue.',
   deleted: 'Deleted file',
   part: 'Part',
   ownPlates: 'Each printer uses its own plate. The weight and time here are for the {{name}}.',

@@ -186,6 +186,8 @@ export const jobs = {
   timeline: {
     title: 'Timeline',
     planning: 'Planning…',
+    empty: 'Nothing is printing or planned',
+    allBlocked: 'No queued job can start. The list says why.',
     range: 'Time range',
     hours: '{{hours}} h',
     days_one: '1 day',

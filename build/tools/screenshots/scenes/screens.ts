@@ -100,6 +100,7 @@ export const EMPTY: readonly Scene[] = [
   { name: 'empty-printers', stage: 'empty', screen: 'printers' },
   { name: 'empty-filament', stage: 'empty', screen: 'filament' },
   { name: 'empty-jobs', stage: 'empty', screen: 'jobs' },
+  { name: 'empty-timeline', stage: 'empty', screen: 'jobs/timeline', act: ({ see }) => see('.empty') },
   { name: 'empty-activity', stage: 'empty', screen: 'activity' },
   { name: 'empty-shop', stage: 'empty', screen: 'settings/computers' },
   { name: 'no-shop', stage: 'shopless', screen: 'printers' },

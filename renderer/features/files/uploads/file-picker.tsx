@@ -28,20 +28,35 @@ export function pickFiles(
   input.click();
 }
 
-/** Returns a function that opens the file picker and uploads the choice. */
-export function usePickFiles(): (target: UploadTarget) => void {
+/**
+ * Returns a function that opens the file picker and uploads the choice.
+ * @param onPick called once files are chosen, before they are uploaded
+ */
+export function usePickFiles(onPick?: () => void): (target: UploadTarget) => void {
   const { uploader } = useClients();
   const folder = useUploadFolder();
   return (target) =>
-    pickFiles(EXTENSIONS, (files) => void addFiles(uploader, files, target, folder), !lineOf(target));
+    pickFiles(
+      EXTENSIONS,
+      (files) => {
+        onPick?.();
+        void addFiles(uploader, files, target, folder);
+      },
+      !lineOf(target),
+    );
 }
 
 export function PickFilesButton({
   target,
   label,
-}: Readonly<{ target: Extract<UploadTarget, string | { part: string }>; label?: string }>) {
+  onPick,
+}: Readonly<{
+  target: Extract<UploadTarget, string | { part: string }>;
+  label?: string;
+  onPick?: () => void;
+}>) {
   const { t } = useTranslator();
-  const pick = usePickFiles();
+  const pick = usePickFiles(onPick);
   return (
     <Allowed needs="files.upload">
       <button

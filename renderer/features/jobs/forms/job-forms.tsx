@@ -18,6 +18,9 @@ import { defaultPlate } from '#shared/domain/parts/plates.ts';
 import { PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
 import { useShopSetting } from '../../../store/replica/replica-store.ts';
 import { partOfPlate, useLibrary } from '../../files/parts.ts';
+import { PickFilesButton } from '../../files/uploads/file-picker.tsx';
+import { Allowed } from '../../../components/allowed.tsx';
+import { closeDialog } from '../../../store/ui-store.ts';
 import { PartFields } from './part-fields.tsx';
 import { QuantityFields } from './parts-forms.tsx';
 
@@ -64,6 +67,7 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
       }}
       command={(body) => ({ type: 'job.create', ...withoutDerived(withKnownCustomer(body)) })}
     >
+      {printer + spool + part === '' && <QueueFiles />}
       <PartFields anyColour={anyColour} canChoose isNew />
       <MaterialFields />
       <QuantityFields />
@@ -71,6 +75,19 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
         <TextField name="id" label={t('forms.fields.id')} placeholder={t('forms.numbered')} />
       </OrderFields>
     </CommandForm>
+  );
+}
+
+/** A sliced file states all that the form asks, so choosing files replaces the form. */
+function QueueFiles() {
+  const { t } = useTranslator();
+  return (
+    <Allowed needs="files.upload">
+      <div className="material-note">
+        <PickFilesButton target="queue" onPick={closeDialog} />
+        <span className="hint">{t('jobFiles.queuedAtOnce')}</span>
+      </div>
+    </Allowed>
   );
 }
 

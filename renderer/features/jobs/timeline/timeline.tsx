@@ -1,7 +1,8 @@
-import { ChevronLeft, ChevronRight, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { ChartGantt, ChevronLeft, ChevronRight, RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo, useDeferredValue, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { type Forecast, HORIZON_MS } from '#shared/dispatch/forecast.ts';
+import { EmptyState } from '../../../components/empty-state.tsx';
 import { VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
@@ -10,6 +11,7 @@ import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
 import { PauseDispatch } from '../../dispatch/pause-dispatch.tsx';
 import { useForecastStatus } from '../../dispatch/forecast-store.ts';
 import { useForecast } from '../../dispatch/plan-store.ts';
+import { jobCounts } from '../selectors.ts';
 import { AxisLabels, Backdrop } from './axis.tsx';
 import type { TimelineShop } from './runs.ts';
 import { legibleHours, RANGES_IN_HOURS, viewOf } from './time-scale.ts';
@@ -42,7 +44,26 @@ export function Timeline() {
   const hasFailed = useForecastStatus((status) => status.hasFailed);
   if (forecast === null)
     return <p className="muted">{t(hasFailed ? 'attention.titles.noForecast' : 'jobs.timeline.planning')}</p>;
+  if (forecast.timelines.values().every((entries) => entries.length === 0)) return <NothingPlanned />;
   return <Chart timelines={forecast.timelines} now={forecast.now} shop={shop} />;
+}
+
+function NothingPlanned() {
+  const { t } = useTranslator();
+  const hasQueue = useReplica(({ tables }) => jobCounts(tables.jobs).Queued > 0);
+  return (
+    <EmptyState
+      icon={<ChartGantt size={32} />}
+      title={t('jobs.timeline.empty')}
+      action={
+        <div className="empty-actions">
+          <DispatchSettingsButton />
+        </div>
+      }
+    >
+      {t(hasQueue ? 'jobs.timeline.allBlocked' : 'jobs.empty.ready')}
+    </EmptyState>
+  );
 }
 
 type ChartProps = Pick<Forecast, 'timelines'> & Readonly<{ now: number; shop: TimelineShop }>;
