@@ -156,6 +156,12 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   partsShipped: ({ t }, params) => t('refusals.partsShipped', params),
   notLatestShipment: ({ t }, params) => t('refusals.notLatestShipment', params),
   emptyRefund: ({ t }) => t('refusals.emptyRefund'),
+  discountTooHigh: ({ t, money }, { askedCents, mostCents, name }) => {
+    const amounts = { asked: money(askedCents), most: money(mostCents) };
+    return name === undefined
+      ? t('refusals.discountTooHigh', amounts)
+      : t('refusals.lineDiscountTooHigh', { ...amounts, name });
+  },
   belowRefunded: ({ t, money }, { priceCents, refundedCents }) =>
     t('refusals.belowRefunded', { price: money(priceCents), refunded: money(refundedCents) }),
   refundTooHigh: ({ t, money }, { askedCents, mostCents, name }) => {

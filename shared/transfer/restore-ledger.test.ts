@@ -160,3 +160,21 @@ it('keeps stock from orders while it awaits the version question, even before it
   into.do({ type: 'part.setPlate', ...fixed, sameShape: true });
   expect(held()).toEqual([3, 'ready']);
 });
+
+it('refuses an order that has been refunded more than its price', () => {
+  const shop = new OrderShop().do(product(), order('O', [{ sku: 'LID', quantity: 2 }]));
+  const file = JSON.parse([...exportShop(shop)].join('')) as File;
+  file.orders[0]?.refunds.push({ at: shop.now, line: null, units: 0, cents: 900_000 });
+  const plan = drain(planFileSteps('everything', JSON.stringify(file), new ShopFixture()));
+  expect(JSON.stringify(plan.errors)).toContain('belowRefunded');
+});
+
+it('keeps a refund that was made before the last units were cancelled', () => {
+  const shop = new OrderShop().do(
+    product(),
+    order('O', [{ sku: 'LID', quantity: 2 }]),
+    { type: 'order.refund', id: 'O', cents: 300 },
+    { type: 'order.refund', id: 'O', line: 1, units: 2 },
+  );
+  expect(imported(shop).into.orders.get('O')?.refunds).toEqual(shop.orders.get('O')?.refunds);
+});

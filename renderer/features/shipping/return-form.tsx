@@ -1,14 +1,12 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { refundableOf } from '#shared/domain/orders/price.ts';
-import { countKept, keptByCustomer, priceOfParts } from '#shared/domain/orders/returns.ts';
+import { countKept, keptByCustomer, suggestedRefund } from '#shared/domain/orders/returns.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { findPart } from '#shared/domain/parts/plates.ts';
 import { canBeStocked } from '#shared/domain/parts/schema.ts';
 import { RejectReason } from '#shared/domain/prints/rejects.ts';
 import { Price } from '#shared/domain/quantities.ts';
-import { sum } from '#shared/lib/arrays.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { formatPriceInput } from '../../components/forms/format-input.ts';
@@ -29,13 +27,6 @@ type Counts = Readonly<Record<string, number>>;
 
 const itemsIn = (rows: readonly Row[], counts: Counts) =>
   rows.map(({ item, field }) => ({ item, parts: counts[field] ?? 0 })).filter(({ parts }) => parts > 0);
-
-/** What the parts were sold for, as far as that has not been paid back already. */
-const suggestedRefund = (order: Order, rows: readonly Row[], counts: Counts) =>
-  Math.max(
-    0,
-    Math.min(Math.round(sum([...priceOfParts(order, itemsIn(rows, counts)).values()])), refundableOf(order)),
-  );
 
 /** Takes shipped parts back, and says what the customer gets for them and what becomes of them. */
 export function ReturnForm({ order }: Readonly<{ order: Order }>) {
@@ -69,7 +60,9 @@ export function ReturnForm({ order }: Readonly<{ order: Order }>) {
     .transform((body) => ({
       ...body,
       refundCents:
-        body.outcome === 'refund' ? (body.refundCents ?? suggestedRefund(order, rows, body.counts)) : 0,
+        body.outcome === 'refund'
+          ? (body.refundCents ?? suggestedRefund(order, itemsIn(rows, body.counts)))
+          : 0,
     }))
     .refine(({ outcome, refundCents }) => outcome !== 'refund' || refundCents > 0, {
       path: ['refundCents'],
@@ -131,8 +124,7 @@ function RefundField({ order, rows }: Readonly<{ order: Order; rows: readonly Ro
   if (values.outcome !== 'refund') return null;
   const cents = suggestedRefund(
     order,
-    rows,
-    quantitiesSchema(rows, decimal).safeParse(values).data?.counts ?? {},
+    itemsIn(rows, quantitiesSchema(rows, decimal).safeParse(values).data?.counts ?? {}),
   );
   return (
     <TextField

@@ -45,6 +45,7 @@ import {
 import { withScrapped } from '../inventory/scrap.ts';
 import { Price } from '../quantities.ts';
 import { storeOf } from './charges.ts';
+import { checkDiscounts } from './discounts.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
 import { asCancelled, setRefunded, unlessBelowRefunded } from './refunds.ts';
 import { othersWaitingFor } from './shared-plates.ts';
@@ -76,7 +77,9 @@ export function* supplyOrder(
     items.push(supplied);
     yield;
   }
-  draft.put('orders', { ...order, items });
+  // A closed order's parts may have been merged meanwhile. Left to `settle`, that would not be logged, and block the undo.
+  const lines = order.lines.map((line) => withCurrentPart(draft, line));
+  draft.put('orders', { ...order, lines, items });
   return accept(order.id);
 }
 
@@ -131,6 +134,9 @@ export const createOrder = steppedCommand(
       needsApproval: needsApproval(draft, meta),
       createdAt: meta.at,
     });
+    // A store's coupon may also cover the shipping.
+    const tooHigh = storeOf(order) ? null : checkDiscounts(order);
+    if (tooHigh) return refuse(tooHigh);
     draft.put('orders', order);
     return withRefunded(draft, yield* supplyOrder(draft, order, meta), refundedCents);
   },
@@ -154,7 +160,10 @@ export const editOrder = steppedCommand(
       : [order, given];
     const isPaid =
       lines !== undefined && order.state !== 'quote' && (order.source !== null || storeOf(order));
-    const result = yield* updateOrder(draft, order, isPaid ? withSamePayment(before, edited) : edited, meta);
+    const next = isPaid ? withSamePayment(before, edited) : edited;
+    const result = yield* updateOrder(draft, order, next, meta);
+    const tooHigh = result.ok && checkDiscounts(next, before);
+    if (tooHigh) return refuse(tooHigh);
     return unlessBelowRefunded(draft, order, withRefunded(draft, result, refundedCents));
   },
 );

@@ -38,6 +38,7 @@ import { withFixedColours } from '../catalogue/colours.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { keepApart } from '../inventory/add-job.ts';
 import { findByExternalId } from './lookup.ts';
+import { checkImportedRefunds } from './refunds.ts';
 import { withLines } from './lines.ts';
 import { OptionsInput, toOption } from '../catalogue/option-input.ts';
 import { LineValue, MAX_OPTIONS, ValueInput } from '../catalogue/option-schema.ts';
@@ -268,6 +269,8 @@ export const importOrder = command(
     const ledger = { allocated, shipments, returns, shippedLines, movedParts, refunds };
     const order = withLedger(newRecord(orderFields, { ...body, ...withLines(items, lines) }), ledger);
     if (order === null) return refuse({ code: 'miscounted', params: { order: id } });
+    const tooHigh = checkImportedRefunds(order);
+    if (tooHigh) return refuse(tooHigh);
     // A part that nothing needs any more may have been deleted.
     const part = unknownPart(
       draft,

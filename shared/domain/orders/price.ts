@@ -20,17 +20,19 @@ export const listPriceOf = ({ priceCents, quantity }: OrderLine): number => (pri
 /** A line's list price less its own discount. */
 export const linePriceOf = (line: OrderLine): number => Math.max(0, listPriceOf(line) - line.discountCents);
 
+/** What the order's discount is taken from: everything but shipping. */
+export const discountableOf = (order: Order): number => sumBy(order.lines, linePriceOf) + order.setupCents;
+
 /**
  * What all units of each line bring in, by line id. A line keeps its own discount, and the order's is split by list price:
  * with 5.00 off the order, lines of 10.00 and 40.00 bring in 9.00 and 36.00.
  */
-export const netPricesOf = weakMemo(
-  ({ lines, discountCents, setupCents }: Order): ReadonlyMap<number, number> => {
-    const discount = Math.min(discountCents, sumBy(lines, linePriceOf) + setupCents);
-    const shares = split(discount, lines.map(listPriceOf));
-    return new Map(lines.map((line, position) => [line.id, linePriceOf(line) - (shares[position] ?? 0)]));
-  },
-);
+export const netPricesOf = weakMemo((order: Order): ReadonlyMap<number, number> => {
+  const { lines } = order;
+  const discount = Math.min(order.discountCents, discountableOf(order));
+  const shares = split(discount, lines.map(listPriceOf));
+  return new Map(lines.map((line, position) => [line.id, linePriceOf(line) - (shares[position] ?? 0)]));
+});
 
 /**
  * Moves the discount of `before` onto the lines that it fell on, so that editing some does not change what the shipped ones

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
 import { centsByKind } from '../testing/ledger.ts';
 import { order, OrderShop, product } from '../testing/orders.ts';
+import { suggestedRefund } from './returns.ts';
 
 /** Two lines are ready: four lids at 10.00, and two at 5.00. */
 const newShop = (fields: object = {}) =>
@@ -110,5 +111,24 @@ describe('a refund on a line', () => {
   it('may include the shipping', () => {
     const shop = newShop({ shippingCents: 400 }).do(deliver, refund({ line: 2, cents: 1_400 }));
     expect(centsByKind(shop).sales).toBe(4_000);
+  });
+});
+
+describe('the refund that is suggested for a returned lid of 10.00', () => {
+  const items = [{ item: 0, parts: 1 }];
+  const takeBack = (fields: object): CommandInput => ({ type: 'order.return', id: 'O', items, ...fields });
+
+  it.each<[string, CommandInput[], number]>([
+    ['nothing', [], 1_000],
+    ['8.00 off its line of four', [refund({ line: 1, cents: 800 })], 800],
+    ['half of the whole order', [refund({ cents: 2_500 })], 500],
+    ['the other line', [refund({ line: 2, cents: 1_000 })], 1_000],
+    ['its whole line', [refund({ line: 1, cents: 4_000 })], 0],
+    ['another returned lid', [takeBack({ refundCents: 1_000 })], 1_000],
+    ['8.00, and then another lid', [refund({ line: 1, cents: 800 }), takeBack({ refundCents: 800 })], 800],
+    ['nothing for another lid', [takeBack({})], 1_000],
+  ])('allows for a refund of %s', (_, earlier, cents) => {
+    const shop = newShop().do(deliver, ...earlier);
+    expect(suggestedRefund(shop.orders.get('O')!, items)).toBe(cents);
   });
 });

@@ -96,6 +96,18 @@ export function unlessBelowRefunded(draft: Draft, before: Order, result: Command
   return isBelow ? refuse({ code: 'belowRefunded', params }) : result;
 }
 
+/** Refuses imported refunds above the price of all that was ordered. They may exceed what a cancellation has left. */
+export function checkImportedRefunds(order: Order): Refusal | null {
+  const lines = order.lines.map((line) => ({ ...line, cancelled: 0 }));
+  const params = {
+    priceCents: paidOf({ ...order, state: 'open', lines }),
+    refundedCents: refundedCentsOf(order),
+  };
+  return isPriced(order) && params.refundedCents > params.priceCents
+    ? { code: 'belowRefunded', params }
+    : null;
+}
+
 /** Makes an order's refunds add up to a total, by adding the difference today. */
 export const setRefunded = (draft: Draft, order: Order, cents: number): CommandResult =>
   addRefunds(draft, order, [{ line: null, units: 0, cents: cents - refundedCentsOf(order) }]);

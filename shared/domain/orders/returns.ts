@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { ById, command, edit, notFound, refuse } from '../handler.ts';
 import { restoreLots, setLots } from '../inventory/adjustments.ts';
 import { withdrawStock } from '../inventory/booking.ts';
@@ -17,7 +18,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { wrongState } from './handlers.ts';
 import type { Parcel } from './parcel.ts';
-import { netPricesOf, split } from './price.ts';
+import { listPriceOf, netPricesOf, paidFor, refundableOf, split } from './price.ts';
 import { addRefunds } from './refunds.ts';
 import { nextNumberOf, type Order } from './schema.ts';
 import type { Return, ShippedParts } from './shipment-schema.ts';
@@ -107,7 +108,7 @@ export function returnParts(
 }
 
 /** What the returned parts were sold for, by line id, in fractional cents. A line's parts count alike. */
-export function priceOfParts(order: Order, quantities: Parcel['replacements']): Map<number, number> {
+function priceOfParts(order: Order, quantities: Parcel['replacements']): Map<number, number> {
   const prices = new Map<number, number>();
   for (const { item, parts } of quantities) {
     const line = order.lines.find(({ id }) => id === order.items[item]?.line);
@@ -116,6 +117,26 @@ export function priceOfParts(order: Order, quantities: Parcel['replacements']): 
     addTo(prices, line.id, ((netPricesOf(order).get(line.id) ?? 0) * parts) / total);
   }
   return prices;
+}
+
+/**
+ * What returned parts were sold for, less their share of earlier refunds, in cents. With 8.00 refunded on 4 lids at 10.00,
+ * that is 8.00 for each. A refund for a lid that came back earlier leaves the others at 10.00.
+ */
+export function suggestedRefund(order: Order, quantities: Parcel['replacements']): number {
+  const refundsOn = (id: number | null) =>
+    sumBy(order.refunds, ({ line, cents }) => (line === id ? cents : 0));
+  const shared = split(refundsOn(null), order.lines.map(listPriceOf));
+  const givenBack = order.returns
+    .flatMap(({ replace, items }) => (replace ? [] : items))
+    .map(({ item, parts }) => ({ item, parts: countOf(parts) }));
+  const [prices, pricesGivenBack] = [priceOfParts(order, quantities), priceOfParts(order, givenBack)];
+  const cents = sumBy([...order.lines.entries()], ([position, line]) => {
+    const keptCents = paidFor(order, line) - (pricesGivenBack.get(line.id) ?? 0);
+    const leftCents = paidFor(order, line) - refundsOn(line.id) - (shared[position] ?? 0);
+    return keptCents > 0 ? (prices.get(line.id) ?? 0) * clamp(leftCents / keptCents, 0, 1) : 0;
+  });
+  return Math.max(0, Math.min(Math.round(cents), refundableOf(order)));
 }
 
 function refundParts(draft: Draft, id: Id, quantities: Parcel['replacements'], cents: number): CommandResult {

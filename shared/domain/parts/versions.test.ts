@@ -344,3 +344,22 @@ it('does not count a print of an undone version for the old one, if it turns out
   shop.do({ type: 'print.correct', id: 'P-0001', outcome: 'done' });
   expect([shop.order('O').state, shop.stock(OLD), shop.stock(NEW)]).toEqual(['open', 0, 4]);
 });
+
+it.each([
+  ['a new version', revise(true)],
+  ['a merge', { type: 'part.merge' as const, id: NEW, parts: [OLD] }],
+])('undoes and redoes the repricing of a cancelled order after %s', (_, change) => {
+  const box = { part: 'PT-0002', quantity: 1, priceCents: 100 };
+  // Its lids come from stock, so no job makes it follow the part.
+  const shop = lidShop().do(count(2), order('O', [box, { part: OLD, quantity: 2 }]), {
+    type: 'order.cancel',
+    id: 'O',
+  });
+  const lines = [
+    { id: 1, quantity: 1, priceCents: 900 },
+    { id: 2, quantity: 2 },
+  ];
+  shop.do(change, { type: 'order.edit', id: 'O', lines });
+  expect(shop.undo().order('O').lines[0]?.totalCents).toBe(100);
+  expect(shop.undo().order('O').lines[0]?.totalCents).toBe(900);
+});

@@ -154,6 +154,9 @@ export const refusals: Translation<typeof english> = {
   tooManyToCancel: 'Es lassen sich nicht {{asked}} × {{name}} stornieren. Noch zu versenden: {{most}}.',
   refundTooHigh: 'Es lassen sich nicht {{asked}} erstatten. Vom bezahlten Betrag sind noch {{most}} übrig.',
   lineRefundTooHigh: 'Für {{name}} lassen sich nicht {{asked}} erstatten, sondern höchstens noch {{most}}.',
+  discountTooHigh:
+    'Ein Rabatt von {{asked}} übersteigt den Preis der Bestellung, der ohne Versand {{most}} beträgt.',
+  lineDiscountTooHigh: 'Ein Rabatt von {{asked}} übersteigt den Preis von {{name}}, der {{most}} beträgt.',
   belowRefunded: 'Die Bestellung käme auf {{price}}, aber {{refunded}} wurden schon erstattet.',
   emptyRefund: 'Einen Betrag angeben, oder eine Position und die zu stornierende Menge.',
   notForStock: '{{name}} kann nicht ins Lager: Es ist personalisiert oder eine alte Version.',

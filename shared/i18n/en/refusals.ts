@@ -138,6 +138,9 @@ export const refusals = {
   tooManyToCancel: 'You cannot cancel {{asked}} × {{name}}. Still to ship: {{most}}.',
   refundTooHigh: 'You cannot refund {{asked}}. Of what was paid, {{most}} is left.',
   lineRefundTooHigh: 'You cannot refund {{asked}} for {{name}}. At most {{most}} is left to refund for it.',
+  discountTooHigh:
+    'A discount of {{asked}} is more than the order’s price, which is {{most}} without shipping.',
+  lineDiscountTooHigh: 'A discount of {{asked}} is more than the price of {{name}}, which is {{most}}.',
   belowRefunded: 'The order would come to {{price}}, but {{refunded}} has been refunded already.',
   emptyRefund: 'Enter an amount, or a line and how many of it to cancel.',
   notForStock: '{{name}} cannot go to stock, because it is personalised or an old version.',
