@@ -1,4 +1,5 @@
 /** Formats field names and values for the activity log. */
+import { variantName } from '#shared/domain/catalogue/variants.ts';
 import { formatMadeOf, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { USAGE_FROM } from '#shared/domain/printers/schema.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
@@ -130,9 +131,10 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as readonly OrderLine[])
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
-  if (field === 'shipments' || field === 'returns') return number(values.length);
+  if (['shipments', 'returns', 'listings'].includes(field)) return number(values.length);
   if (field === 'refunds') return translator.money(sumBy(values as Order['refunds'], 'cents'));
   if (field === 'options') return (values as Product['options']).map(({ name }) => name).join(', ');
+  if (field === 'variants') return formatVariants(translator, values as Product['variants']);
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
   if (field === 'boughtParts')
     return (values as Product['boughtParts'])
@@ -153,6 +155,17 @@ function formatList(translator: Translator, field: string, values: readonly unkn
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
   return values.map(String).join(', ');
+}
+
+/** `Small 8.00, Large 15.00`. A long list is only counted. */
+function formatVariants({ number, money }: Translator, variants: Product['variants']): string {
+  if (variants.length > 6) return number(variants.length);
+  return variants
+    .map(
+      ({ priceCents, values }) =>
+        variantName({ values }) + (priceCents === null ? '' : ` ${money(priceCents)}`),
+    )
+    .join(', ');
 }
 
 function formatFigures({ t, grams }: Translator, figures: readonly Figure[]): string {

@@ -49,14 +49,16 @@ function positionAt(text: string, offset: number): CsvPosition {
   return { line, column: offset - start + 1 };
 }
 
-/** Maximum row length in characters, ten times what a record needs. A row is parsed without yielding. */
-export const MAX_ROW = 65_536;
+/** Maximum row length in characters, enough for the largest product. A row is parsed without yielding. */
+export const MAX_ROW = 524_288;
+/** A header, with any title above it, is within this many characters. */
+export const MAX_HEADER = 65_536;
 
 /** Returns the most frequent unquoted delimiter in the first line, defaulting to a comma. */
 export function detectDelimiter(text: string): Delimiter {
   const counts = { ',': 0, ';': 0, '\t': 0 };
   let quoted = false;
-  for (let index = 0; index < Math.min(text.length, MAX_ROW); index++) {
+  for (let index = 0; index < Math.min(text.length, MAX_HEADER); index++) {
     const character = text[index];
     if (character === '"') quoted = !quoted;
     else if (quoted) continue;
@@ -123,8 +125,8 @@ export function* parseCsv(
       yield syntaxError(...locateError(source, start, error, separator));
       return;
     }
-    // If the chunk held no complete row, retry with one that fits the longest row.
-    size = start === chunkStart ? MAX_ROW + 1 : CHUNK_LENGTH;
+    // If the chunk held no complete row, retry with a larger one, up to one that fits the longest row.
+    size = start === chunkStart ? Math.min(16 * size, MAX_ROW + 1) : CHUNK_LENGTH;
   }
 }
 

@@ -96,6 +96,10 @@ export function* orderRecords(file: State, shop: State, lots: DealtLots): Genera
         ...record,
         parts: record.parts.map(inShop),
         boughtParts: record.boughtParts.map(inShop),
+        variants: record.variants.map((variant) => ({
+          ...variant,
+          boughtParts: variant.boughtParts?.map(inShop) ?? null,
+        })),
         type: 'product.import',
       }),
     };

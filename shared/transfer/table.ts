@@ -1,6 +1,6 @@
 /** Finds the table in a CSV file or a worksheet, below any title. */
 import { MAX_COLUMNS } from '../contract/import-limits.ts';
-import { type CsvRow, type CsvSyntaxError, type Delimiter, MAX_ROW, parseCsv } from './csv.ts';
+import { type CsvRow, type CsvSyntaxError, type Delimiter, MAX_HEADER, parseCsv } from './csv.ts';
 import { ORDER_LAYOUTS } from './orders/layouts.ts';
 import { headerRecogniser } from './sheets/headers.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -47,9 +47,9 @@ const MAX_LEADING_LINES = 120;
 
 /** Parses a row from the start of each line, because a title need not have the table's delimiter or be valid CSV. */
 function* firstLines(text: string, delimiter: Delimiter | undefined) {
-  const lines = text.slice(0, MAX_ROW).matchAll(/[^\r\n]+/g);
+  const lines = text.slice(0, MAX_HEADER).matchAll(/[^\r\n]+/g);
   for (const { index: offset } of lines.take(MAX_LEADING_LINES)) {
-    const [row] = parseCsv(text.slice(offset, offset + MAX_ROW + 2), delimiter);
+    const [row] = parseCsv(text.slice(offset, offset + MAX_HEADER + 2), delimiter);
     if (row !== undefined) yield { row, offset };
   }
 }

@@ -332,6 +332,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     set('methodsPrintedUnpaid', []),
     set('methodsPaidFirst', []),
   ],
+  // `format-14/variants.test.ts` checks the products that gain a variant.
+  products: [set('variants', []), set('listings', [])],
   stores: [set('readAt', null), set('missed', null)],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
@@ -403,7 +405,9 @@ const after13 = ({ name }: Fixture): Differences => ({
     derived('changes', ({ changes }) =>
       (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
     ),
-    ...['missing', 'handedOverAt'].map((field) => unchecked(`changes.after.${field}`)),
+    ...['missing', 'variants', 'listings', 'handedOverAt'].map((field) =>
+      unchecked(`changes.after.${field}`),
+    ),
     derived(
       'converted',
       ({ converted, changes }) =>

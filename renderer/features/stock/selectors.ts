@@ -6,6 +6,7 @@ import {
   stockLevels,
   type StockRecords,
 } from '#shared/domain/inventory/levels.ts';
+import { allBoughtParts } from '#shared/domain/catalogue/variants.ts';
 import { inEachColour } from '#shared/domain/catalogue/colours.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Part, Product, Shop } from '#shared/domain/model.ts';
@@ -78,7 +79,9 @@ export function findStock(
   const terms = splitTerms(normaliseQuery(search));
   const buyers = ({ id, bought }: Part) =>
     bought
-      ? [...shop.products.values()].filter(({ boughtParts }) => boughtParts.some(({ part }) => part === id))
+      ? [...shop.products.values()].filter((product) =>
+          allBoughtParts(product).some(({ part }) => part === id),
+        )
       : [];
   const found = rows.filter((row) => {
     if (terms.length === 0) return showsAll || row.isUsual;

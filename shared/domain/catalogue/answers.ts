@@ -13,6 +13,8 @@ import { MAX_OPTION_VALUES, MAX_OPTIONS, type OptionValue, type ProductOption } 
 import { type Answered, withValueParts } from './option-parts.ts';
 import { ProductPart, saveProduct } from './handlers.ts';
 import { MAX_PRODUCT_PARTS, type Product, Sku, skusOf } from './schema.ts';
+import { keepsStock } from './stocked.ts';
+import { PLAIN_VARIANT, type Variant } from './variant-schema.ts';
 
 const ValueAnswer = OptionValueInput.omit({ aliases: true }).extend({
   sameAs: OptionValueInput.shape.value
@@ -124,6 +126,17 @@ export function withAnswers(
   );
 }
 
+/** Saying what a Large mug is does not ask for 3 of them in stock, just because the mug has that minimum. */
+function unstockedSizes(old: Product, product: Product): Variant[] {
+  const isNewPart = (position: number) => position >= old.parts.length;
+  return (keepsStock(old) ? product.options : []).flatMap(({ name, values }) => {
+    const known = old.options.find((option) => option.name === name)?.values ?? [];
+    return values
+      .filter(({ value, parts }) => parts.some(isNewPart) && !known.some((entry) => entry.value === value))
+      .map(({ value }) => ({ ...PLAIN_VARIANT, values: [{ option: name, value }], minimumStock: 0 }));
+  });
+}
+
 export const answerProduct = command(
   {
     permission: 'jobs.manage',
@@ -145,6 +158,7 @@ export const answerProduct = command(
     if ('code' in product) return refuse(product);
     const known = new Set(skusOf(product).map(bySku));
     const added = distinctBy(skus, bySku).filter((sku) => !known.has(bySku(sku)));
-    return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added] });
+    const variants = [...product.variants, ...unstockedSizes(old, product)];
+    return saveProduct(draft, { ...product, aliases: [...product.aliases, ...added], variants });
   },
 );

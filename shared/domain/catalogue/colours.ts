@@ -15,6 +15,7 @@ import { type Colours, colourFields, coloursOf, type PartChoice } from '../parts
 import { type Filter, suiting, visibleFilaments, type Wanted } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 import type { OrderItem } from '../orders/schema.ts';
+import { isSpelt } from './option-names.ts';
 import type { Product } from './schema.ts';
 
 type Choice = PartChoice | OrderItem;
@@ -115,8 +116,13 @@ function replacing(library: Library, parts: readonly PartChoice[], colours: Colo
 }
 
 /** A product's parts, once for each colour in which it is sold. */
-export const inEachColour = (library: Library, { parts, colours }: Product): Product['parts'][] =>
-  colours.length > 0 ? colours.map((colour) => inColours(library, parts, [colour])) : [parts];
+export function inEachColour(library: Library, { parts, colours, options }: Product): Product['parts'][] {
+  const entries = options.flatMap(({ kind, values }) => (kind === 'colour' ? values : []));
+  const printedIn = (colour: string) => entries.find((entry) => isSpelt(entry, colour))?.colour ?? colour;
+  return colours.length > 0
+    ? colours.map((colour) => inColours(library, parts, [printedIn(colour)]))
+    : [parts];
+}
 
 /**
  * Returns a function that keeps a filament off the colours that would pass for its own, but in which the part is sold

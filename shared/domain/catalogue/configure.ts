@@ -34,6 +34,8 @@ import {
   type ProductOption,
 } from './option-schema.ts';
 import type { Product } from './schema.ts';
+import { MAX_VARIANTS } from './variant-schema.ts';
+import { factorOf, variantWithSku } from './variants.ts';
 
 /** What the shop knows beyond the product. */
 export type OptionContext = Library &
@@ -66,7 +68,8 @@ export const optionContext = (
 export const optionContextIn = (draft: Draft): OptionContext =>
   contextFor(libraryOf(draft), () => draft.all('filaments'), draft.settings.ignoredOptions);
 
-export type Configurable = Pick<Product, 'parts' | 'colours' | 'options'>;
+export type Configurable = Pick<Product, 'parts' | 'colours' | 'options'> &
+  Partial<Pick<Product, 'variants'>>;
 
 /** What a line says. Its `colours` count for more than its values, and its `sku` may stand for some. */
 export type Ordered = Readonly<{
@@ -100,8 +103,8 @@ export type ChosenPart = Product['parts'][number] &
   }>;
 
 export type Configuration = Readonly<{
-  /** By how much its values multiply every part. */
-  factor: number;
+  /** What its values mean. Empty while anything is unknown. */
+  choices: readonly Choice[];
   /** Empty once the line can be made. */
   unknown: readonly Unknown[];
   /** For one unit of the line. Empty while anything is unknown. */
@@ -254,9 +257,12 @@ export function configure(context: OptionContext, product: Configurable, ordered
   });
   // An unknown option may turn out to be one that seems to be left out.
   const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
+  const sku = valueKey(ordered.sku ?? '');
+  const variant = product.variants && variantWithSku(product.variants, sku);
   for (const option of options.filter((one) => !given.has(one) && one.kind !== 'text')) {
-    const sku = valueKey(ordered.sku ?? '');
-    const entry = option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, '');
+    const implied = variant?.values.find((value) => value.option === option.name)?.value ?? '';
+    const entry =
+      option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, implied);
     if (entry !== undefined) choices.push({ option, entry });
     else if (needsValue(option, own)) unknown.push({ type: 'value', option, value: '' });
   }
@@ -266,11 +272,11 @@ export function configure(context: OptionContext, product: Configurable, ordered
   if (lacking) unknown.push({ type: 'value', option: lacking, value: '' });
   const listing = !ordered.sameOnAll && listingText({ values, quantity: ordered.quantity ?? 1 });
   if (listing) unknown.push({ type: 'texts', ...listing });
-  if (unknown.length > 0) return { unknown, parts: [], values, colours: own, factor: 1 };
+  if (unknown.length > 0) return { unknown, parts: [], values, colours: own, choices: [] };
   return {
     unknown,
     values,
-    factor: factorOf(choices),
+    choices,
     ...inChosenColours(context, parts, choices, own),
   };
 }
@@ -284,24 +290,31 @@ function isMade(choices: readonly Choice[], position: number): boolean {
   return deciding.every(({ option }) => wanting.some((one) => one.option === option));
 }
 
-/** More than any product has, unless its options are a mistake. */
-const MAX_ALTERNATIVES = 500;
+/** Each way to take one entry of every option that has some, as far as a product can have variants for them. */
+export function combinationsOf(
+  product: Configurable,
+  offered: readonly Readonly<{ option: ProductOption; entries: readonly OptionValue[] }>[],
+): Choice[][] {
+  return offered
+    .filter(({ entries }) => entries.length > 0)
+    .reduce<Choice[][]>(
+      (earlier, { option, entries }) =>
+        earlier
+          .flatMap((choices) => entries.map((entry) => [...choices, { option, entry }]))
+          .slice(0, MAX_VARIANTS),
+      [[]],
+    )
+    .filter((choices) => isPossible(product, choices));
+}
 
 /** What one product takes, once for each way in which its options choose between parts. */
 export function alternativesOf(product: Configurable): Product['parts'][] {
-  const choosing = product.options.filter(
-    ({ kind, parts, values }) => kind === 'parts' && parts.length * values.length > 0,
+  const offered = product.options
+    .filter(({ kind, parts }) => kind === 'parts' && parts.length > 0)
+    .map((option) => ({ option, entries: option.values }));
+  return combinationsOf(product, offered).map((choices) =>
+    product.parts.filter((_, position) => isMade(choices, position)),
   );
-  const ways = choosing.reduce<readonly Choice[][]>(
-    (earlier, option) =>
-      earlier
-        .flatMap((choices) => option.values.map((entry) => [...choices, { option, entry }]))
-        .slice(0, MAX_ALTERNATIVES),
-    [[]],
-  );
-  return ways
-    .filter((choices) => isPossible(product, choices))
-    .map((choices) => product.parts.filter((_, position) => isMade(choices, position)));
 }
 
 /** False if the values contradict each other, or if one asks for parts of which the others leave none. */
@@ -317,12 +330,8 @@ function isPossible({ parts }: Configurable, choices: readonly Choice[]): boolea
   return single.every(isClear) && ofKind(choices, 'parts').every(hasParts);
 }
 
-function factorOf(choices: readonly Choice[]): number {
-  const packs = new Map(ofKind(choices, 'quantity').map(({ option, entry }) => [option, entry.quantity]));
-  return [...packs.values()].reduce((product, quantity) => product * quantity, 1);
-}
-
-function partsFor({ parts }: Configurable, choices: readonly Choice[]): ChosenPart[] {
+/** The parts for one unit, before they get their colours. */
+export function partsFor({ parts }: Configurable, choices: readonly Choice[]): ChosenPart[] {
   const factor = factorOf(choices);
   return parts.flatMap((part, position) => {
     if (!isMade(choices, position)) return [];

@@ -25,6 +25,8 @@ import { type OptionInput, OptionsInput, toOption } from './option-input.ts';
 import { positionsAfter, withMovedParts } from './option-parts.ts';
 import { MAX_OPTION_VALUES, MAX_OPTIONS } from './option-schema.ts';
 import { withoutSamples } from './samples.ts';
+import { remainingVariants, resolveVariants, type VariantInput, VariantsInput } from './variant-input.ts';
+import { ImportedListings, MAX_VARIANTS } from './variant-schema.ts';
 
 export const ProductPart = ChoiceInput.extend({
   quantity: PartsPerProduct.meta({ description: 'For one product.' }),
@@ -33,8 +35,8 @@ export const ProductPart = ChoiceInput.extend({
 
 const ProductParts = z
   .array(ProductPart)
-  .min(1, 'must not be empty')
-  .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
+  .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`)
+  .meta({ description: 'Empty for a product that is made by hand, from a file for each line.' });
 
 /**
  * A choice that is listed twice gets the sum of its quantities.
@@ -57,8 +59,11 @@ function resolveParts(
   return { parts: [...parts.values()] };
 }
 
-const BOUGHT_PARTS = {
+const CONTENTS = {
   boughtParts: BoughtParts.optional().meta({ description: 'They may also be listed among `parts`.' }),
+  options: OptionsInput.optional(),
+  variants: VariantsInput.optional(),
+  listings: ImportedListings.optional(),
 };
 
 type Contents = Pick<Product, 'parts' | 'boughtParts' | 'options'>;
@@ -112,12 +117,18 @@ function checkSkus(draft: Draft, product: Product): CommandResult | null {
   return null;
 }
 
+/** A product must fit into one command of 600 KB, so that it can be sent back and restored from an export. */
+const MAX_PRODUCT_BYTES = 500 * 1024;
+
 /** Answers add to a product, so its commands' schemas cannot limit it. */
-function checkSize({ name, parts, options }: Product): CommandResult | null {
+function checkSize(product: Product): CommandResult | null {
+  const { name, parts, options, variants } = product;
   const isTooLarge =
     parts.length > MAX_PRODUCT_PARTS ||
     options.length > MAX_OPTIONS ||
-    options.some(({ values }) => values.length > MAX_OPTION_VALUES);
+    options.some(({ values }) => values.length > MAX_OPTION_VALUES) ||
+    variants.length > MAX_VARIANTS ||
+    new TextEncoder().encode(JSON.stringify(product)).length > MAX_PRODUCT_BYTES;
   return isTooLarge ? refuse({ code: 'tooManyOptions', params: { name } }) : null;
 }
 
@@ -147,14 +158,20 @@ export function saveProduct(draft: Draft, given: Product): CommandResult {
   return accept(product.id);
 }
 
+function saveWithVariants(draft: Draft, product: Product, given: readonly VariantInput[] | undefined) {
+  const variants = given
+    ? resolveVariants(draft, product, given)
+    : remainingVariants(product, product.variants);
+  return 'code' in variants ? refuse(variants) : saveProduct(draft, { ...product, variants });
+}
+
 export const createProduct = command(
   { permission: 'jobs.manage', summary: 'Add a product. Order lines that wait for its SKU are queued.' },
   createSchema(productFields).extend({
     parts: ProductParts,
-    ...BOUGHT_PARTS,
-    options: OptionsInput.optional(),
+    ...CONTENTS,
   }),
-  (draft, { id: requestedId, parts, boughtParts, options, ...fields }) => {
+  (draft, { id: requestedId, parts, boughtParts, options, variants, ...fields }) => {
     if (requestedId !== undefined && draft.isTaken('products', requestedId))
       return duplicateId('products', requestedId);
     const resolved = resolveContents(draft, parts, boughtParts, options, {
@@ -164,7 +181,8 @@ export const createProduct = command(
     });
     if ('code' in resolved) return refuse(resolved);
     const id = requestedId ?? draft.newId('products');
-    return saveProduct(draft, newRecord(productFields, { ...fields, ...resolved, id, createdAt: draft.at }));
+    const product = newRecord(productFields, { ...fields, ...resolved, id, createdAt: draft.at });
+    return saveWithVariants(draft, product, variants);
   },
 );
 
@@ -172,16 +190,15 @@ export const editProduct = command(
   { permission: 'jobs.manage', summary: 'Update a product. Existing orders keep it as it was sold.' },
   editSchema(productFields).extend({
     parts: ProductParts.optional(),
-    ...BOUGHT_PARTS,
-    options: OptionsInput.optional(),
+    ...CONTENTS,
   }),
-  (draft, { id, parts, boughtParts, options, ...fields }) => {
+  (draft, { id, parts, boughtParts, options, variants, ...fields }) => {
     const product = draft.get('products', id);
     if (product === undefined) return notFound('products', id);
     const resolved = resolveContents(draft, parts, boughtParts, options, product);
     if ('code' in resolved) return refuse(resolved);
     const edited = { ...product, ...omitUndefined(fields), ...resolved };
-    return saveProduct(draft, withoutSamples(draft, product, edited));
+    return saveWithVariants(draft, withoutSamples(draft, product, edited), variants);
   },
 );
 

@@ -6,6 +6,7 @@ import { Name, PartChoice } from '../parts/schema.ts';
 import { Count, Parts, Price, StockCount } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 import { ProductOption } from './option-schema.ts';
+import { ImportedListing, Variant } from './variant-schema.ts';
 
 export const MAX_PRODUCT_PARTS = 20;
 export const MAX_SKU = 255;
@@ -21,7 +22,8 @@ export const productFields = {
   name: input(Name, { csv: ['Name'] }),
   priceCents: input(Price.nullable().default(null), { unit: 'cents', csv: ['Price'] }),
   minimumStock: input(StockCount.default(0), {
-    description: 'Jobs of the lowest priority keep parts for this many in stock, in each of its colours.',
+    description:
+      'Jobs of the lowest priority keep parts for this many in stock, in each size and each of its `colours`. A variant may have its own.',
     csv: ['Minimum stock'],
   }),
   labourMinutes: input(Count.max(100_000, 'must be at most 100000').default(0), {
@@ -43,7 +45,8 @@ export const productFields = {
   }),
   /** Commands set this through `resolveParts`. */
   parts: managed(z.array(PartChoice.extend({ quantity: Count }).readonly()), {
-    description: 'How many of each part one product takes.',
+    description:
+      'How many of each part one product takes. Without any, each line waits for a file of its own.',
   }),
   boughtParts: managed(z.array(BoughtQuantity).default([]), {
     description: 'How many of each bought part one product takes.',
@@ -52,6 +55,13 @@ export const productFields = {
   options: managed(z.array(ProductOption).default([]), {
     description: 'What a buyer can choose or type, and what that changes.',
   }),
+  /** Commands set this through `resolveVariants`. */
+  variants: managed(z.array(Variant).default([]), {
+    description: 'The combinations of values that have their own SKU, price, bought parts or minimum stock.',
+  }),
+  listings: managed(z.array(ImportedListing).default([]), {
+    description: "The stores' listings that have been imported into it.",
+  }),
   retired: managed(z.boolean().default(false)),
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
@@ -59,8 +69,14 @@ export const productFields = {
 export type Product = RecordOf<typeof productFields>;
 
 /** Every SKU that means the product. */
-export const skusOf = ({ sku, aliases, options }: Pick<Product, 'sku' | 'aliases' | 'options'>): string[] => [
+export const skusOf = ({
+  sku,
+  aliases,
+  options,
+  variants,
+}: Pick<Product, 'sku' | 'aliases' | 'options' | 'variants'>): string[] => [
   sku,
   ...aliases,
   ...options.flatMap(({ values }) => values.flatMap(({ skus }) => skus)),
+  ...variants.flatMap((variant) => variant.sku ?? []),
 ];

@@ -12,7 +12,8 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { ChoiceInput } from '../catalogue/choices.ts';
-import { inEachColour, usableBy, wantedBy } from '../catalogue/colours.ts';
+import { usableBy, wantedBy } from '../catalogue/colours.ts';
+import { minimumParts } from '../catalogue/stocked.ts';
 import { addJob, asShop } from './add-job.ts';
 import { isLive } from './owned-jobs.ts';
 import { Colour, type Product } from '../catalogue/schema.ts';
@@ -28,12 +29,10 @@ type Minimum = Readonly<{ choice: PartChoice; made: MadeOf; quantity: number }>;
 export function minimumsOf(library: Library, part: Id, products: Iterable<Product>): Map<string, Minimum> {
   const minimums = new Map<string, Minimum>();
   for (const product of products) {
-    if (product.retired || product.minimumStock === 0) continue;
-    const choices = inEachColour(library, product).flat();
-    for (const choice of choices.filter((one) => one.part === part)) {
+    for (const choice of minimumParts(library, product).filter((needed) => needed.part === part)) {
       const made = madeOf(wantedBy(library, choice, false));
       const key = stockKey(made);
-      const quantity = (minimums.get(key)?.quantity ?? 0) + product.minimumStock * choice.quantity;
+      const quantity = (minimums.get(key)?.quantity ?? 0) + choice.quantity;
       minimums.set(key, { choice, made, quantity });
     }
   }

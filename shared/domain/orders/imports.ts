@@ -42,6 +42,9 @@ import { checkImportedRefunds } from './refunds.ts';
 import { withLines } from './lines.ts';
 import { OptionsInput, toOption } from '../catalogue/option-input.ts';
 import { LineValue, MAX_OPTIONS, ValueInput } from '../catalogue/option-schema.ts';
+import { toVariant, VariantsInput } from '../catalogue/variant-input.ts';
+import { ImportedListings } from '../catalogue/variant-schema.ts';
+import { allBoughtParts } from '../catalogue/variants.ts';
 import { saveProduct } from '../catalogue/handlers.ts';
 import { Colour, MAX_PRODUCT_PARTS, productFields, Sku } from '../catalogue/schema.ts';
 import { Discount, isActive, MAX_ORDER_LINES, ORDER_STATES, orderFields, type OrderItem } from './schema.ts';
@@ -174,14 +177,19 @@ export const importProduct = command(
     parts: z.array(Choice.extend({ quantity: Parts })).max(MAX_PRODUCT_PARTS),
     boughtParts: BoughtParts.default([]),
     options: OptionsInput.default([]),
+    variants: VariantsInput.default([]),
+    listings: ImportedListings.default([]),
     retired: z.boolean().default(false),
   }),
-  (draft, product) => {
+  (draft, { options, variants, ...fields }) => {
+    const product = newRecord(productFields, {
+      ...fields,
+      options: options.map(toOption),
+      variants: variants.map(toVariant),
+    });
     if (draft.isTaken('products', product.id)) return duplicateId('products', product.id);
-    const part = unknownPart(draft, [...product.parts, ...product.boughtParts]);
-    return part === null
-      ? saveProduct(draft, newRecord(productFields, { ...product, options: product.options.map(toOption) }))
-      : notFound('parts', part);
+    const part = unknownPart(draft, [...product.parts, ...allBoughtParts(product)]);
+    return part === null ? saveProduct(draft, product) : notFound('parts', part);
   },
 );
 

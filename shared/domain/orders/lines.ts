@@ -12,6 +12,7 @@ import {
   awaitsFile,
   choiceOf,
   colourFields,
+  type Colours,
   coloursOf,
   colourText,
   type FilePlate,
@@ -24,11 +25,12 @@ import { ChoiceInput, fillInWeight, resolveChoice } from '../catalogue/choices.t
 import { fixedBy, parseColours, wantedBy } from '../catalogue/colours.ts';
 import { configure, optionContextIn, optionsOf } from '../catalogue/configure.ts';
 import { isSpelt } from '../catalogue/option-names.ts';
-import { ValuesInput, withAdded } from '../catalogue/option-schema.ts';
+import { factorOf, termsOf } from '../catalogue/variants.ts';
+import { buyersTexts, type Choice, ValuesInput, withAdded } from '../catalogue/option-schema.ts';
 import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
 import { isIgnored } from './lookup.ts';
 import { shareOf } from './price.ts';
-import { personalise } from './own-parts.ts';
+import { personalise, withOwnPart } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
 import {
   hasUnknownSku,
@@ -43,7 +45,9 @@ import { Sku } from '../catalogue/schema.ts';
 const Line = ChoiceInput.extend({
   sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),
   quantity: Parts.meta({ description: 'Products or parts. Not plates.' }),
-  priceCents: Price.nullish().meta({ description: "For one unit. By default, the product's price." }),
+  priceCents: Price.nullish().meta({
+    description: 'For one unit. By default, the price of its variant or product.',
+  }),
   discountCents: Discount.optional().meta({ description: 'Off all its units together.' }),
   name: Name.optional(),
   values: ValuesInput.optional(),
@@ -109,19 +113,35 @@ function bundledParts(draft: Draft, { contains = [] }: OrderLine): ReadonlySet<I
   return products.includes(undefined) ? null : new Set(parts);
 }
 
+/** The item of a product without parts. It waits for the file that a person makes. */
+function handMadeItem(
+  draft: Draft,
+  line: number,
+  name: string,
+  colours: Colours,
+  choices: readonly Choice[],
+) {
+  const material = choices.findLast(({ option }) => option.kind === 'material')?.entry.material ?? null;
+  const choice = choiceOf({ ...NO_PART, part: '', material, ...colourFields(colours) });
+  const item = { ...NO_PROGRESS, ...choice, line, name, perUnit: factorOf(choices) };
+  return withOwnPart(draft, item, { of: null, position: 0 });
+}
+
 /** Gives a line that waits its product and its items, once its SKU and its values are understood. */
 export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
-  const { unknown, parts, values, colours, factor } = configure(optionContextIn(draft), product, line);
+  const { unknown, parts, values, colours, choices } = configure(optionContextIn(draft), product, line);
   const elsewhere = bundledParts(draft, line);
   if (unknown.length > 0 || elsewhere === null) return { line: { ...line, values }, items: [] };
   const name = line.name === line.sku ? product.name : line.name;
-  const priceCents = line.priceCents ?? product.priceCents;
-  const boughtParts = product.boughtParts
-    .filter(({ part }) => !elsewhere.has(part))
-    .map(({ part, quantity }) => ({ part, quantity: quantity * factor }));
+  const terms = termsOf(product, choices);
+  const priceCents = line.priceCents ?? terms.priceCents;
+  const boughtParts = terms.boughtParts.filter(({ part }) => !elsewhere.has(part));
+  // A product of bought parts alone is only picked, unless it carries the buyer's text.
+  const isByHand =
+    product.parts.length === 0 && (terms.boughtParts.length === 0 || buyersTexts({ values }).length > 0);
   return {
     line: {
       ...line,
@@ -132,13 +152,15 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
       priceCents,
       ...(boughtParts.length > 0 && { boughtParts }),
     },
-    items: parts
-      .filter(({ part }) => !elsewhere.has(part))
-      .map((choice) => {
-        const name = findPart(library, choice.part)?.name ?? product.name;
-        const item = newItem(draft, choice, { line: line.id, name, perUnit: choice.quantity });
-        return personalise(draft, item, product, choice);
-      }),
+    items: isByHand
+      ? [handMadeItem(draft, line.id, product.name, colours, choices)]
+      : parts
+          .filter(({ part }) => !elsewhere.has(part))
+          .map((choice) => {
+            const name = findPart(library, choice.part)?.name ?? product.name;
+            const item = newItem(draft, choice, { line: line.id, name, perUnit: choice.quantity });
+            return personalise(draft, item, product, choice);
+          }),
   };
 }
 

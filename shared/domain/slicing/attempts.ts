@@ -23,7 +23,9 @@ const orderedIn = (order: Order | undefined, id: Id) =>
   sumBy(order?.items ?? [], ({ part, wanted }) => (part === id ? wanted : 0));
 
 const stockedIn = (product: Product | undefined, id: Id) =>
-  product?.parts.some(({ part }) => part === id) ? product.minimumStock : 0;
+  product?.parts.some(({ part }) => part === id)
+    ? product.minimumStock + sumBy(product.variants, ({ minimumStock }) => minimumStock ?? 0)
+    : 0;
 
 function wantsMore(draft: Draft, { table, id, before }: Touched, part: Id): boolean {
   if (table === 'orders') return orderedIn(draft.get(table, id), part) > orderedIn(before, part);

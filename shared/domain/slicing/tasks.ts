@@ -9,6 +9,7 @@ import { fitsFile } from '../machines/sliced-for.ts';
 import type { Job, Order, Part, Printer, Shop } from '../model.ts';
 import { type OrderItem, partsToSlice } from '../orders/schema.ts';
 import { viewJob } from '../jobs/figures.ts';
+import { keepsStock } from '../catalogue/stocked.ts';
 import { minimumsOf } from '../inventory/stock.ts';
 import { setupOf } from '../parts/files.ts';
 import {
@@ -75,7 +76,7 @@ export function demandsOf(shop: Shop): Demand[] {
         quantity: waitingParts(viewJob(shop, job)),
         order: shop.orders.get(job.order),
       });
-  const products = [...shop.products.values()].filter(({ minimumStock }) => minimumStock > 0);
+  const products = [...shop.products.values()].filter(keepsStock);
   const stocked = distinct(products.flatMap(({ parts }) => parts.map(({ part }) => part)));
   for (const id of stocked.filter((part) => hasModel(shop.parts.get(part))))
     for (const { choice, quantity } of minimumsOf(shop, id, products).values())

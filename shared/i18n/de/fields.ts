@@ -126,6 +126,8 @@ export const fields: Translation<typeof english> = {
     sku: 'SKU',
     aliases: 'weitere SKUs',
     options: 'Optionen',
+    variants: 'Varianten',
+    listings: 'Angebote',
     minimumStock: 'Mindestbestand',
     checkPictures: 'Prüfung der Bilder',
     template: 'Vorlage',

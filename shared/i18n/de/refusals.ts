@@ -125,7 +125,8 @@ export const refusals: Translation<typeof english> = {
   },
   noSuchOption: 'Das Produkt hat keine Option und keinen Wert „{{name}}“.',
   optionParts: 'Die Option „{{name}}“ nennt ein Teil, das nicht zum Produkt gehört.',
-  tooManyOptions: '{{name}} kann höchstens 20 Teile und 20 Optionen mit je 100 Werten haben.',
+  tooManyOptions:
+    '{{name}} kann höchstens 20 Teile, 20 Optionen mit je 100 Werten und 1.000 Varianten haben, zusammen 500 KB.',
   textCount:
     'Der Text nennt {{entries}}, die Menge ist aber {{quantity}}. Den Text so ändern, dass er für jedes Stück einen Eintrag hat.',
   noSuchLine: 'Die Bestellung hat keine Position {{line}}. Vielleicht wurde sie inzwischen geändert.',

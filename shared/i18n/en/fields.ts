@@ -125,6 +125,8 @@ export const fields = {
     sku: 'SKU',
     aliases: 'other SKUs',
     options: 'options',
+    variants: 'variants',
+    listings: 'listings',
     minimumStock: 'minimum stock',
     checkPictures: 'checking of pictures',
     template: 'template',

@@ -112,7 +112,8 @@ export const refusals = {
   },
   noSuchOption: 'The product has no option or value “{{name}}”.',
   optionParts: 'The option “{{name}}” names a part that the product does not have.',
-  tooManyOptions: '{{name}} can have at most 20 parts and 20 options, with 100 values each.',
+  tooManyOptions:
+    '{{name}} can have at most 20 parts, 20 options with 100 values each, and 1,000 variants, and take 500 KB in all.',
   textCount:
     'The text lists {{entries}}, but the quantity is {{quantity}}. Edit it so that it has one for each.',
   noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',

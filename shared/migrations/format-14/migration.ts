@@ -6,6 +6,7 @@ import { migrateLedger } from './ledger.ts';
 import { archivePersonalised } from './personalised.ts';
 import { keepOpenApi } from './open-api.ts';
 import { keepSendingPhotos } from './channels.ts';
+import { addVariants } from './variants.ts';
 import { hideCameraPaths } from './cameras.ts';
 
 export const TO_FORMAT_14: Migration = {
@@ -18,5 +19,6 @@ export const TO_FORMAT_14: Migration = {
     keepOpenApi,
     keepSendingPhotos,
     hideCameraPaths,
+    addVariants,
   ],
 };

@@ -14,9 +14,10 @@ import { isIgnored } from '../../domain/orders/lookup.ts';
 import { hasUnknownSku, isActive, isOrdered, soldUnits } from '../../domain/orders/schema.ts';
 import { linePriceOf } from '../../domain/orders/price.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
+import { configure, optionContext, optionContextIn } from '../../domain/catalogue/configure.ts';
+import { termsOf } from '../../domain/catalogue/variants.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { missingRefunds } from '../../domain/stores/price.ts';
-import { configure, optionContext } from '../../domain/catalogue/configure.ts';
 import { isWithheld } from '../../domain/catalogue/option-schema.ts';
 import { bySku } from '../../domain/state/keys.ts';
 import { customerOf, identify, type Identity } from './identity.ts';
@@ -302,8 +303,11 @@ class OrderPlanner {
     const ordered = values.map((row) => orderLineOf(draft, row, this.#preset));
     // A percentage needs the price that the line is going to get.
     const priced = values.map((row, position) => {
-      const [product] = draft.find('products', bySku(ordered[position]?.sku ?? ''));
-      return { ...row, priceCents: row.priceCents ?? product?.priceCents ?? undefined };
+      const line = row.priceCents === undefined ? ordered[position] : undefined;
+      const [product] = line ? draft.find('products', bySku(line.sku)) : [];
+      if (!line || !product) return row;
+      const { choices } = configure(optionContextIn(draft), product, line);
+      return { ...row, priceCents: termsOf(product, choices).priceCents ?? undefined };
     });
     const isWanted = new Set(wanted);
     const positions = order.rows.flatMap((row, position) => (isWanted.has(row) ? position : []));

@@ -10,7 +10,7 @@ import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 import { joinParts, list, splitParts, text } from './codecs.ts';
 
 /** As a value, it stands for the lines without one. As a meaning, it leaves the parts as they are. */
-const NONE = '(none)';
+export const NONE = '(none)';
 const items = list(text);
 
 const writePositions = (positions: readonly number[]) => positions.map((position) => position + 1).join(' ');

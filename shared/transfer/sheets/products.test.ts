@@ -88,3 +88,46 @@ it.each([
   const listed = { boughtParts: [{ part: 'PT-0003', quantity: 4 }] };
   expect([...into.products.values()]).toMatchObject([listed, listed]);
 });
+
+const SIZES = 'Size | parts | Small | | 1; Size | parts | Large | | 2';
+const MUG = `SKU,Price,Parts,Options,Variants
+MUG,8,lid; box,${SIZES},| | 0 | (none) | Size = Small; MUG-L | 15.50 | 2 | 4 x Magnet + 1 x Felt | Size = Large
+`;
+
+it('reads variants, and writes them so that another shop reads the same', () => {
+  const shop = new OrderShop();
+  const other = new OrderShop();
+  expect(importCsv('products', MUG, shop).errors).toEqual([]);
+  expect(shop.products.get('PD-0001')?.variants).toMatchObject([
+    { values: [{ option: 'Size', value: 'Small' }], sku: null, minimumStock: 0, boughtParts: [] },
+    { sku: 'MUG-L', priceCents: 1_550, minimumStock: 2, boughtParts: [{ quantity: 4 }, { quantity: 1 }] },
+  ]);
+  expect(importCsv('products', csvOf('products', shop), shop)).toMatchObject({ errors: [], commands: [] });
+  importCsv('products', csvOf('products', shop), other);
+  expect(other.products.get('PD-0001')?.variants).toEqual(shop.products.get('PD-0001')?.variants);
+});
+
+it('keeps the sizes of a product when an older file lists only one', () => {
+  const shop = new OrderShop();
+  importCsv('products', MUG, shop);
+  const before = shop.products.get('PD-0001');
+  importCsv('products', 'SKU,Price,Parts\nMUG,9,lid\n', shop);
+  expect(shop.products.get('PD-0001')).toEqual({ ...before, priceCents: 900 });
+});
+
+it('reads back a product that is made by hand, and one with 20 options of 100 values', () => {
+  const options = Array.from({ length: 20 }, (_, option) => ({
+    name: `Option ${option}`,
+    kind: 'parts',
+    values: Array.from({ length: 100 }, (__, value) => ({ value: `Value number ${value}` })),
+  }));
+  const shop = new OrderShop().do(
+    product({ options }),
+    product({ id: 'TAG', sku: 'TAG', parts: [], options: [{ name: 'Name', kind: 'text' }] }),
+  );
+  const other = new OrderShop();
+  expect(importCsv('products', csvOf('products', shop), other).errors).toEqual([]);
+  expect([...other.products.values()].map((read) => read.options)).toEqual(
+    [...shop.products.values()].map((written) => written.options),
+  );
+});

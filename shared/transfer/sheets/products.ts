@@ -12,6 +12,9 @@ import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
 import { readOptions, withAliases, writeOptions } from './product-options.ts';
 import { type OptionInput, toOption } from '../../domain/catalogue/option-input.ts';
+import { type VariantCell, variantsCodec } from './product-variants.ts';
+import { alternativesOf } from '../../domain/catalogue/configure.ts';
+import type { BoughtQuantity } from '../../domain/parts/bought-schema.ts';
 import { planEdit } from './plan-edit.ts';
 import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
@@ -19,8 +22,12 @@ import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from '
 type PartCell = Omit<Product['parts'][number], 'part' | 'fileId'> &
   Readonly<{ name: string; isBought?: boolean }>;
 type ProductRow = Partial<
-  Omit<Product, 'parts' | 'options'> &
-    Readonly<{ parts: readonly PartCell[]; options: readonly OptionInput[] }>
+  Omit<Product, 'parts' | 'options' | 'variants'> &
+    Readonly<{
+      parts: readonly PartCell[];
+      options: readonly OptionInput[];
+      variants: readonly VariantCell[];
+    }>
 >;
 
 const whole = amount('whole');
@@ -91,38 +98,58 @@ function cellOf(shop: State, entry: Product['parts'][number]): PartCell {
   return [byPart, ...byFile].find((cell) => describes(shop, cell, entry)) ?? byPart;
 }
 
-/** Bought parts follow the printed ones, by name unless another bought part has that too. */
-function cellsOf(shop: State, { parts, boughtParts }: Product): PartCell[] {
-  const bought = boughtParts.map(({ part, quantity }) => {
-    const cell = {
-      name: shop.parts.get(part)?.name ?? part,
-      quantity,
-      plateIndex: null,
-      colour: null,
-      material: null,
-      isBought: true,
-    };
-    return meaningsOf(shop, cell).length === 1 ? cell : { ...cell, name: part };
-  });
-  return [...parts.map((entry) => cellOf(shop, entry)), ...bought];
+const asBought = ({ name, quantity }: Pick<PartCell, 'name' | 'quantity'>): PartCell => ({
+  name,
+  quantity,
+  plateIndex: null,
+  colour: null,
+  material: null,
+  isBought: true,
+});
+
+/** A bought part goes by its name, unless another has that too. */
+function boughtCellOf(shop: State, { part, quantity }: BoughtQuantity): PartCell {
+  const cell = asBought({ name: shop.parts.get(part)?.name ?? part, quantity });
+  return meaningsOf(shop, cell).length === 1 ? cell : { ...cell, name: part };
 }
 
+/** Bought parts follow the printed ones. */
+const cellsOf = (shop: State, { parts, boughtParts }: Product): PartCell[] => [
+  ...parts.map((entry) => cellOf(shop, entry)),
+  ...boughtParts.map((entry) => boughtCellOf(shop, entry)),
+];
+
+const variantCellsOf = (shop: State, { variants }: Product): VariantCell[] =>
+  variants.map((variant) => ({
+    ...variant,
+    boughtParts: variant.boughtParts?.map((entry) => boughtCellOf(shop, entry)) ?? null,
+  }));
+
 /** No table lists bought parts, so one that the shop lacks is added. */
-function resolveParts(shop: State, cells: readonly PartCell[]) {
+function resolveParts(
+  shop: State,
+  cells: readonly PartCell[],
+  variantCells: readonly VariantCell[] | undefined,
+) {
   const issues: RowIssue[] = [];
   const draft = new Draft(shop);
   const added = new Map<string, Id>();
-  const parts = cells.map((cell) => {
+  function resolve(field: string, cell: PartCell) {
     const { name, isBought, ...choice } = cell;
     const [meaning, other] = meaningsOf(shop, cell);
     if (meaning === undefined && isBought)
       return { ...choice, part: getOrAdd(added, name, () => draft.newId('parts')), fileId: null };
     if (meaning === undefined || other !== undefined)
-      issues.push({ field: 'parts', ...fileMessage(other ? 'ambiguousPart' : 'noSuchPart', { name }) });
+      issues.push({ field, ...fileMessage(other ? 'ambiguousPart' : 'noSuchPart', { name }) });
     return { ...choice, ...meaning };
-  });
+  }
+  const parts = cells.map((cell) => resolve('parts', cell));
+  const variants = variantCells?.map((variant) => ({
+    ...variant,
+    boughtParts: variant.boughtParts?.map((entry) => resolve('variants', asBought(entry))),
+  }));
   const before = [...added].map(([name, id]) => ({ type: 'part.create', id, name, bought: {} }) as const);
-  return { parts, issues, before };
+  return { parts, variants, issues, before };
 }
 
 /** Whether the cells describe the parts that a product has, even if their files are not in the library. */
@@ -139,16 +166,30 @@ function hasParts(shop: State, product: Product, cells: readonly PartCell[]): bo
 }
 
 function plan(given: ProductRow, shop: State): RowPlan {
-  const { parts: cells = [], options, ...fields } = given;
+  const { parts: cells = [], options, variants: variantCells, ...fields } = given;
   const product = shop.products.get(given.id);
-  const isKept = product !== undefined && (cells.length === 0 || hasParts(shop, product, cells));
-  const { parts, issues, before } = resolveParts(shop, isKept ? [] : cells);
-  if (!isKept && parts.length === 0) issues.push({ field: 'parts', ...fileMessage('missing') });
+  // A file without options knows only one size of the product, and must not remove the others.
+  const isKept =
+    product !== undefined &&
+    (cells.length === 0 ||
+      [product.parts, ...(options ? [] : alternativesOf(product))].some((parts) =>
+        hasParts(shop, { ...product, parts }, cells),
+      ));
+  const hasVariants =
+    variantCells === undefined ||
+    variantsCodec.write(variantCells) === variantsCodec.write(product ? variantCellsOf(shop, product) : []);
+  const { parts, variants, issues, before } = resolveParts(
+    shop,
+    isKept ? [] : cells,
+    hasVariants ? undefined : variantCells,
+  );
+  const isByHand = options?.some(({ kind }) => kind === 'text');
+  if (!isKept && parts.length === 0 && !isByHand) issues.push({ field: 'parts', ...fileMessage('missing') });
   if (product === undefined)
     return {
       issues,
       before,
-      create: { ...fields, name: given.name ?? given.sku, parts, options, type: 'product.create' },
+      create: { ...fields, name: given.name ?? given.sku, parts, options, variants, type: 'product.create' },
       after: () => [],
     };
   const edit = planEdit('product.edit', fields, product);
@@ -158,6 +199,7 @@ function plan(given: ProductRow, shop: State): RowPlan {
   const contents = {
     ...(!isKept && { parts }),
     ...(options && !(isKept && hasOptions) && { options: withAliases(options, product.options) }),
+    ...(variants && { variants }),
   };
   return {
     issues: [...issues, ...edit.issues],
@@ -165,7 +207,7 @@ function plan(given: ProductRow, shop: State): RowPlan {
     after: (id) => [
       ...before,
       ...edit.commands,
-      ...(isKept && hasOptions
+      ...(isKept && hasOptions && hasVariants
         ? []
         : [{ type: 'product.edit', id, ...contents, ...(!isKept && { boughtParts: [] }) } as const]),
     ],
@@ -189,8 +231,18 @@ export const productSheet: Sheet = {
       header: 'Options',
       aliases: [],
       computed: false,
+      isLong: true,
       read: readOptions,
       write: ({ options = [] }: ProductRow) => writeOptions(options.map(toOption)),
+    },
+    {
+      field: 'variants',
+      header: 'Variants',
+      aliases: [],
+      computed: false,
+      isLong: true,
+      read: variantsCodec.read,
+      write: ({ variants = [] }: ProductRow) => variantsCodec.write(variants),
     },
   ],
   requiredColumns: [
@@ -202,6 +254,7 @@ export const productSheet: Sheet = {
   rowOf: (product, shop) => ({
     ...product,
     parts: cellsOf(shop, product as Product),
+    variants: variantCellsOf(shop, product as Product),
   }),
   expander: (shop) => (given: ProductRow) => {
     const key = bySku(given.sku ?? '');

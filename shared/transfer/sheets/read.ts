@@ -309,7 +309,7 @@ function* readRow(
     const percentField = cell.trimEnd().endsWith('%') ? sheet.percentFields?.[column.field] : undefined;
     const codec = percentField === undefined ? column : PERCENT;
     const read: CellResult<unknown> =
-      cell.length > MAX_CELL
+      cell.length > MAX_CELL && !column.isLong
         ? { ok: false, ...fileMessage('cellTooLong', { actual: cell.length, max: MAX_CELL }) }
         : readCell(codec, cellText(cell, column, sheet), format, types?.[i]);
     if (read.ok) given[percentField ?? column.field] ??= read.value;

@@ -41,6 +41,8 @@ export type Column = Readonly<{
   isInitial?: boolean;
   /** The field can hold several lines, as G-code does. In other cells, a line break is read as a space. */
   multiline?: boolean;
+  /** Only the row's length limits its cells, which may list thousands of items. */
+  isLong?: boolean;
   write: (row: Fields) => string;
 }> &
   Pick<Codec<unknown>, 'read' | 'quantity'>;
