@@ -17,6 +17,7 @@ import {
   lacksObjects,
   lacksPicture,
   type LibraryFile,
+  type ProjectSlicer,
   type Thumbnail,
 } from '#shared/domain/files/schema.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
@@ -35,7 +36,7 @@ import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { ModelRequest } from '../models/read.ts';
+import type { ModelRequest, PlacedModel, ProjectRequest } from '../models/read.ts';
 import { readModelInWorker } from '../models/run-worker.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
@@ -209,6 +210,29 @@ export class FileLibrary implements Library {
     const copy = { path, scalePercent: placement.scalePercent, down: placement.down };
     const request = { path: this.#store.path(id), format: file.format, copy };
     return (await this.#readModel(request, signal, person).catch(rethrow)).outline ?? [];
+  }
+
+  /** Writes a 3MF with one model, which has a colour for each of these STL files. Rejects like `writeGeometry`. */
+  async joinBodies(bodies: readonly string[], to: string, signal: AbortSignal): Promise<void> {
+    await this.#readModel({ bodies, to }, signal, SHOP).catch(rethrow);
+  }
+
+  /** Like `writeGeometry`, for a 3MF with copies of several models, each of which is named by the id of its mesh. */
+  async writePlate(
+    placed: readonly (PlacedModel & Readonly<{ id: string }>)[],
+    slicer: ProjectSlicer,
+    to: string,
+    signal: AbortSignal,
+    person = SHOP,
+  ): Promise<void> {
+    await this.#tryToCatchUp();
+    const models = await Array.fromAsync(placed, async ({ id, ...model }) => {
+      const file = await this.#find(id);
+      if (file.mesh === null) throw new LibraryError('notModel');
+      await this.#withBlob(file, contentBlob(file), () => Promise.resolve());
+      return { ...model, path: this.#store.path(id), format: file.format };
+    });
+    await this.#readModel({ models, slicer, to }, signal, person).catch(rethrow);
   }
 
   async openGeometry(id: string, placement: Placement = AS_DRAWN, author: Author = {}) {
@@ -410,7 +434,7 @@ export class FileLibrary implements Library {
     });
   }
 
-  #readModel(request: ModelRequest, signal: AbortSignal, person: string) {
+  #readModel(request: ModelRequest | ProjectRequest, signal: AbortSignal, person: string) {
     const either = AbortSignal.any([signal, this.#signal]);
     return this.#inTurn(this.#modelReader, person, () => readModelInWorker(request, either)).catch(
       blameUpload,

@@ -77,9 +77,9 @@ export class Project {
   #objectColour: Attributes = {};
   readonly #colours = new Set<string>();
 
-  /** The gravest loss comes first. */
-  losses(): Pick<Mesh, 'loses' | 'alsoLoses'> {
-    if (this.#filaments.size > 1 || this.#colours.size > 1) this.#losses.add('filaments');
+  /** The gravest loss comes first. A model keeps a filament for each of its `bodies`. */
+  losses(bodies = 1): Pick<Mesh, 'loses' | 'alsoLoses'> {
+    if (this.#filaments.size > bodies || this.#colours.size > 1) this.#losses.add('filaments');
     const [loses, ...alsoLoses] = MESH_LOSSES.filter((loss) => this.#losses.has(loss));
     return { ...(loses && { loses }), ...(alsoLoses.length > 0 && { alsoLoses }) };
   }

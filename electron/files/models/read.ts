@@ -1,7 +1,7 @@
 /** What the worker does with a model. See docs/development/orders-and-parts.md#slicing. */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
+import type { FileMetadata, Mesh, ProjectSlicer } from '#shared/domain/files/schema.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
 import { type ReadAt, readerOf } from '../slicer/bgcode.ts';
@@ -16,10 +16,23 @@ import { copyStep } from './step.ts';
 import { encodeStl, place, readStl } from './stl.ts';
 import { read3mfModel } from './three-mf.ts';
 import { type Geometry, measure, outlineOf } from './triangles.ts';
+import { type Copy, type ProjectModel, writeProject } from './write-project.ts';
 
 type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
 /** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
 export type ModelRequest = ModelFile & Readonly<{ copy?: Placement & Readonly<{ path: string }> }>;
+/** A model on a plate. Its bodies get the `tools` in turn. */
+export type PlacedModel = Readonly<{
+  placement: Placement;
+  tools: readonly number[];
+  copies: readonly Copy[];
+}>;
+/** Writes a 3MF to `to`: a plate of models, or one model with a body from each of these STL files. */
+export type ProjectRequest = Readonly<{ to: string }> &
+  (
+    | Readonly<{ models: readonly (ModelFile & PlacedModel)[]; slicer: ProjectSlicer }>
+    | Readonly<{ bodies: readonly string[] }>
+  );
 /** A copy has only its outline from above. Empty for a STEP file. */
 export type ModelSummary = Readonly<{ mesh?: Mesh; picture?: Thumbnail; outline?: Outline }>;
 
@@ -44,11 +57,46 @@ async function writeStep(read: ReadAt, size: number, path: string): Promise<void
   appendFileSync(path, pending);
 }
 
+async function openGeometry(model: ModelFile): Promise<Geometry> {
+  const file = await open(model.path);
+  try {
+    return await readGeometry(model, readerOf(file), (await file.stat()).size);
+  } catch (error) {
+    throw blameFile(error, 'damaged');
+  } finally {
+    await file.close();
+  }
+}
+
+async function toProjectModel(model: ModelFile & PlacedModel): Promise<ProjectModel> {
+  const { triangles, bodies: counts = [triangles.length / 9] } = await openGeometry(model);
+  place(triangles, model.placement);
+  let end = 0;
+  const bodies = counts.map((count, position) => ({
+    triangles: triangles.subarray(end, (end += 9 * count)),
+    tool: model.tools[position] ?? 0,
+  }));
+  return { bodies, copies: model.copies };
+}
+
+async function makeProject(request: ProjectRequest): Promise<void> {
+  if ('models' in request)
+    return writeProject(request.to, await Array.fromAsync(request.models, toProjectModel), request.slicer);
+  const bodies = await Array.fromAsync(request.bodies, async (path, tool) => ({
+    triangles: (await openGeometry({ path, format: 'stl' })).triangles,
+    tool,
+  }));
+  const copies = [{ name: 'model', x: 0, y: 0, isTurned: false }];
+  return writeProject(request.to, [{ bodies, copies }], 'prusa');
+}
+
 /**
  * Blocks its thread, so a workstation calls it through `readModelInWorker`.
  * @throws SlicedFileError if the content is at fault, or the system's error
  */
-export async function readModel({ copy, ...model }: ModelRequest): Promise<ModelSummary> {
+export async function readModel(request: ModelRequest | ProjectRequest): Promise<ModelSummary> {
+  if ('to' in request) return makeProject(request).then(() => ({}));
+  const { copy, ...model } = request;
   const file = await open(model.path);
   try {
     const read = readerOf(file);

@@ -2,13 +2,16 @@ import type { SlicedFileProblem } from '#shared/domain/files/schema.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
 import { runWorker, WorkerLimitError } from '../../platform/run-worker.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
-import type { ModelRequest, ModelSummary } from './read.ts';
+import type { ModelRequest, ModelSummary, ProjectRequest } from './read.ts';
 
 /** Enough for the largest model, on a slow computer. */
 const TIMEOUT_MS = 120_000;
 
 /** Like `readModel`, in another thread. A model that takes too much time or memory is `tooComplex`. */
-export async function readModelInWorker(request: ModelRequest, signal: AbortSignal): Promise<ModelSummary> {
+export async function readModelInWorker(
+  request: ModelRequest | ProjectRequest,
+  signal: AbortSignal,
+): Promise<ModelSummary> {
   // A shop without models never loads the script.
   const { WORKER_SCRIPT } = await import('./worker-script.ts');
   try {

@@ -1,12 +1,15 @@
 /** Reads the printable shapes of a 3MF: its core and production specifications, and what slicers say of their volumes. */
-import { sumBy } from '#shared/lib/arrays.ts';
+import { sum, sumBy } from '#shared/lib/arrays.ts';
 import type { Archive } from '../slicer/archive.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { MODEL } from '../slicer/three-mf.ts';
 import { MODEL_CONFIGS, Project } from './project.ts';
 import { type Attributes, scanTags } from './tags.ts';
 import { type Geometry, MAX_TRIANGLES, Numbers, type Point, pointAt, type Triangles } from './triangles.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
+import { BODIES } from './write-project.ts';
 
+const BODY_COUNTS = new RegExp(`^${BODIES}((?: [1-9]\\d{0,7}){2,${MAX_TOOLS}})$`);
 const MAX_DEPTH = 32;
 /** Objects, components, items and volumes together. */
 const MAX_ELEMENTS = 200_000;
@@ -27,11 +30,20 @@ export async function read3mfModel(archive: Archive): Promise<Geometry> {
   await reader.readModels();
   await reader.project.readEntries(archive);
   const { objects } = reader;
-  return { triangles: reader.build(), ...reader.project.losses(), ...(objects > 1 && { objects }) };
+  const triangles = reader.build();
+  const bodies = objects === 1 && 9 * sum(reader.bodies) === triangles.length ? reader.bodies : undefined;
+  return {
+    triangles,
+    ...reader.project.losses(bodies?.length),
+    ...(objects > 1 && { objects }),
+    ...(bodies && { bodies }),
+  };
 }
 
 class ModelReader {
   readonly project = new Project();
+  /** The triangles in each body, if `writeProject` has written an object with several. */
+  bodies: number[] = [NaN];
   readonly #archive: Archive;
   /** Grows while it is read. */
   readonly #paths = new Set([MODEL]);
@@ -125,6 +137,10 @@ class ModelReader {
         case 'object':
           this.#countElement();
           id = attributes['id'] ?? '';
+          this.bodies = BODY_COUNTS.exec(attributes['partnumber'] ?? '')?.[1]
+            ?.trim()
+            .split(' ')
+            .map(Number) ?? [NaN];
           isPrinted = !['other', 'support', 'solidsupport'].includes(type);
           face = 0;
           shape = {

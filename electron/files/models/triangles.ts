@@ -10,7 +10,8 @@ const MAX_MM = 1e9;
 
 /** Nine numbers for each triangle: X, Y and Z in mm of its corners, anticlockwise as seen from outside. */
 export type Triangles = Float32Array;
-export type Geometry = Readonly<{ triangles: Triangles }> & Pick<Mesh, 'loses' | 'alsoLoses' | 'objects'>;
+export type Geometry = Readonly<{ triangles: Triangles }> &
+  Pick<Mesh, 'loses' | 'alsoLoses' | 'objects' | 'bodies'>;
 export type Point = readonly [x: number, y: number, z: number];
 
 /** A list outside the heap that grows up to the size of the largest model. It holds indices exactly, too. */

@@ -29,7 +29,10 @@ export type ClaimPorts = Readonly<{
   self: string;
   shop: () => State;
   submit: (command: InternalCommand) => Promise<CommandResult>;
-  library: Pick<FileLibrary, 'add' | 'examine' | 'openContent' | 'scan' | 'writeGeometry'>;
+  library: Pick<
+    FileLibrary,
+    'add' | 'examine' | 'joinBodies' | 'openContent' | 'scan' | 'writeGeometry' | 'writePlate'
+  >;
   /** A folder for the program alone. */
   directory: string;
   /** The path of the program, if a person has named one on this computer. */

@@ -7,6 +7,9 @@ import { Hex, MaterialName } from '../filaments/schema.ts';
 export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
 /** A 3MF is a model too, if it has no sliced plate. */
 export const MODEL_FORMATS = ['stl', 'obj', 'step'] as const;
+/** The slicers differ in how a project gives an object several colours. `bambu` includes OrcaSlicer. */
+export const PROJECT_SLICERS = ['prusa', 'bambu'] as const;
+export type ProjectSlicer = (typeof PROJECT_SLICERS)[number];
 export const MAX_PLATES = 64;
 export const MAX_PLATE_NAME = 60;
 export const MAX_TOOLS = 32;
@@ -132,6 +135,8 @@ export const Mesh = z.strictObject({
   alsoLoses: z.array(z.enum(MESH_LOSSES)).max(MESH_LOSSES.length).optional(),
   /** Present if a 3MF has several. They keep their places, and are sliced as one. */
   objects: Count.optional(),
+  /** Present if it has a body for each of several colours: how many of its triangles each has, the main one first. */
+  bodies: z.array(Count).max(MAX_TOOLS).optional(),
 });
 export type Mesh = z.output<typeof Mesh>;
 
