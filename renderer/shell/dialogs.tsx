@@ -2,6 +2,7 @@
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
 import type { DialogDefinition } from '../components/define-dialog.tsx';
+import { ACCESS_DIALOGS } from '../features/access/dialogs.tsx';
 import { BUYING_DIALOGS } from '../features/buying/dialogs.tsx';
 import { DISPATCH_DIALOGS } from '../features/dispatch/dialogs.tsx';
 import { EJECTION_DIALOGS } from '../features/ejection/dialogs.tsx';
@@ -26,6 +27,7 @@ import { useReplica } from '../store/replica/replica-store.ts';
 import { type OpenDialog, useUiStore } from '../store/ui-store.ts';
 
 const DIALOGS = {
+  ...ACCESS_DIALOGS,
   ...BUYING_DIALOGS,
   ...DISPATCH_DIALOGS,
   ...EJECTION_DIALOGS,

@@ -11,10 +11,9 @@ import {
 } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
-import type { Shop } from '#shared/domain/model.ts';
-import { weakMemo } from '#shared/lib/weak-memo.ts';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
+import { useTakesOrders } from '../features/checklist/purpose.tsx';
 import { jobCounts } from '../features/jobs/selectors.ts';
 import { useRowCounts } from '../features/today/attention-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
@@ -35,16 +34,10 @@ const ICONS = {
 const PRIMARY: readonly Section[] = ['today', 'printers', 'jobs', 'filament'];
 const isSecondary = (section: Section) => !PRIMARY.includes(section);
 
-const keepsStock = weakMemo((parts: Shop['parts']) =>
-  parts.values().some(({ bought, stock }) => bought !== null || stock.length > 0),
-);
-
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const section = sectionOf(screen);
-  const hasOrders = useReplica(
-    ({ tables }) => tables.orders.size + tables.products.size > 0 || keepsStock(tables.parts),
-  );
+  const hasOrders = useTakesOrders();
   const shown = SECTIONS.filter((target) => target !== 'orders' || hasOrders || target === section);
   return (
     <nav aria-label={t('shell.screensLabel')} className="nav">

@@ -36,6 +36,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     addSpool: () => openDialog({ form: 'spool.create' }),
     addPrinter: () => openDialog({ form: 'printer.create' }),
     importFile: () => openDialog({ form: 'import' }),
+    importFromStore: () => openDialog({ form: 'import' }),
     exportEverything: () => save('everything'),
     inviteWorkstation: () => openDialog({ form: 'shop.invite' }),
     weighSpool: () => openOverlay('weigh'),

@@ -27,6 +27,7 @@ describe('the palette', () => {
 
   it('matches actions by their localised names, ahead of records', () => {
     expect(resultIds('new')).toEqual([['newJob', 'newOrder'], ['MK4S-1']]);
+    expect(resultIds('etsy')).toEqual([['importFromStore']]);
     expect(resultIds('dark theme')).toEqual([['themeDark']]);
     expect(resultIds('wiegen', createTranslator({ language: 'de', locale: 'de' }))).toEqual([['weighSpool']]);
   });

@@ -20,8 +20,9 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const workstationName = useReplica(({ health }) =>
     health && health.members.length > 1 ? health.members.find(({ self }) => self)?.name : undefined,
   );
+  const { tone } = useHealthSummary();
   return (
-    <header className="side">
+    <header className="side" data-health={tone}>
       <div className="side-shop">
         <img src="./icon.svg" alt="" width={28} height={28} />
         <p>
@@ -41,14 +42,14 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <Navigation screen={screen} />
       <PendingIndicator />
       <div className="side-foot">
-        <HealthLink />
+        {(workstationName !== undefined || tone !== 'good') && <HealthLink />}
         <PersonMenu />
       </div>
     </header>
   );
 }
 
-/** A short health status that links to the Computers page. */
+/** A short health status that links to the Computers page. A shop of one computer sees it only if something is wrong. */
 function HealthLink() {
   const { t } = useTranslator();
   const { tone, short, message } = useHealthSummary();

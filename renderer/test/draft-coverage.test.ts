@@ -43,6 +43,9 @@ const EXEMPT = [
   'features/packing/pick-list-sheet.tsx',
   'features/buying/purchase-actions.tsx',
   'features/models/scale.tsx',
+  // They lead to keys and passwords, which are never stored.
+  'features/access/add-class.tsx',
+  'features/printers/connect/add-found-printers.tsx',
   // Commands for a printer as it is now, which must not come back later.
   'features/printers/controls/printer-controls.tsx',
   'features/printers/controls/skip-dialog.tsx',

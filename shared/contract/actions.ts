@@ -63,6 +63,7 @@ const DEFINITIONS = {
   weighSpool: { group: 'records', needs: 'spool.weigh', keys: 'w', palette: true, menu: 'edit' },
   undo: { group: 'records', needs: 'activity.undo', chord: 'CmdOrCtrl+Z', palette: true, menu: 'edit' },
   importFile: { group: 'records', needs: 'data.import', palette: true, menu: 'file' },
+  importFromStore: { group: 'records', needs: 'data.import', palette: true },
   exportEverything: { group: 'records', needs: 'data.export', palette: true, menu: 'file' },
   goToday: { group: 'go', keys: 'g t', chord: 'CmdOrCtrl+1', chordInApp: true, palette: true, menu: 'go' },
   goPrinters: { group: 'go', keys: 'g p', chord: 'CmdOrCtrl+2', chordInApp: true, palette: true, menu: 'go' },

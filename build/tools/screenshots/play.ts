@@ -89,8 +89,5 @@ async function waitUntilReady(page: Page, { stage, screen }: Scene, translate: T
   else if (stage === 'readOnly') await page.getByRole('region', { name: translate('Notice') }).waitFor();
   else if (stage === 'shopless')
     await page.getByRole('heading', { name: translate('Welcome to PrintRaft') }).waitFor();
-  else
-    await page
-      .getByRole('link', { name: translate(`Shop health: ${String(translate('Healthy'))}`) })
-      .waitFor();
+  else await page.locator('.side[data-health=good]').waitFor();
 }

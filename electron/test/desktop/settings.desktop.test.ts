@@ -160,7 +160,7 @@ it('copies diagnostics without addresses or keys', async () => {
   const page = await showSettings(app);
   await openSettings(page, 'about');
   await page.getByText(data, { exact: true }).waitFor();
-  await page.getByRole('link', { name: /Healthy/ }).waitFor();
+  await page.locator('.side[data-health=good]').waitFor();
   await page.getByRole('button', { name: 'Copy diagnostics' }).click();
   await page.getByText('Copied to clipboard.').waitFor();
   const text = String(await evalInMain(app, `require('electron').clipboard.readText()`));

@@ -326,6 +326,7 @@ function loggedOrder(change: Fields): Fields {
  */
 const after13 = ({ name }: Fixture): Differences => ({
   settings: [
+    set('purpose', null),
     set('accessHeld', false),
     set('postageCents', null),
     set('packaging', []),

@@ -1,9 +1,10 @@
-import { KeyRound, Pencil, UserPlus, UserRound, UserRoundX } from 'lucide-react';
+import { KeyRound, Pencil, UserPlus, UserRound, UserRoundX, UsersRound } from 'lucide-react';
 import { useState } from 'react';
 import { canSignIn } from '#shared/domain/access/permissions.ts';
 import type { User } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { useIdentity, usePeople, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
@@ -37,6 +38,12 @@ export function PeopleSettings() {
           <UserPlus size={15} />
           {t('account.people.add.submit')}
         </button>
+        {signsIn && (
+          <DialogButton needs="access.manage" dialog={{ form: 'people.create' }}>
+            <UsersRound size={15} />
+            {t('account.class.title')}
+          </DialogButton>
+        )}
       </SettingsRow>
       <ul className="access-list" aria-label={t('settings.sections.people')}>
         {people.map((person) => (

@@ -7,7 +7,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useAuth, useIdentity, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePickedPerson } from '../../store/preferences/person-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useShopSetting, useTable } from '../../store/replica/replica-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
 import { useClients } from '../../store/clients.ts';
@@ -46,6 +46,7 @@ export function AddPerson({ isFirst, onClose }: DialogProps & Readonly<{ isFirst
   const inBrowser = useClients().desktop === null;
   const hasSession = useAuth(({ session }) => session?.noAuth === false);
   const picked = usePickedPerson((state) => state.picked);
+  const closesV1 = useShopSetting('v1Enabled') && isFirst;
   const text = isFirst ? 'first' : 'add';
   const send = async (person: z.output<ReturnType<typeof newPersonForm>>) => {
     const answer = await manage({ type: 'createUser', ...person });
@@ -58,13 +59,16 @@ export function AddPerson({ isFirst, onClose }: DialogProps & Readonly<{ isFirst
   return (
     <Modal
       title={t(`account.people.${text}.title`)}
-      description={t(`account.people.${text}.description`)}
+      description={[
+        t(`account.people.${text}.description`),
+        ...(closesV1 ? [t('account.v1.closes')] : []),
+      ].join(' ')}
       onClose={onClose}
     >
       <AccessForm
         submit={t(`account.people.${text}.submit`)}
         schema={newPersonForm(isFirst)}
-        defaults={isFirst ? { name: picked, role: 'admin' } : { role: 'operator' }}
+        defaults={isFirst ? { name: picked, role: 'admin' } : { role: 'submitter' }}
         send={send}
         onClose={onClose}
       >

@@ -29,6 +29,8 @@ export function PersonMenu() {
   const signsIn = useRequiresSignIn();
   const loaded = useReplica(selectHasRecords);
   const mayAdd = useAllows()('access.manage') && loaded && !signsIn;
+  const isAlone = useReplica(({ health }) => (health?.members.length ?? 1) === 1) && people.length === 0;
+  const hasSignedIn = useHasSignedIn();
   const stored = usePickedPerson((state) => state.picked);
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<Form | null>(null);
@@ -41,10 +43,12 @@ export function PersonMenu() {
         (await manage({ type: 'createUser', name, role: 'operator' })).ok,
     );
   }, [mayAdd, manage]);
-  if (identity === null) return null;
+  // Someone who works alone needs the menu only to sign out.
+  if (identity === null || (isAlone && !hasSignedIn)) return null;
   const self = people.find(({ id }) => id === identity.id);
   const picked = signsIn ? undefined : people.find(({ name }) => name === stored);
-  const name = picked?.name ?? (identity.kind === 'owner' && signsIn ? t('account.owner') : identity.name);
+  const name =
+    picked?.name ?? (identity.kind === 'owner' && (signsIn || isAlone) ? t('account.owner') : identity.name);
   const close = () => setForm(null);
   return (
     <>
@@ -67,7 +71,7 @@ export function PersonMenu() {
             chosen.current = null;
           }}
         >
-          {signsIn ? (
+          {signsIn || isAlone ? (
             <DropdownMenu.Label className="user-summary">
               <strong>{name}</strong>
               <span className="muted">{t(`kinds.role.${identity.role}`)}</span>
@@ -98,7 +102,7 @@ export function PersonMenu() {
                 {t(`account.${kind}.change`)}
               </DropdownMenu.Item>
             ))}
-          <SignOutItem />
+          {hasSignedIn && <SignOutItem />}
         </MenuContent>
       </DropdownMenu.Root>
       {form === 'name' ? (
@@ -110,15 +114,16 @@ export function PersonMenu() {
   );
 }
 
-/** The menu item that signs a browser out or locks the app. Absent where nobody had to sign in. */
+function useHasSignedIn(): boolean {
+  const inApp = useClients().desktop !== null;
+  return useAuth(({ session }) => (inApp ? session?.identity?.kind === 'user' : session?.noAuth === false));
+}
+
+/** The menu item that signs a browser out or locks the app. */
 function SignOutItem() {
   const { t } = useTranslator();
   const client = useClients().access;
   const inApp = useClients().desktop !== null;
-  const hasSignedIn = useAuth(({ session }) =>
-    inApp ? session?.identity?.kind === 'user' : session?.noAuth === false,
-  );
-  if (!hasSignedIn) return null;
   const signOut = async () => {
     const answer = await client.signOut();
     if (!answer.ok) showMessage('page', t('account.notSignedOut'));

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Token } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useShopSetting, useTable } from '../../store/replica/replica-store.ts';
 import { MoreSettings, SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
 import { RevokeAccess } from './person-dialogs.tsx';
@@ -13,6 +13,7 @@ import { CreateToken } from './token-dialog.tsx';
 export function TokenSettings() {
   const { t, dateAndTime, printerName } = useTranslator();
   const tokens = useTable('tokens');
+  const offersV1 = [useShopSetting('purpose') !== 'class', useShopSetting('v1Enabled')].includes(true);
   const [creating, setCreating] = useState(false);
   const [revoking, setRevoking] = useState<Token | null>(null);
   return (
@@ -49,13 +50,15 @@ export function TokenSettings() {
           </li>
         ))}
       </ul>
-      <MoreSettings>
-        <ShopToggle
-          setting="v1Enabled"
-          name={t('account.v1.name')}
-          description={t('account.v1.description')}
-        />
-      </MoreSettings>
+      {offersV1 && (
+        <MoreSettings>
+          <ShopToggle
+            setting="v1Enabled"
+            name={t('account.v1.name')}
+            description={t('account.v1.description')}
+          />
+        </MoreSettings>
+      )}
       {creating && <CreateToken onClose={() => setCreating(false)} />}
       {revoking !== null && (
         <RevokeAccess type="revokeToken" record={revoking} onClose={() => setRevoking(null)} />

@@ -4,6 +4,7 @@ import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { EditSpools, MoveSpools, RetireSpools } from './forms/bulk-spool-forms.tsx';
 import { EditFilament } from './forms/filament-forms.tsx';
 import { MoveSpool } from './forms/move-spool-forms.tsx';
+import { AddReportedSpools } from './forms/reported-spools-form.tsx';
 import { AddSpool, EditSpool, WeighSpool } from './forms/spool-forms.tsx';
 import { WeighSpools } from './forms/weigh-spools.tsx';
 
@@ -21,6 +22,7 @@ export const FILAMENT_DIALOGS = {
   'spool.weigh': recordDialog('spool', WeighSpool),
   'spool.move': recordDialog('spool', MoveSpool),
   'spool.retire': recordDialog('spool', ({ id }) => <RetireForm kind="spool" id={id} />),
+  'spools.addReported': dialog(AddReportedSpools, {}),
   'spools.edit': dialog(EditSpools, BY_IDS),
   'spools.weigh': dialog(WeighSpools, BY_IDS),
   'spools.move': dialog(MoveSpools, BY_IDS),

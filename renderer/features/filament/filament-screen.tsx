@@ -1,6 +1,5 @@
 import { Layers, LayoutGrid, Plus, Rows3 } from 'lucide-react';
 import { useDeferredValue } from 'react';
-import { unrecordedIn } from '#shared/domain/machines/slot-states.ts';
 import { CheckBox } from '../../components/check-box.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -16,6 +15,7 @@ import { anyRetired, formatStock, stock } from './selectors.ts';
 import { SpoolList } from './list/spool-list.tsx';
 import { FilamentGrid } from './filament-grid.tsx';
 import { ToBuyList } from '../buying/to-buy-list.tsx';
+import { reportedSpools } from './reported-spools.ts';
 import { SpoolPage } from './spool-page.tsx';
 import { useRoute } from '../../shell/route.ts';
 
@@ -75,6 +75,7 @@ function Spools() {
       <div className="filament-views">
         <ViewSwitch view={view} />
         <ShowRetired />
+        <ReportedSpools />
       </div>
       {view === 'products' ? <FilamentGrid filter={filter} /> : <SpoolList filter={filter} />}
     </>
@@ -119,17 +120,15 @@ function Header() {
 /** Offers the spools that printers already report. */
 function ReportedSpools() {
   const { t } = useTranslator();
-  const printers = [...useTable('printers').values()].filter(
-    (one) => !one.retired && one.stated.length === 0 && unrecordedIn(one).some(Boolean),
+  const count = useReplica(({ tables }) => reportedSpools(tables).length);
+  return (
+    count > 0 && (
+      <DialogButton needs="printer.addSpool" dialog={{ form: 'spools.addReported' }}>
+        {t('filament.reported.add', { count })}
+      </DialogButton>
+    )
   );
-  return printers.slice(0, MAX_PRINTERS).map(({ id }) => (
-    <DialogButton key={id} needs="printer.addSpool" dialog={{ form: 'printer.linkSpool', id }}>
-      {t('filament.addReported', { printer: id })}
-    </DialogButton>
-  ));
 }
-
-const MAX_PRINTERS = 2;
 
 function AddSpool() {
   const { t } = useTranslator();

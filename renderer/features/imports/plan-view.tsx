@@ -24,6 +24,8 @@ import {
   QuestionField,
   SheetField,
 } from './column-mapping.tsx';
+import { CurrencyOffer } from './currency-offer.tsx';
+import { currencyOfImport } from './currency.ts';
 import type { SelectedFile } from './import-steps.ts';
 
 type PlanViewProps = Readonly<{
@@ -47,6 +49,7 @@ export function PlanView(props: PlanViewProps) {
     <div className="plan">
       <SheetField {...mapping} />
       {!needsSheet && <KindField {...props} />}
+      <CurrencyOffer currency={currencyOfImport(planned)} onChanged={() => onOptions(mapping.options)} />
       <ColumnMapping key={planned.kind} {...mapping} />
       <QuestionField name="dateOrder" {...mapping} />
       <QuestionField name="decimal" {...mapping} />

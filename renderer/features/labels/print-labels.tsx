@@ -1,10 +1,10 @@
 import { Printer } from 'lucide-react';
-import { type CSSProperties, memo, useId, useMemo, useState } from 'react';
+import { type CSSProperties, memo, useId, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { encode } from 'uqr';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import { CloseButton, Modal } from '../../components/modal.tsx';
+import { QrCode } from '../../components/qr-code.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -137,14 +137,3 @@ const Label = memo(function Label({ id }: Readonly<{ id: string }>) {
     </>
   );
 });
-
-/** Inline, because an image might not have loaded when printing starts. The border is the standard's quiet zone. */
-function QrCode({ text }: Readonly<{ text: string }>) {
-  const { size, data } = useMemo(() => encode(text, { ecc: 'Q', border: 4 }), [text]);
-  const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
-  return (
-    <svg viewBox={`0 0 ${size} ${size}`} aria-hidden>
-      <path d={path} />
-    </svg>
-  );
-}

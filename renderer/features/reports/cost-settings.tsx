@@ -3,10 +3,9 @@ import { z } from 'zod';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { Price, Watts } from '#shared/domain/quantities.ts';
 import { settingsFields } from '#shared/domain/settings/schema.ts';
-import { distinct } from '#shared/lib/arrays.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
-import { SelectField, TextField } from '../../components/forms/fields.tsx';
+import { TextField } from '../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import { amount, blankAsNull, MONEY, type Unit, WHOLE } from '../../components/forms/parse-input.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
@@ -15,6 +14,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
 import { useBoughtSchema, useBoughtValues } from '../buying/product-parts.tsx';
 import { asOneCommand } from '../files/queue-plates.ts';
+import { CurrencyField } from './currency-field.tsx';
 import { PER_KWH } from './formats.ts';
 import { changedFees, SalesFields, salesShape, salesValues } from './sales-settings.tsx';
 
@@ -33,7 +33,6 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
   const { t, locale } = useTranslator();
   const settings = useShopSettings();
   const decimal = decimalOf(locale);
-  const names = new Intl.DisplayNames(locale, { type: 'currency' });
   const text = (value: number | null, { factor }: Unit) =>
     value === null ? '' : formatNumberInput(value, decimal, factor);
   const table = useTable('filaments');
@@ -98,18 +97,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
           label={t('reports.settings.spoolPrice', { name: productName(filament) })}
         />
       ))}
-      <SelectField
-        name="currency"
-        label={t('reports.settings.currency')}
-        hint={t('reports.settings.currencyHint')}
-        width={3}
-      >
-        {distinct([...Intl.supportedValuesOf('currency'), settings.currency]).map((code) => (
-          <option key={code} value={code} translate="no">
-            {code} – {names.of(code)}
-          </option>
-        ))}
-      </SelectField>
+      <CurrencyField hint={t('reports.settings.currencyHint')} />
       <TextField
         {...rate}
         name="hourlyRateCents"

@@ -3,6 +3,7 @@ import { PROFIT_GROUPINGS, type ProfitReport } from '#shared/contract/profit.ts'
 import { Allowed } from '../../components/allowed.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { useClients } from '../../store/clients.ts';
+import { OrdersCurrencyOffer } from '../imports/currency-offer.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { ExportButton } from './export-button.tsx';
@@ -57,6 +58,7 @@ export function Profit({ from, to }: Days) {
       {report.otherCurrencies.map((other) => (
         <OtherCurrency key={other.currency} other={other} shopCurrency={report.currency} />
       ))}
+      {report.otherCurrencies.length > 0 && <OrdersCurrencyOffer />}
       <MissingInputs missing={report.missing} missingIn={report.missingIn} />
     </section>
   );

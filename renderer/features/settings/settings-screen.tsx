@@ -27,6 +27,7 @@ import { TabletSettings } from '../access/tablet-settings.tsx';
 import { TokenSettings } from '../access/token-settings.tsx';
 import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
+import { useHidesSales } from '../checklist/purpose.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
 import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { SlicingSettings } from '../models/profiles.tsx';
@@ -89,6 +90,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
   const desktop = useDesktopStore(({ state }) => state);
   const loaded = useReplica(({ index }) => index !== null);
   const allows = useAllows();
+  const hidesSales = useHidesSales();
   const managesApp = desktop !== null && allows('settings.manage');
   const managesAccess = loaded && allows('access.manage');
   const managesShop = loaded && allows('settings.manage');
@@ -111,7 +113,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
       <>
         <TabletSettings />
         <IntegrationSettings />
-        <StoresSection />
+        {!hidesSales && <StoresSection />}
         <FolderSettings />
         <TokenSettings />
       </>

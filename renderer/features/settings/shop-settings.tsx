@@ -7,6 +7,7 @@ import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
 import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { PurposeChoice, useHidesSales } from '../checklist/purpose.tsx';
 import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';
 import { OrderSettingsButton } from '../orders/order-settings.tsx';
 import { CostSettingsButton } from '../reports/cost-settings.tsx';
@@ -17,6 +18,7 @@ const SCOPE = 'settings';
 export function ShopSettings() {
   const { t } = useTranslator();
   const run = useRunCommand();
+  const hidesSales = useHidesSales();
   const saved = useShopTimeZone();
   // Saved with a button, because the arrow keys select every zone on the way.
   const [chosen, setChosen] = useState<string | null>(null);
@@ -27,6 +29,7 @@ export function ShopSettings() {
   );
   return (
     <SettingsGroup title={t('settings.shop.title')} description={t('settings.shop.description')}>
+      <PurposeChoice />
       <SettingsRow name={t('settings.shop.timeZone')} description={t('settings.shop.timeZoneDescription')}>
         <div className="settings-edit">
           <select
@@ -66,9 +69,11 @@ export function ShopSettings() {
       <SettingsRow name={t('schedule.dispatch')} description={t('schedule.settings.summary')}>
         <DispatchSettingsButton />
       </SettingsRow>
-      <SettingsRow name={t('shell.screens.orders')} description={t('optionScreens.settings.summary')}>
-        <OrderSettingsButton />
-      </SettingsRow>
+      {!hidesSales && (
+        <SettingsRow name={t('shell.screens.orders')} description={t('optionScreens.settings.summary')}>
+          <OrderSettingsButton />
+        </SettingsRow>
+      )}
       <SettingsRow name={t('sales.profit.cost')} description={t('reports.settings.summary')}>
         <CostSettingsButton />
       </SettingsRow>

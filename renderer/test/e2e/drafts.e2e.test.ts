@@ -286,13 +286,15 @@ type FormsWithoutInput =
 /** The onboarding page, which the first-run tests cover. */
 type OnboardingForm = 'shop.enter';
 /** They contain a key, so they have no draft. */
-type ConnectionForm = 'printer.connect' | 'printer.plug';
+type ConnectionForm = 'printer.connect' | 'printer.plug' | 'printers.create' | 'people.create';
 /** They need parts that are ready or shipped. The test of shipping restores one of them. */
 type ShippingForm = `order.${'ship' | 'postage' | 'return'}`;
 /** The test of imported orders restores it. */
 type AnswersForm = 'orders.answer';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
-type TaskForm = `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
+type TaskForm =
+  | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`
+  | 'spools.addReported';
 
 /** They need a bought part, which would add a field to the product's forms. */
 type BoughtForm = `bought.${'edit' | 'order' | 'receive'}`;

@@ -31,8 +31,8 @@ it('adds the spools of a changer in one step, and the spool that a job lacks fro
   await connectPrinter(url, 'A', 'bambu', server);
   const page = await fixture().ui.open(1);
   await goTo(page, 'Filament');
-  const trays = await openByButton(page, 'Add the spools in A', 'Choose the spools in A');
-  await submit(trays, 'Save');
+  const trays = await openByButton(page, 'Add the 4 spools in your printers', 'Spools in your printers');
+  await submit(trays, 'Add 4 spools');
   await expectText(page.getByRole('main'), '4 spools');
 
   await seedAsOwner(url, [job('J', { material: 'PETG', colour: 'Green' })]);

@@ -25,7 +25,7 @@ export async function setUpPeople(page: Page): Promise<void> {
 
 /** Adds a person to a shop without sign-in, and works as them. */
 export async function addOwnName(page: Page, name: string): Promise<void> {
-  await button(page, 'Who are you?').click();
+  await page.getByRole('button', { name: /^(Who are you\?|Signed in as Admin)$/ }).click();
   await page.getByRole('menuitem', { name: 'Add person' }).click();
   const dialog = dialogOf(page, 'Add a person');
   await fill(dialog, { Name: name });

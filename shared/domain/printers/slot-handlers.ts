@@ -5,14 +5,14 @@ import { colourName } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { filamentFields, MaterialName } from '../filaments/schema.ts';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
-import { AnyWeight, PositiveMg, Slots } from '../quantities.ts';
+import { AnyWeight, PositiveMg, Price, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
 import type { Draft } from '../state/draft.ts';
 import { AnyMaterial, chooseFilament, slotFilamentsOf } from './print-filament.ts';
 import { describedAs, mayHoldShelved, reportedContent, statedIn } from '../machines/slot-states.ts';
-import { slotOf, slotsIn, spoolIn, unload } from '../slots/slots.ts';
+import { slotOf, slotsIn, spoolIn, unload, withFilament } from '../slots/slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
 
@@ -43,12 +43,15 @@ export const addSpoolFromTray = command(
   ById.extend({
     slot: Slots.default(1),
     totalMg: PositiveMg.optional(),
+    priceCents: Price.nullish().meta({
+      description: 'What the spool cost, unless its filament has a price.',
+    }),
     anyway: AnyWeight,
     from: Id.nullish().meta({
       description: "The slot's spool, or null. Refused if another has replaced it.",
     }),
   }),
-  (draft, { id: printer, slot, totalMg, from }, meta) => {
+  (draft, { id: printer, slot, totalMg, priceCents = null, from }, meta) => {
     const record = draft.get('printers', printer);
     if (record === undefined) return notFound('printers', printer);
     if (from !== undefined && from !== (record.loaded[slot - 1] ?? null))
@@ -59,15 +62,19 @@ export const addSpoolFromTray = command(
       .filter((one) => !one.retired && one.hex === hex && familyOf(one) === material)
       .sort(inIdOrder);
     const weightMg = totalMg ?? known?.netMg ?? USUAL_SPOOL_MG;
+    const product = { material, colour: hex && colourName(hex), hex, priceCents };
     const body = createSpool.schema.safeParse({
-      filament: known ? { id: known.id } : { product: { material, colour: hex && colourName(hex), hex } },
+      filament: known ? { id: known.id } : { product },
       totalMg: weightMg,
       remainingMg: weightMg,
     }).data;
     if (body === undefined || hex === null)
       return refuse({ code: 'trayUndescribed', params: { printer, slot } });
     const created = createSpool.handle(draft, body, meta);
-    return created.ok ? linkSpool.handle(draft, { id: created.id, printer, slot }, meta) : created;
+    if (!created.ok) return created;
+    if (priceCents !== null && withFilament(draft, created.id)?.filament.priceCents === null)
+      edit(draft, 'spools', created.id, { priceCents });
+    return linkSpool.handle(draft, { id: created.id, printer, slot }, meta);
   },
 );
 

@@ -190,6 +190,21 @@ describe('settling a slot', () => {
     });
   });
 
+  it('gives the price to a new filament, or else to the spool of a filament that has none', () => {
+    const shop = new Shop({ ...WHITE, colourHex: '#0000ff' }, WHITE);
+    shop.do(
+      ...[1, 2].map((slot) => ({ type: 'printer.addSpool', id: 'P', slot, priceCents: 1_999 }) as const),
+    );
+    const prices = ['S-0001', 'S-0002'].map((id) => {
+      const { filament, priceCents } = shop.spool(id);
+      return [shop.filaments.get(filament)?.priceCents, priceCents];
+    });
+    expect(prices).toEqual([
+      [1_999, null],
+      [null, 1_999],
+    ]);
+  });
+
   it('swaps two spools of one printer only if asked to, and undoes that', () => {
     const shop = new Shop(UNDESCRIBED, UNDESCRIBED).move('W').move('R', 2);
     expect(() => shop.move('R', 1, false)).toThrow('slotTaken');

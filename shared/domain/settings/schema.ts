@@ -22,9 +22,16 @@ export const LeadDays = z
 export const MAX_IGNORED = 1_000;
 const Ignored = z.array(requiredLine(255)).max(MAX_IGNORED, `must be at most ${MAX_IGNORED}`);
 
+/** Selling products, printing what customers bring, a class, and oneself. */
+export const PURPOSES = ['selling', 'service', 'class', 'personal'] as const;
+export type Purpose = (typeof PURPOSES)[number];
+
 /** Every setting needs a default. */
 export const settingsFields = {
   id: managed(z.string()),
+  purpose: input(z.enum(PURPOSES).nullable().default(null), {
+    description: 'What the shop is for. It chooses the checklist and the screens, and changes no rule.',
+  }),
   timeZone: input(TimeZone.default('UTC'), {
     description: 'IANA time zone. A due date without a time means the end of that day in this zone.',
   }),

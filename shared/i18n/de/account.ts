@@ -110,7 +110,7 @@ export const account: Translation<typeof english> = {
     first: {
       title: 'Anmeldung einschalten',
       description:
-        'Zuerst sich selbst als Admin eintragen. An anderen Computern wird die App gesperrt, bis sich jemand anmeldet. Die ursprüngliche API wird ausgeschaltet.',
+        'Zuerst sich selbst als Admin eintragen. An anderen Computern wird die App gesperrt, bis sich jemand anmeldet.',
       submit: 'Anmeldung einschalten',
     },
     add: {
@@ -119,6 +119,31 @@ export const account: Translation<typeof english> = {
         'Ein Passwort, eine PIN oder beides festlegen. Für die Anmeldung im Browser ist ein Passwort nötig.',
       submit: 'Person hinzufügen',
     },
+  },
+  class: {
+    title: 'Klasse hinzufügen',
+    description: 'Alle erhalten ein Passwort, auf einer Karte zum Ausdrucken.',
+    names: 'Namen',
+    hint: 'Einen Namen pro Zeile einfügen, oder die Zeilen einer Tabelle.',
+    count_one: '{{count}} Person',
+    count_other: '{{count}} Personen',
+    renew_one: 'Der Person, die schon ein Konto hat, ein neues Passwort geben',
+    renew_other: 'Den {{count}} Personen, die schon ein Konto haben, neue Passwörter geben',
+    submit: 'Personen hinzufügen',
+    progress: '{{done}} von {{all}} hinzugefügt…',
+    noNames: 'In diesem Text steht kein Name.',
+    tooMany: 'Höchstens {{limit}} Personen auf einmal hinzufügen.',
+    invalid: '„{{name}}“ ist für einen Namen zu lang oder enthält unzulässige Zeichen.',
+    repeated:
+      '„{{name}}“ steht zweimal in der Liste. Der Name dient zur Anmeldung, also eine Initiale ergänzen.',
+    kept: 'Haben schon ein Konto und behalten ihr Passwort: {{names}}.',
+    stopped: 'Haben noch keine Karte: {{names}}. {{reason}}',
+    cards: 'Anmeldekarten',
+    once: 'Jetzt drucken. Die Passwörter werden nicht noch einmal angezeigt.',
+    noAddress: 'Andere Geräte erreichen diesen Computer noch nicht, daher fehlt auf den Karten die Adresse.',
+    turnOnLan: 'LAN-Zugriff einschalten',
+    print_one: 'Karte drucken',
+    print_other: '{{count}} Karten drucken',
   },
   removeUser: {
     title: '{{name}} entfernen?',
@@ -158,6 +183,7 @@ export const account: Translation<typeof english> = {
     submit: 'Widerrufen',
   },
   v1: {
+    closes: 'Die ursprüngliche API wird ausgeschaltet.',
     name: 'Ursprüngliche API ohne Token',
     description:
       'Jedes Programm an einem Computer darf über /api/v1 Einträge lesen und führen. Drucker steuern kann es nicht.',

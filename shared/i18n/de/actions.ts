@@ -15,6 +15,7 @@ export const actions: Translation<typeof english> = {
     addSpool: 'Spule hinzufügen …',
     weighSpool: 'Spule wiegen …',
     importFile: 'Importieren …',
+    importFromStore: 'Aus Etsy, Shopify oder WooCommerce importieren…',
     exportEverything: 'Alles exportieren …',
     undo: 'Letzte Änderung rückgängig machen',
     goToday: 'Heute',

@@ -3,7 +3,16 @@ import type { filament as english } from '../en/filament.ts';
 
 export const filament: Translation<typeof english> = {
   title: 'Filament',
-  addReported: 'Spulen in {{printer}} hinzufügen',
+  reported: {
+    add_one: 'Die Spule im Drucker anlegen',
+    add_other: 'Die {{count}} Spulen in den Druckern anlegen',
+    title: 'Spulen in den Druckern',
+    description: 'Jede gilt als voll, bis sie gewogen wird.',
+    price: 'Preis einer Spule',
+    priceHint: 'Für jedes Filament, das noch keinen Preis hat.',
+    submit_one: 'Spule anlegen',
+    submit_other: '{{count}} Spulen anlegen',
+  },
   addSpool: 'Spule hinzufügen',
   addSpoolOf: 'Eine Spule {{colour}} hinzufügen',
   search: 'Filament suchen',

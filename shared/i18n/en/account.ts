@@ -100,7 +100,7 @@ export const account = {
     first: {
       title: 'Turn on sign-in',
       description:
-        'Start with yourself, as the first admin. On other computers, the app locks until someone signs in. The original API is turned off.',
+        'Start with yourself, as the first admin. On other computers, the app locks until someone signs in.',
       submit: 'Turn on sign-in',
     },
     add: {
@@ -108,6 +108,30 @@ export const account = {
       description: 'Set a password, a PIN or both. Signing in from a browser needs a password.',
       submit: 'Add person',
     },
+  },
+  class: {
+    title: 'Add a class',
+    description: 'Everyone gets a password, on a card that you can print.',
+    names: 'Names',
+    hint: 'Paste one name on each line, or the rows of a spreadsheet.',
+    count_one: '{{count}} name',
+    count_other: '{{count}} names',
+    renew_one: 'Give a new password to the person who already has an account',
+    renew_other: 'Give new passwords to the {{count}} who already have an account',
+    submit: 'Add people',
+    progress: 'Added {{done}} of {{all}}…',
+    noNames: 'There is no name in this text.',
+    tooMany: 'Add at most {{limit}} people at a time.',
+    invalid: '“{{name}}” is too long for a name, or has characters that a name cannot have.',
+    repeated: '“{{name}}” is in the list twice. People sign in with their name, so add an initial.',
+    kept: 'Already have an account, and keep their password: {{names}}.',
+    stopped: 'Have no card yet: {{names}}. {{reason}}',
+    cards: 'Sign-in cards',
+    once: 'Print them now. The passwords will not be shown again.',
+    noAddress: 'Other devices cannot reach this computer yet, so the cards have no address.',
+    turnOnLan: 'Turn on LAN access',
+    print_one: 'Print card',
+    print_other: 'Print {{count}} cards',
   },
   removeUser: {
     title: 'Remove {{name}}?',
@@ -146,6 +170,7 @@ export const account = {
     submit: 'Revoke',
   },
   v1: {
+    closes: 'The original API is turned off.',
     name: 'Original API without a token',
     description:
       'Lets any program on a computer read and keep records through /api/v1. It cannot control printers.',

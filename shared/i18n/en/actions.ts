@@ -14,6 +14,7 @@ export const actions = {
     addSpool: 'Add spool…',
     weighSpool: 'Weigh spool…',
     importFile: 'Import…',
+    importFromStore: 'Import from Etsy, Shopify or WooCommerce…',
     exportEverything: 'Export everything…',
     undo: 'Undo last change',
     goToday: 'Today',

@@ -1,7 +1,16 @@
 /** The Filament screen, including bulk actions on spools. */
 export const filament = {
   title: 'Filament',
-  addReported: 'Add the spools in {{printer}}',
+  reported: {
+    add_one: 'Add the spool in your printer',
+    add_other: 'Add the {{count}} spools in your printers',
+    title: 'Spools in your printers',
+    description: 'Each counts as full until you weigh it.',
+    price: 'Price of a spool',
+    priceHint: 'For each filament that has no price yet.',
+    submit_one: 'Add spool',
+    submit_other: 'Add {{count}} spools',
+  },
   addSpool: 'Add spool',
   addSpoolOf: 'Add a spool of {{colour}}',
   search: 'Search filament',

@@ -129,6 +129,10 @@ export const DECLINE_JOB: Scene = {
   act: press('Decline job'),
 };
 
+const pasteClass = steps(press('Add a class'), ({ field }) => field('Names').fill('Emil\nFatima\nChiara'));
+
+export const ADD_CLASS: Scene = { name: 'access-class', ...SETTINGS, act: pasteClass };
+
 export const ACCESS: readonly Scene[] = [
   { name: 'access-sign-in-link', stage: 'busy', screen: 'printers', act: signOut },
   { name: 'access-first-admin', stage: 'busy', screen: 'settings/people', act: press('Turn on sign-in') },
@@ -150,6 +154,12 @@ export const ACCESS: readonly Scene[] = [
   },
   { name: 'access-people', ...SETTINGS },
   { name: 'access-add-person', ...SETTINGS, act: press('Add person') },
+  {
+    name: 'access-cards',
+    ...SETTINGS,
+    before: stubRequest('access', { ok: true, id: 'U-0005' }),
+    act: steps(pasteClass, press('Add people'), ({ see }) => see('.modal .sign-in-cards svg')),
+  },
   { name: 'access-edit-person', ...SETTINGS, act: menu('Ben', 'Edit') },
   { name: 'access-remove-person', ...SETTINGS, act: menu('Ben', 'Remove person') },
   {

@@ -32,6 +32,17 @@ async function runTest({ press, see }: PageDriver): Promise<void> {
 }
 
 export const CONNECT_FORMS = {
+  'printers.create': {
+    name: 'dialog-add-printers',
+    stage: 'busy',
+    screen: 'printers',
+    before: withFoundPrinters,
+    async act({ page, press, see }) {
+      await press('Add printer');
+      await page.locator('.found-head button').click();
+      await see('.found-table li');
+    },
+  },
   'printer.connect': {
     name: 'dialog-connect',
     stage: 'busy',

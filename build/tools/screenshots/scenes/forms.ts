@@ -9,7 +9,7 @@ import { MAINTENANCE_FORMS } from './maintenance.ts';
 import { ORDER_FORMS } from './orders.ts';
 import { PRODUCT_FORMS } from './products.ts';
 import { selectSpools } from './selected.ts';
-import { DECLINE_JOB } from './access.ts';
+import { ADD_CLASS, DECLINE_JOB } from './access.ts';
 import { TASK_FORMS } from './tasks.ts';
 import { RECOVERY_FORMS } from './recovery.ts';
 import { MODEL_FORMS } from './models.ts';
@@ -60,6 +60,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     act: press('Auto-start settings'),
   },
   'job.decline': DECLINE_JOB,
+  'people.create': ADD_CLASS,
   'printer.create': {
     name: 'dialog-add-printer',
     stage: 'busy',

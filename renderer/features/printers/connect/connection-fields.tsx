@@ -41,7 +41,7 @@ export function ConnectionFields(props: ConnectionFieldsProps) {
   };
   return (
     <div ref={element} className="connection-fields">
-      {isSearching && <FoundPrinters picked={url} onPick={pick} />}
+      {isSearching && <FoundPrinters picked={url} isNew={!printer} onPick={pick} />}
       <FormProvider {...form}>
         <KindField isNew={!printer} />
         {kind !== undefined && (
