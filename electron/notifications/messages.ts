@@ -1,5 +1,6 @@
 /** The JSON that webhooks and MQTT subscribers receive. It is a public format: see docs/guide/notifications.md. */
 import type { AttentionItem, ItemKind } from '#shared/attention/item.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline, formatItem } from '#shared/attention/messages.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
@@ -99,9 +100,9 @@ function describe(translator: Translator, { type, data }: Event): string {
   if (type === 'printer.attention' || type === 'shop.attention')
     return item ? formatHeadline(translator, item) : name;
   if (type === 'order.ready')
-    return t('channels.messages.order.ready', { number: order?.id ?? '', name: order?.customer ?? '' });
+    return t('channels.messages.order.ready', { number: order ? orderNumberOf(order) : '', name: order?.customer ?? '' });
   if (type === 'job.pending' && order)
-    return t('channels.messages.order.pending', { number: order.id, name: order.customer });
+    return t('channels.messages.order.pending', { number: orderNumberOf(order), name: order.customer });
   const located = (subject: string) =>
     printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
   const file = job?.name || print?.name || t('history.unnamed');

@@ -1,5 +1,6 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { isListed } from '#shared/domain/parts/schema.ts';
@@ -69,7 +70,7 @@ const endedJobs = weakMemo((table: Shop['jobs']) =>
     .map(jobEntry),
 );
 const orderEntry = weakMemo((order: Order) =>
-  toSearchEntry('order', order.id, order.customer, keywordsOf(order)),
+  toSearchEntry('order', order.id, order.customer, keywordsOf(order), orderNumberOf(order)),
 );
 const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(orderEntry));
 /** A part is also found by its files. Its id is neither searched nor shown. */

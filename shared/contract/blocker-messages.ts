@@ -7,9 +7,16 @@ import type { MadeOf } from '../domain/parts/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 
+/** A hex value's everyday name. A German shop whose spools say Jade White reads White, and any other Weiß. */
+function describeHex({ t, hasColourWord }: Translator, hex: string): string {
+  const english = colourName(hex);
+  const translated = t(`materials.colours.${english}`);
+  return hasColourWord(english) && !hasColourWord(translated) ? english : translated;
+}
+
 /** Returns `PLA Red`. A hex colour is described by name. */
-export function formatMaterial({ t }: Translator, { material, colour }: Partial<Product>): string {
-  const name = colour && isHex(colour) ? t(`materials.colours.${colourName(colour)}`) : colour;
+export function formatMaterial(translator: Translator, { material, colour }: Partial<Product>): string {
+  const name = colour && isHex(colour) ? describeHex(translator, colour) : colour;
   return [material, name].filter(Boolean).join(' ');
 }
 

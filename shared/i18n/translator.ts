@@ -7,9 +7,11 @@ import type { ResolvedLocale } from './language.ts';
 
 /** What to call a record, given its id, or a printer model, given a slicer's id for it. */
 export type Names = Readonly<
-  Record<`${'printer' | 'job' | 'print' | 'spool' | 'filament' | 'model'}Name`, (id: string) => string> & {
+  Record<`${'printer' | 'job' | 'print' | 'spool' | 'order' | 'filament' | 'model'}Name`, (id: string) => string> & {
     /** The printer's own name for a slot, such as `A1`, or else its number. Null for a printer's only slot. */
     slotName: (printer: string, slot: number) => string | null;
+    /** Whether a filament of the shop has this word in its colour, as Jade White has White. */
+    hasColourWord: (word: string) => boolean;
     /** On a phone or tablet, the workstation that serves the page. Texts name it instead of saying "this computer". */
     host?: string | undefined;
   }
@@ -31,7 +33,7 @@ const NAME_HOST: Readonly<Record<ResolvedLocale['language'], (text: string, host
     text.replaceAll(/dieses Computers/g, () => `von ${host}`).replaceAll(/diese[mnr] Computer/gi, () => host),
 };
 
-const NAMED_PARAMS = ['printer', 'job', 'print', 'spool'] as const;
+const NAMED_PARAMS = ['printer', 'job', 'print', 'spool', 'order'] as const;
 
 /** @param isolate prepares each interpolated value for embedding in a sentence */
 export function createTranslator({ language, locale }: ResolvedLocale, isolate = isolateRtl): Translator {
@@ -53,6 +55,8 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     jobName: (id) => id,
     printName: (id) => id,
     spoolName: (id) => id,
+    orderName: (id) => id,
+    hasColourWord: () => false,
     slotName: (_, slot) => (slot === 1 ? null : String(slot)),
     filamentName: (id) => id,
     modelName: (id) => id,
@@ -61,8 +65,8 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
 }
 
 /**
- * Returns a translator that shows records by name, also where the `printer`, `job`, `print` or `spool` parameter of a
- * text is an id, or its `slot` is a number of that printer's.
+ * Returns a translator that shows records by name, also where the `printer`, `job`, `print`, `spool` or `order`
+ * parameter of a text is an id, or its `slot` is a number of that printer's.
  * @param translator from `createTranslator`, which shows their ids
  */
 export function withNames(translator: Translator, names: Partial<Names>): Translator {

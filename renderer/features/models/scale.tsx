@@ -2,6 +2,7 @@
 import { useId, useState } from 'react';
 import { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order, Part, Shop } from '#shared/domain/model.ts';
 import { isClosed } from '#shared/domain/orders/schema.ts';
 import { scaleOf, SliceSettings } from '#shared/domain/parts/schema.ts';
@@ -114,7 +115,7 @@ export function ScalePart({ part, scalePercent }: Readonly<{ part: Part; scalePe
       }}
     >
       {orders.map((order, position) => (
-        <CheckboxField key={order.id} name={fieldOf(position)} label={joinFacts(order.customer, order.id)} />
+        <CheckboxField key={order.id} name={fieldOf(position)} label={joinFacts(order.customer, orderNumberOf(order))} />
       ))}
     </CommandForm>
   );

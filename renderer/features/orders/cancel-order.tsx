@@ -31,7 +31,7 @@ export function CancelOrder({ order }: Readonly<{ order: Order }>) {
   ];
   return (
     <CommandForm
-      title={t('orderScreens.cancel.title', { id, customer })}
+      title={t('orderScreens.cancel.title', { order: id, customer })}
       description={description.join(' ')}
       submit={t('orderScreens.cancel.submit')}
       danger

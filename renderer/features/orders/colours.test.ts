@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { file, fileId, plate } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { contentsOf } from './colours.ts';
+import { contentsOf, withoutShownColour } from './colours.ts';
 
 const beige = { tool: 0, material: 'PLA', colourHex: '#f2d7a0', weightMg: 1_000, lengthMm: null };
 
@@ -35,4 +35,17 @@ it('keeps the name that the customer used for a colour that suits it', () => {
 it('names an accepted substitute', () => {
   expect(contents('Black', 'Pink')).toEqual(['6 Black', '4 Pink']);
   expect(contents('Black', 'Black', 'PETG')).toEqual(['6 Black', '4 PETG Black']);
+});
+
+it.each<[option: string, value: string, shown: string[], isKept: boolean]>([
+  ['Color', 'White', ['White', 'White'], false],
+  ['Farbe', 'Weiß', ['Jade White'], false],
+  ['', 'White', ['#ffffff'], false],
+  ['Color', 'Snow', ['White'], true],
+  ['Color', 'White', ['Black'], true],
+  ['Color', 'White', ['White', 'Black'], true],
+  ['Ribbon', 'White', ['White'], true],
+  ['Color', 'White', [], true],
+])('shows "%s: %s" beside %j: %s', (option, value, shown, isKept) => {
+  expect(withoutShownColour([{ option, value }], shown)).toEqual(isKept ? [{ option, value }] : []);
 });

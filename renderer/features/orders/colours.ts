@@ -1,5 +1,9 @@
 /** The colours that an order or a product asks for, and those that its parts really have. */
 import { productsByPart } from '#shared/domain/inventory/levels.ts';
+import { isColourName } from '#shared/domain/catalogue/option-names.ts';
+import type { LineValue } from '#shared/domain/catalogue/option-schema.ts';
+import { colourName, isHex, normalizeColour } from '#shared/domain/filaments/matching.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { usableBy, wantedBy } from '#shared/domain/catalogue/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
@@ -40,4 +44,19 @@ export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
   return [{ ...required, quantity: item.wanted - countOf(others) }, ...others]
     .filter(({ quantity }) => quantity > 0)
     .map((entry) => (isUsual ? comparedWith(required, entry) : entry));
+}
+
+const colourWordsOf = (colour: string) => normalizeColour(isHex(colour) ? colourName(colour) : colour).split(' ');
+
+/**
+ * Leaves out "Color: White" beside parts that all say White or Jade White. With two colours, the options say which goes
+ * where, so they stay.
+ */
+export function withoutShownColour(values: readonly LineValue[], shown: readonly string[]): readonly LineValue[] {
+  const [only, ...others] = distinct(shown);
+  if (only === undefined || others.length > 0) return values;
+  const words = colourWordsOf(only);
+  const repeats = ({ option, value, isText }: LineValue) =>
+    !isText && (option === '' || isColourName(option)) && colourWordsOf(value).every((word) => words.includes(word));
+  return values.filter((value) => !repeats(value));
 }

@@ -8,8 +8,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { LineValues, useLineOfJob } from './line-values.tsx';
 
 /** Names whom a job prints for. Empty if it is for nobody in particular. */
-export function formatOwner({ t }: Translator, { order, stockKey, customer }: Job): string {
-  if (order !== null) return joinFacts(customer, order);
+export function formatOwner({ t, orderName }: Translator, { order, stockKey, customer }: Job): string {
+  if (order !== null) return joinFacts(customer, orderName(order));
   return stockKey === null ? customer : t('orderScreens.forStock');
 }
 

@@ -10,7 +10,7 @@ import { LineParts } from '../buying/line-parts.tsx';
 import { partHref } from '../files/parts.ts';
 import { shadeOf } from '../files/printed-colour.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
-import { type Catalogue, contentsOf } from './colours.ts';
+import { type Catalogue, contentsOf, withoutShownColour } from './colours.ts';
 import { shownSku } from './format-order.ts';
 import { LineValues } from './line-values.tsx';
 
@@ -33,6 +33,8 @@ export function LineName({ line, items, onSlip = false }: Pick<LineProgress, 'li
   const translator = useTranslator();
   const { t, number } = translator;
   const [first] = items;
+  const catalogue = useCatalogue();
+  const shownColours = items.flatMap((item) => contentsOf(catalogue, item)).flatMap(({ colours }) => colours.map(({ colour }) => colour));
   const isKit = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
   const linked = (name: string, item?: OrderItem) =>
     item && !onSlip ? <a href={partHref(item.part)}>{name}</a> : name;
@@ -49,7 +51,7 @@ export function LineName({ line, items, onSlip = false }: Pick<LineProgress, 'li
           <span>{joinFacts(shownSku(line), !first && line.colour)}</span>
           {first && !isKit && <Colours item={first} onSlip={onSlip} />}
         </p>
-        <LineValues values={line.values} />
+        <LineValues values={withoutShownColour(line.values, shownColours)} />
         {isKit &&
           items.map((item, position) => (
             <p key={position} className="order-line-facts">

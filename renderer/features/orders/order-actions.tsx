@@ -12,6 +12,7 @@ import {
   Undo2,
 } from 'lucide-react';
 import { isEmptyParcel, readyParcel } from '#shared/domain/orders/parcel.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { countKept } from '#shared/domain/orders/returns.ts';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
 import type { OrderProgress } from '#shared/domain/orders/progress.ts';
@@ -121,7 +122,7 @@ export function OrderMenu(props: ActionsProps) {
   const { t } = useTranslator();
   const { next, usual, rare } = useOrderActions(props);
   return (
-    <ActionMenu label={t('files.more', { name: props.order.id })} actions={[...next, ...usual, ...rare]} />
+    <ActionMenu label={t('files.more', { name: orderNumberOf(props.order) })} actions={[...next, ...usual, ...rare]} />
   );
 }
 
@@ -144,7 +145,7 @@ export function OrderButtons(props: ActionsProps) {
             {action.label}
           </button>
         ))}
-      <ActionMenu label={t('files.more', { name: props.order.id })} actions={rare} />
+      <ActionMenu label={t('files.more', { name: orderNumberOf(props.order) })} actions={rare} />
     </div>
   );
 }

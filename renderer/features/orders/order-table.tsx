@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
@@ -16,7 +17,7 @@ import { formatContents } from './format-order.ts';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderThumbnail } from './order-thumbnail.tsx';
 import { OrderFinish } from './order-times.tsx';
-import { customerReferenceOf, incomeOf, type OrderColumn, progressIn, sortOrders } from './selectors.ts';
+import { incomeOf, type OrderColumn, progressIn, sortOrders } from './selectors.ts';
 import { useCost, useCosts } from './use-costs.ts';
 
 const STACKED_GRID = `
@@ -44,7 +45,7 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
       rows={rows}
       columns={columns}
       getKey={idOf}
-      rowLabel={({ id, customer }) => t('orderScreens.row', { id, customer })}
+      rowLabel={(row) => t('orderScreens.row', { id: orderNumberOf(row), customer: row.customer })}
       rowHeight={51}
       stackAt={50}
       stackedGrid={STACKED_GRID}
@@ -130,7 +131,7 @@ function Customer({ order }: Readonly<{ order: Order }>) {
       <div>
         <p>
           <a href={routeHref('orders', id)}>{customer}</a>{' '}
-          <span className="job-detail">{customerReferenceOf(order) ?? id}</span>
+          <span className="job-detail">{orderNumberOf(order)}</span>
         </p>
         <p className="job-detail">{formatContents(translator, { products }, order)}</p>
       </div>

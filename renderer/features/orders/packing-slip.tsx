@@ -1,6 +1,8 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import { rowsOf, rowsOfShipment } from '#shared/domain/orders/pick-list.ts';
+import { storeOf } from '#shared/domain/orders/charges.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
@@ -9,7 +11,6 @@ import { useShopName } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { sheetRowsOf } from '../packing/sheet-rows.ts';
 import { LineName } from './line-name.tsx';
-import { customerReferenceOf } from './selectors.ts';
 
 type SlipProps = Readonly<{
   order: Order;
@@ -56,10 +57,12 @@ export function PackingSlip({ order, shipment }: SlipProps) {
   const shop = useShopName();
   const sent = order.shipments.find((listed) => listed.number === shipment);
   const rows = (sent ? rowsOfShipment(order, sent) : rowsOf(order)).flatMap(sheetRowsOf);
+  // A customer's own reference, such as a purchase order, stands beside the number of their quote.
+  const isFromStore = storeOf(order) !== undefined;
   const facts = [
     [t('forms.fields.customer'), order.customer],
-    [t('orderScreens.columns.order'), order.id],
-    [t('orderScreens.reference'), customerReferenceOf(order)],
+    [t('orderScreens.columns.order'), isFromStore ? orderNumberOf(order) : order.id],
+    [t('orderScreens.reference'), isFromStore ? null : order.externalId],
     [t('orderScreens.ordered'), day(order.createdAt)],
     [t('orderScreens.slip.packed'), day(sent?.at ?? now)],
   ].filter(([, value]) => value !== null);

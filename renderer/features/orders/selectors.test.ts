@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import {
-  customerReferenceOf,
   findOrders,
   type OrderColumn,
   type OrderFilter,
@@ -61,14 +60,4 @@ it('sorts by the price of the whole order', () => {
     null,
   );
   expect(sorted.map(({ customer }) => customer)).toEqual(['One', 'Many', 'Unpriced']);
-});
-
-it.each([
-  ['shopify:#1001', '#1001'],
-  ['etsy:3001', '3001'],
-  ['shopify:#1001@ST-0002/5512', '#1001'],
-  ['PO:77', 'PO:77'],
-  [null, null],
-])('shows the reference %s to a customer as %s', (externalId, expected) => {
-  expect(customerReferenceOf({ externalId })).toBe(expected);
 });

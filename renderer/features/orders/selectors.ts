@@ -1,5 +1,4 @@
 /** Counts, sorts and searches orders. */
-import { ORDER_PRESETS } from '#shared/contract/import-export.ts';
 import { type JobOutlooks, orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
@@ -84,12 +83,5 @@ export function sortOrders(
   };
   return sortRows(orders, values[column], descending);
 }
-
-/** What follows the number tells apart two stores that have both used it. */
-const IMPORTED = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):(.*?)\\+*(?:@.*)?$`);
-
-/** The order's number as its customer knows it, without what an import adds. */
-export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
-  externalId?.replace(IMPORTED, '$1') ?? null;
 
 export const runningPrintsOf = ({ openJobs }: OrderProgress) => sumBy(openJobs, 'running');

@@ -2,6 +2,7 @@ import { ChevronRight, Printer, Truck } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Order } from '#shared/domain/orders/schema.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { SelectAll } from '../../components/table-controls.tsx';
@@ -14,7 +15,6 @@ import { closeDialog } from '../../store/ui-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
 import { formatContents } from '../orders/format-order.ts';
 import { PackingSlip } from '../orders/packing-slip.tsx';
-import { customerReferenceOf } from '../orders/selectors.ts';
 import { choose, chosenAmong, endPacking, markPrinted, usePacking } from './packing-store.ts';
 import { PickListSheet } from './pick-list-sheet.tsx';
 
@@ -139,7 +139,7 @@ function OrderChoice({ ready, selection, update }: ChoiceProps) {
               <span className="wrap">
                 {order.customer}{' '}
                 <span className="muted">
-                  {customerReferenceOf(order) ?? order.id} · {formatContents(translator, { products }, order)}
+                  {orderNumberOf(order)} · {formatContents(translator, { products }, order)}
                 </span>
               </span>
             </label>

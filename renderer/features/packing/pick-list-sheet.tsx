@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react';
 import { pickList } from '#shared/domain/orders/pick-list.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { LineName } from '../orders/line-name.tsx';
-import { customerReferenceOf } from '../orders/selectors.ts';
 import { setPicked, usePacking } from './packing-store.ts';
 import { sheetRowsOf } from './sheet-rows.ts';
 
@@ -94,7 +94,7 @@ function ForOrders({
       {only && orders.length === 1
         ? joinFacts(
             only.customer,
-            customerReferenceOf(only) ?? only.id,
+            orderNumberOf(only),
             isReplacement && t('packing.replaced'),
           )
         : t('packing.orders', { count: orders.length })}

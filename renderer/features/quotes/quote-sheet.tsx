@@ -6,7 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName, useShopSetting } from '../../store/replica/replica-store.ts';
 import { contentsOf } from '../orders/colours.ts';
 import { LineName, useCatalogue } from '../orders/line-name.tsx';
-import { customerReferenceOf } from '../orders/selectors.ts';
+import { customerReferenceOf } from '#shared/domain/orders/number.ts';
 import { useReportFormats } from '../reports/formats.ts';
 
 /** The page that the customer reads, so it shows neither costs nor the order's note. */

@@ -1,6 +1,7 @@
 /** What a person needs to know before walking to a printer. */
 import { Trans } from 'react-i18next';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
@@ -15,7 +16,6 @@ import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { formatContents } from '../orders/format-order.ts';
 import { OrderFinish } from '../orders/order-times.tsx';
-import { customerReferenceOf } from '../orders/selectors.ts';
 import { filamentFor, spareSpool } from './spool-change.ts';
 
 /** How long the printer has stood still, if that is known. */
@@ -44,7 +44,7 @@ export function LateOrder({ id }: Readonly<{ id: string }>) {
   return (
     order && (
       <>
-        <p>{joinFacts(customerReferenceOf(order) ?? id, formatContents(translator, { products }, order))}</p>
+        <p>{joinFacts(orderNumberOf(order), formatContents(translator, { products }, order))}</p>
         <p className="muted today-finish">
           {order.dueAt !== null && (
             <span>
@@ -63,7 +63,7 @@ export function OrderNumber({ id }: Readonly<{ id: string }>) {
   const order = useTable('orders').get(id);
   return (
     <>
-      <bdi>{(order && customerReferenceOf(order)) ?? id}</bdi>
+      <bdi>{order ? orderNumberOf(order) : id}</bdi>
       {' · '}
     </>
   );

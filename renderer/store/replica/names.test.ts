@@ -1,6 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
-import { ENGLISH, withNames } from '#shared/i18n/translator.ts';
+import { formatDestinations } from '#shared/attention/printer-messages.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { order, OrderShop, product } from '#shared/domain/testing/orders.ts';
+import { createTranslator, ENGLISH, withNames } from '#shared/i18n/translator.ts';
 import { aFilament, aSpool, aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { formatPending } from '../commands/format-pending.ts';
 import { spoolName, trackNames } from './names.ts';
@@ -61,4 +64,29 @@ it('calls a spool by its filament, by its label if another has that name too, an
   expect(formatRefusal(translator, { code: 'retired', params: { kind: 'spool', id: 'S-2' } })).toBe(
     'Spool PLA Galaxy Black (S-2) is retired.',
   );
+});
+
+it("calls an order by its store's number, on a plate and in a refusal", () => {
+  const lines = [{ sku: 'LID', quantity: 1 }];
+  const { orders } = new OrderShop().do(product(), order('O-0007', lines, { externalId: 'etsy:3100106' }));
+  useReplica.setState(({ tables }) => ({ tables: { ...tables, orders } }));
+  const forOrder = { order: 'O-0007', customer: 'Hal Ito', parts: 2 };
+  expect(formatDestinations(translator, { orders: [forOrder], toStock: 0, toDiscard: 0 })).toBe(
+    '2 for Hal Ito (3100106)',
+  );
+  expect(formatRefusal(translator, { code: 'nothingToShip', params: { order: 'O-0007' } })).toBe(
+    'Nothing is ready to ship for 3100106.',
+  );
+});
+
+it.each([
+  [['Jade White'], 'PLA White'],
+  [['Jade White', 'Weiß'], 'PLA Weiß'],
+  [['Whitewash', 'Rot'], 'PLA Weiß'],
+])('describes #ffffff in German as the spools %j do', (colours, expected) => {
+  const filaments = table(...colours.map((colour) => aFilament({ id: colour, colour })));
+  useReplica.setState(({ tables }) => ({ tables: { ...tables, filaments } }));
+  const { hasColourWord } = translator;
+  const german = withNames(createTranslator({ language: 'de', locale: 'de' }), { hasColourWord });
+  expect(formatMaterial(german, { material: 'PLA', colour: '#ffffff' })).toBe(expected);
 });

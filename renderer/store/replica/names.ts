@@ -2,6 +2,7 @@
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { productName } from '#shared/contract/refusal-messages.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { modelName } from '#shared/domain/machines/models.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
@@ -10,6 +11,7 @@ import { type Replica, useReplica } from './replica-store.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import type { Filament, Job, JobView, Shop } from '#shared/domain/model.ts';
 import { isolateRtl } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 /** A live or archived job with its name and figures. When those change, the replica replaces the job. */
@@ -20,6 +22,18 @@ export function jobView(job: Job | undefined): JobView | undefined {
 }
 
 export const jobName = (id: string): string => jobView(useReplica.getState().tables.jobs.get(id))?.name ?? id;
+
+function orderName(id: string): string {
+  const order = useReplica.getState().tables.orders.get(id);
+  return order ? orderNumberOf(order) : id;
+}
+
+const colourNames = weakMemo((filaments: Shop['filaments']) =>
+  distinct([...filaments.values()].flatMap(({ colour, retired }) => (retired ? [] : colour.toLowerCase()))),
+);
+
+const hasColourWord = (word: string): boolean =>
+  colourNames(useReplica.getState().tables.filaments).some((name) => ` ${name} `.includes(` ${word.toLowerCase()} `));
 
 export const partName = (id: string): string => useReplica.getState().tables.parts.get(id)?.name ?? id;
 
@@ -93,6 +107,8 @@ export function trackNames(
       jobName,
       printName,
       spoolName,
+      orderName,
+      hasColourWord,
       slotName,
       filamentName,
       modelName: shopModelName,

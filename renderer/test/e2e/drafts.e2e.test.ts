@@ -354,9 +354,9 @@ const FORMS: {
     expectedError: /already in use/,
   },
   'order.edit': {
-    title: 'Edit order O-1',
+    title: 'Edit order #1',
     open: async (page) =>
-      openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
+      openByMenu((await screen(page, 'Orders')).getByRole('main'), '#1', 'Edit', 'Edit order #1'),
     refused: {
       externalId: '#2',
       'line1-quantity': '0',

@@ -39,9 +39,9 @@ it('drops the least important columns first, and then stacks each row', async ()
     await page.setViewportSize({ width, height: 768 });
     const name = await table.getByRole('rowheader').first().boundingBox();
     const state = await table.getByRole('cell', { name: 'Open' }).first().boundingBox();
-    return { hasMargin: await header('Margin').isVisible(), isStacked: name?.x === state?.x };
+    return { hasProfit: await header('Profit').isVisible(), isStacked: name?.x === state?.x };
   };
-  expect(await layoutAt(1366)).toEqual({ hasMargin: true, isStacked: false });
-  expect(await layoutAt(1100)).toEqual({ hasMargin: false, isStacked: false });
-  expect(await layoutAt(390)).toEqual({ hasMargin: false, isStacked: true });
+  expect(await layoutAt(1366)).toEqual({ hasProfit: true, isStacked: false });
+  expect(await layoutAt(1100)).toEqual({ hasProfit: false, isStacked: false });
+  expect(await layoutAt(390)).toEqual({ hasProfit: false, isStacked: true });
 });

@@ -117,7 +117,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   expect(printed).toMatch(
     /^Packing slip[^]+Zed Ltd[^]+corner-bracket\s+Orange\s+1\s+cable-clips\s+Orange\s+1\s+spacer\s+PETG\s+Orange\s+1\s*$/,
   );
-  expect(printed).not.toMatch(/\d\.50|Cost|Margin/);
+  expect(printed).not.toMatch(/\d\.50|Cost|Profit/);
   await keyboard.press('Escape');
   await hasFocus(button(main, 'Packing slip'));
 

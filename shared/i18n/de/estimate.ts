@@ -15,7 +15,7 @@ export const estimate: Translation<typeof english> = {
   working: 'Wird geschätzt …',
   toBuy: 'Filament zu kaufen',
   cost: 'Kosten',
-  margin: 'Marge {{amount}}',
+  margin: 'Gewinn {{amount}}',
   suggested: 'Preisvorschlag {{amount}}',
   usePrice: '{{amount}} einsetzen',
   markup: 'Der Preisvorschlag: die Kosten mit dem Aufschlag aus den Kostensätzen',

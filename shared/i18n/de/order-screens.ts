@@ -51,7 +51,7 @@ export const orderScreens: Translation<typeof english> = {
     cost: 'Kosten',
     price: 'Preis',
     income: 'Einnahmen',
-    margin: 'Marge',
+    margin: 'Gewinn',
   },
   empty: {
     title: 'Noch keine Bestellungen',
@@ -60,7 +60,7 @@ export const orderScreens: Translation<typeof english> = {
     filtered: 'Eine andere Suche oder einen anderen Status versuchen.',
   },
   form: {
-    edit: 'Bestellung {{id}} bearbeiten',
+    edit: 'Bestellung {{order}} bearbeiten',
     create: 'Bestellung anlegen',
     knownCustomer: 'Wird als „{{name}}“ gespeichert.',
     lines: 'Positionen',
@@ -85,7 +85,7 @@ export const orderScreens: Translation<typeof english> = {
   page: {
     back: 'Alle Bestellungen',
     missing: 'Diese Bestellung gibt es in der Werkstatt nicht.',
-    expectedCost: '{{amount}} erwartet',
+    costSoFar: 'bisher {{amount}}',
     lineDiscount: 'nach {{amount}} Rabatt',
     unqueuedCost: 'In den Kosten fehlen die Teile, die nicht eingereiht sind.',
     stockCost: 'Die Kosten einiger Teile aus dem Lager sind nicht bekannt.',
@@ -102,7 +102,7 @@ export const orderScreens: Translation<typeof english> = {
   },
   cancel: {
     action: 'Bestellung stornieren …',
-    title: 'Bestellung {{id}} für {{customer}} stornieren?',
+    title: 'Bestellung {{order}} für {{customer}} stornieren?',
     description: 'Wartende Platten entfallen. Die zurückgelegten Teile gehen ins Lager.',
     shipped: 'Was versendet ist, bleibt verkauft.',
     shared: 'Die Platte auf {{printer}} läuft weiter, weil sie auch Teile für {{names}} druckt.',

@@ -12,7 +12,7 @@ export const estimate = {
   working: 'Estimating…',
   toBuy: 'Filament to buy',
   cost: 'Cost',
-  margin: 'Margin {{amount}}',
+  margin: 'Profit {{amount}}',
   suggested: 'Suggested price {{amount}}',
   usePrice: 'Use {{amount}}',
   markup: 'The suggested price: the cost with the markup from the cost settings',

@@ -43,7 +43,7 @@ export const orderScreens = {
     cost: 'Cost',
     price: 'Price',
     income: 'Income',
-    margin: 'Margin',
+    margin: 'Profit',
   },
   empty: {
     title: 'No orders yet',
@@ -52,7 +52,7 @@ export const orderScreens = {
     filtered: 'Try another search or status.',
   },
   form: {
-    edit: 'Edit order {{id}}',
+    edit: 'Edit order {{order}}',
     create: 'Create order',
     knownCustomer: 'Will be saved as “{{name}}”.',
     lines: 'Items',
@@ -77,7 +77,7 @@ export const orderScreens = {
   page: {
     back: 'All orders',
     missing: 'This shop has no such order.',
-    expectedCost: '{{amount}} expected',
+    costSoFar: '{{amount}} so far',
     lineDiscount: 'after {{amount}} off',
     unqueuedCost: 'The cost leaves out the parts that are not queued.',
     stockCost: 'The cost of some parts from stock is not known.',
@@ -94,7 +94,7 @@ export const orderScreens = {
   },
   cancel: {
     action: 'Cancel order…',
-    title: 'Cancel order {{id}} for {{customer}}?',
+    title: 'Cancel order {{order}} for {{customer}}?',
     description: 'Waiting plates are dropped. The parts that are set aside go to stock.',
     shipped: 'What has been shipped stays sold.',
     shared: 'The plate on {{printer}} goes on, because it also makes parts for {{names}}.',

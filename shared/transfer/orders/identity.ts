@@ -19,10 +19,12 @@ import { firstOf } from './statuses.ts';
  */
 export type Identity = Readonly<{ existing: Order | undefined; externalId: string; lookalike?: Order }>;
 
-export function customerOf({ number, rows }: FileOrder): string {
+/** Etsy's Buyer may be a user name, such as `halito`, so there the name on the parcel comes first. */
+export function customerOf({ number, rows }: FileOrder, preset?: OrderPreset): string {
   const values = rows.map(({ given }) => given);
   const fullName = [firstOf(values, 'customer'), firstOf(values, 'lastName')].join(' ');
-  return customerName(fullName, firstOf(values, 'recipient')) || number;
+  const names = [fullName, firstOf(values, 'recipient')];
+  return customerName(...(preset === 'etsy' ? names.toReversed() : names)) || number;
 }
 
 /** A spreadsheet may have turned 1901 into 1,901. In a shop's own table, though, 27.001 may be the real number. */

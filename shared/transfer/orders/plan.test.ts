@@ -68,6 +68,15 @@ it.each([
   expect(shop.order('O-0001').customer).toBe(customer);
 });
 
+it.each([
+  ['Hal Ito', 'Hal Ito'],
+  ['', 'halito'],
+])("takes an Etsy order's Ship Name %j before its buyer's user name", (shipName, customer) => {
+  const shop = newShop();
+  run(shop, etsyCsv({ Buyer: 'halito', 'Ship Name': shipName }));
+  expect(shop.order('O-0001').customer).toBe(customer);
+});
+
 describe('Shopify', () => {
   it('groups rows into orders, oldest first, and queues their parts', () => {
     const shop = newShop();

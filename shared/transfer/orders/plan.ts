@@ -265,7 +265,8 @@ class OrderPlanner {
       return this.#warn(order.rows[0], null, fileMessage('notCancelled', params));
     const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
-      sameText(existing.customer, customerOf(order)) &&
+      // An Etsy order that an earlier release imported has its buyer's name.
+      [customerOf(order, this.#preset), customerOf(order)].some((name) => sameText(existing.customer, name)) &&
       (!isActive(existing) ||
         [sumBy(existing.lines, 'quantity'), sumBy(existing.lines, soldUnits)].includes(quantity));
     const missing = this.#missingRows(wanted, existing);
@@ -320,7 +321,7 @@ class OrderPlanner {
       type: 'order.create' as const,
       externalId,
       storeRef: firstOf(values, 'storeRef'),
-      customer: customerOf(order),
+      customer: customerOf(order, this.#preset),
       dueAt: firstOf(values, 'dueAt') ?? (this.#preset && dueAfter(placedAt, settingsOf(shop))),
       note: firstOf(values, 'note'),
       lines: wanted.map(({ given }, n) => ({

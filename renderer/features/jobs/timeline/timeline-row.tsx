@@ -94,7 +94,7 @@ function Bar({ printer, job, run, place, scale: { now, view, ruler } }: BarProps
   const width = place.width * ruler.width - PADDING;
   const hasIcons = (late || changesSpool) && width >= ICONS - PADDING / 2;
   const about = joinFacts(owner, plates);
-  const details = [about, owner, job?.order ?? ''];
+  const details = [about, owner, translator.orderName(job?.order ?? '')];
   const label = labelFor(name, details, hasIcons ? width - ICONS : width, ruler.measure);
   const [first, second] = label.name;
   const lines = [

@@ -57,7 +57,7 @@ export function OrderForm({ order, parts = [], files = [], customer }: OrderForm
   const canQuote = useAllows()('jobs.manage') && order === undefined;
   return (
     <CommandForm
-      title={order ? t('orderScreens.form.edit', { id: order.id }) : t('orderScreens.new')}
+      title={order ? t('orderScreens.form.edit', { order: order.id }) : t('orderScreens.new')}
       submit={t(order ? 'forms.save' : 'orderScreens.form.create')}
       wide
       edits={order !== undefined}

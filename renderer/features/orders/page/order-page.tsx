@@ -1,5 +1,7 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import type { OrderCost } from '#shared/contract/orders.ts';
+import { storeOf } from '#shared/domain/orders/charges.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { goodPartsOf, type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { OrderProgress } from '#shared/domain/orders/progress.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -58,6 +60,7 @@ function Contents({ order }: OrderProps) {
   const { t, day } = translator;
   const progress = useProgress(order);
   const { id, customer, externalId, createdAt, priority } = order;
+  const isFromStore = storeOf(order) !== undefined;
   return (
     <>
       <header className="screen-head">
@@ -67,8 +70,8 @@ function Contents({ order }: OrderProps) {
           </h1>
           <p className="muted">
             {joinFacts(
-              t(order.state === 'quote' ? 'sales.quote.named' : 'orderScreens.named', { id }),
-              externalId,
+              t(order.state === 'quote' ? 'sales.quote.named' : 'orderScreens.named', { id: isFromStore ? orderNumberOf(order) : id }),
+              !isFromStore && externalId,
               day(createdAt),
               priority !== 0 && formatPriority(translator, priority),
             )}
@@ -136,16 +139,16 @@ function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderPr
   );
 }
 
-/** What it has cost so far and, while parts are still to be printed, what it will come to. */
-function Cost({ cost, expectedCost: { cents, complete } }: OrderCost) {
+/** What it will come to, as in the list, and what has been spent while parts are still to be printed. */
+function Cost({ cost: { cents, complete }, expectedCost }: OrderCost) {
   const { t } = useTranslator();
   const money = useMoney();
   return (
     <>
-      <Money amount={cost} />
-      {cents !== null && cents !== cost.cents && (
+      <Money amount={expectedCost} />
+      {cents !== null && cents > 0 && cents !== expectedCost.cents && (
         <p className="hint">
-          {t('orderScreens.page.expectedCost', {
+          {t('orderScreens.page.costSoFar', {
             amount: complete ? money(cents) : `≥\u00a0${money(cents)}`,
           })}
         </p>
