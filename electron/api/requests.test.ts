@@ -45,6 +45,7 @@ const CASES: Case[] = [
   ['record', { printer, action: 'status' }, 'settings.manage'],
   ['readRecording', { printer }, 'settings.manage'],
   ['savePrintFile', { print }, 'files.manage', 'takesOperator'],
+  ['savedLogins', { printer }, 'printers.manage'],
   ['temperatures', { printer }, 'shop.view'],
   ['cameraView', { printer, size: 'small', waitMs: 0 }, 'shop.view'],
   ['printThumbnail', { print }, 'shop.view'],

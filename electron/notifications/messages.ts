@@ -100,7 +100,10 @@ function describe(translator: Translator, { type, data }: Event): string {
   if (type === 'printer.attention' || type === 'shop.attention')
     return item ? formatHeadline(translator, item) : name;
   if (type === 'order.ready')
-    return t('channels.messages.order.ready', { number: order ? orderNumberOf(order) : '', name: order?.customer ?? '' });
+    return t('channels.messages.order.ready', {
+      number: order ? orderNumberOf(order) : '',
+      name: order?.customer ?? '',
+    });
   if (type === 'job.pending' && order)
     return t('channels.messages.order.pending', { number: orderNumberOf(order), name: order.customer });
   const located = (subject: string) =>

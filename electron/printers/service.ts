@@ -15,6 +15,7 @@ import type { ChangeBatch, Printers, RequestHandlers, StatusListener } from '../
 import type { Channel } from '../cluster/transport/channel.ts';
 import { within } from '../platform/deadline.ts';
 import { AddressFinder } from './connection/address-finder.ts';
+import { savedLogins } from './connection/saved-logins.ts';
 import { Assigner } from './ownership/assigner.ts';
 import { ConnectionSetup, type SetupPorts } from './connection/connection-setup.ts';
 import type { ControlOutbox } from './outbox/control-outbox.ts';
@@ -121,6 +122,7 @@ export class PrinterService implements Printers {
     plug: ({ printer, ...action }, author) => this.#plugs.run(printer, action, author),
     control: ({ printer, ...request }, author) => this.#router.control(printer, request, author),
     objects: ({ printer }) => this.#router.objects(printer),
+    savedLogins: ({ printer }) => savedLogins(this.#ports, printer),
     temperatures: ({ printer }) => ({ samples: this.#store.temperatures(printer) }),
     cameraView: ({ printer, size, waitMs }) => this.#pictures.camera(printer, size, waitMs),
     record: ({ printer, ...action }) => this.#recordings.run(printer, action),

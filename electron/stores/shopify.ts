@@ -4,7 +4,7 @@ import { MAX_ORDER_LINES } from '#shared/domain/orders/schema.ts';
 import { customerName } from '#shared/domain/stores/customer.ts';
 import { withoutPrices } from '#shared/domain/stores/surcharges.ts';
 import { parseValues } from '#shared/domain/stores/values.ts';
-import { NOTHING_PAID, scaled, withoutTax } from '#shared/domain/stores/payment.ts';
+import { NOTHING_PAID, scaled, withoutTax, ON_ACCOUNT } from '#shared/domain/stores/payment.ts';
 import { MAX_METHOD, type Payment, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
 import { Currency } from '#shared/domain/quantities.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
@@ -152,7 +152,7 @@ function statusOf(order: Order): StoreOrder['status'] {
 /** Every manual method is pending, whether it is a bank transfer or paid at pickup. An order on account has no method. */
 const pendingMethodOf = ({ displayFinancialStatus, paymentGatewayNames }: Order) =>
   displayFinancialStatus === 'PENDING'
-    ? clean(paymentGatewayNames.join(' + '), MAX_METHOD) || 'Payment due later'
+    ? clean(paymentGatewayNames.join(' + '), MAX_METHOD) || ON_ACCOUNT
     : undefined;
 
 /** An amount that Shopify states, without its tax and with it. */

@@ -3,6 +3,7 @@ import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_OPTIONS, MAX_VALUE } from '../domain/catalogue/option-schema.ts';
 import { MAX_ORDER_LINES } from '../domain/orders/schema.ts';
 import { MAX_COPIES, MAX_PARTS, MAX_PRICE } from '../domain/quantities.ts';
+import { ON_ACCOUNT } from '../domain/stores/payment.ts';
 import type { OrderLimit } from '../domain/stores/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { ItemOf } from './item.ts';
@@ -20,6 +21,10 @@ const LIMITS: Readonly<Record<OrderLimit, number>> = {
 
 const isLimit = (reason: string): reason is OrderLimit => Object.hasOwn(LIMITS, reason);
 
+/** A store's own name for a method is in the shop's language already. */
+export const formatPaymentMethod = ({ t }: Pick<Translator, 't'>, method: string): string =>
+  method === ON_ACCOUNT ? t('stores.attention.onAccount') : method;
+
 export function formatStoreItem(
   { t, andList, day, isolate, number }: Translator,
   item: ItemOf<'storeOrders' | 'paymentMethod' | 'missedOrders'>,
@@ -33,7 +38,7 @@ export function formatStoreItem(
   const orders = andList(item.orders.map(({ name }) => name));
   if (item.kind === 'paymentMethod')
     return [
-      t('stores.attention.paymentMethod', { method: isolate(item.method) }),
+      t('stores.attention.paymentMethod', { method: isolate(formatPaymentMethod({ t }, item.method)) }),
       t('stores.attention.unpaidOrders', { orders }),
     ];
   const { reason } = item;

@@ -175,3 +175,5 @@ export const TEMPERATURE_HISTORY_MS = 20 * 60_000;
 
 export const TemperatureSample = z.object({ at: z.number(), temperatures: z.array(Temperature) });
 export type TemperatureSample = z.output<typeof TemperatureSample>;
+
+export type SavedLogins = Readonly<{ camera: boolean; plug: boolean }>;

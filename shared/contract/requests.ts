@@ -27,6 +27,7 @@ import {
   type ObjectsResult,
   PrintObjects,
   TemperatureSample,
+  type SavedLogins,
 } from './printer-control.ts';
 import { DiscoveredPrinter } from './printer-discovery.ts';
 import { RecordingAction, type RecordingResult } from './recordings.ts';
@@ -162,6 +163,12 @@ export const SERVICE_REQUESTS = {
         toParams: (_, { printer, ...connection }) => ({ printer, connection }),
         response: ConnectionTest,
       }),
+  }),
+  /** Says which of a printer's logins the shop has. A backup without a passphrase brings back only their names. */
+  savedLogins: serviceRequest({
+    params: OfPrinter,
+    result: returns<SavedLogins>(),
+    permission: 'printers.manage',
   }),
   /** Returns a printer's recent temperatures, oldest first. */
   temperatures: serviceRequest({

@@ -7,7 +7,10 @@ import type { ResolvedLocale } from './language.ts';
 
 /** What to call a record, given its id, or a printer model, given a slicer's id for it. */
 export type Names = Readonly<
-  Record<`${'printer' | 'job' | 'print' | 'spool' | 'order' | 'filament' | 'model'}Name`, (id: string) => string> & {
+  Record<
+    `${'printer' | 'job' | 'print' | 'spool' | 'order' | 'filament' | 'model'}Name`,
+    (id: string) => string
+  > & {
     /** The printer's own name for a slot, such as `A1`, or else its number. Null for a printer's only slot. */
     slotName: (printer: string, slot: number) => string | null;
     /** Whether a filament of the shop has this word in its colour, as Jade White has White. */

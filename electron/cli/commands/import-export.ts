@@ -16,6 +16,7 @@ import { type CliContext, keyOption } from '../context.ts';
 import { CliError, type FileError, ImportError } from '../errors.ts';
 import { writeExportFile, readImportFile } from '../files.ts';
 import { formatTable, escapeText } from '../format.ts';
+import { withFlag } from './import-flags.ts';
 
 const EXPORT_DESCRIPTIONS: Readonly<Record<ExportName | 'activity', string>> = {
   filament: 'Export filament products as CSV.',
@@ -66,11 +67,11 @@ export function addImportExportCommands(program: Command, { api, print, printSuc
       const send = dryRun ? api().previewImport : api().importFile;
       const result = await send(settings, await readImportFile(path)).catch((cause: unknown) => {
         if (!(cause instanceof CliError) || cause.problem?.errors === undefined) throw cause;
-        throw new ImportError(cause.message, path, cause.problem.errors, { cause });
+        throw new ImportError(cause.message, path, cause.problem.errors.map(withFlag), { cause });
       });
       if (result.errors.length > 0) {
         const message = `Nothing would be imported: ${formatErrorCount(result.counts.errors)}.`;
-        throw new ImportError(message, path, problemErrors(result.errors));
+        throw new ImportError(message, path, problemErrors(result.errors).map(withFlag));
       }
       print({ success: true, ...result }, formatImport(path, result, settings.cancelled));
     });

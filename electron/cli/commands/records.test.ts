@@ -158,9 +158,18 @@ describe('jobs', () => {
     const path = join(await createTempDir(), 'orders.csv');
     await writeFile(path, 'Part & version,Grams,Material,Ship\nHook,10,PLA,4/3/31\n');
     const options = [path, '--map', 'Part & version=File', '--map', 'Ship=Due'];
-    expect(await cli('import', ...options)).toEqual(failure(1, /could be 2031-03-04 or 2031-04-03/));
+    expect(await cli('import', ...options)).toEqual(
+      failure(1, /could be 2031-03-04 or 2031-04-03.*--date-order/),
+    );
     await ok('import', ...options, '--date-order', 'mdy');
     expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-04-04') - 1 }]);
+  });
+
+  it('names the flag that takes prices in another currency, also in a dry run', async () => {
+    const path = join(await createTempDir(), 'spools.csv');
+    await writeFile(path, 'Material,Colour,Total,Remaining,Price\nPLA,Red,1000,900,$20\n');
+    expect(await cli('import', path, '--dry-run')).toEqual(failure(1, /not in EUR.*--confirm-prices/));
+    await ok('import', path, '--confirm-prices');
   });
 
   it('checks a job that names its printer and spool like any other', async () => {

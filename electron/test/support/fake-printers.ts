@@ -39,6 +39,7 @@ export function createFakePrinters(): FakePrinters {
       return () => listeners.delete(listener);
     },
     handlers: {
+      savedLogins: () => ({ camera: false, plug: false }),
       temperatures: () => ({ samples: [] }),
       discover: () => ({ printers: [] }),
       cameraView: () => ({ frame: null, problem: null }),

@@ -346,12 +346,20 @@ describe('formatActivity', () => {
     expect(formatActivity(ENGLISH, undone, original)).toBe('Ada undid “finished job J-1 on P-1: 10 g used”');
   });
 
+  it('says that an undo of an undo redoes the change, and quotes only that', () => {
+    const undone = ALL.find(({ undoes }) => undoes === '27')!;
+    const redone = { ...undone, id: '900', undoes: undone.id };
+    const original = (id: string) => (id === redone.id ? redone : ALL[Number(id) - 1]);
+    const change = '“finished job J-1 on P-1: 10 g used”';
+    expect(formatActivity(ENGLISH, redone, original)).toBe(`Ada redid ${change}`);
+    expect(formatActivity(ENGLISH, { ...undone, undoes: redone.id }, original)).toBe(`Ada undid ${change}`);
+    expect(formatOwnUndo(ENGLISH, undone)).toBe('You took back an undo');
+  });
+
   it('uses the entry number deep in a chain of undos', () => {
     const undone = ALL.find(({ undoes }) => undoes === '27')!;
     const link = (id: string) => ({ ...undone, id, undoes: String(Number(id) - 1) });
-    expect(formatActivity(ENGLISH, link('100000'), link)).toMatch(
-      /^Ada undid “undid “undid entry 99997: [^“”]+””$/,
-    );
+    expect(formatActivity(ENGLISH, link('100000'), link)).toMatch(/^Ada undid entry 99999: [^“”]+$/);
   });
 
   it('names the job of a further copy and uses UI labels for priorities and states', () => {

@@ -56,6 +56,7 @@ export function formatOwnAction(translator: Translator, activity: Activity): str
 
 /** Describes the user's undo of an activity: `You undid “weighed spool PLA Red: …”`. */
 export function formatOwnUndo(translator: Translator, original: Activity): string {
+  if (original.undoes !== null) return translator.t('activity.ownRedo');
   return translator.t('activity.ownUndo', { phrase: formatAction(translator, original) });
 }
 
@@ -90,11 +91,7 @@ type FormatContext = Readonly<{
   translator: Translator;
   printer: (id: string) => string;
   original: ActivityLookup;
-  /** Quotation depth. */
-  depth?: number;
 }>;
-/** An undo of an undo quotes both. Deeper nesting would be unreadable. */
-const MAX_DEPTH = 2;
 type ActionFormatter = (context: FormatContext, activity: Activity) => string;
 
 function phrase(context: FormatContext, activity: Activity): string {
@@ -425,6 +422,26 @@ const newJobOf = (activity: Activity) =>
   jobView(useReplica.getState().tables.jobs.get(idOf(activity, 'jobs')))?.name ??
   runName(text(after(activity, 'jobs', 'file')));
 
+/** Longer chains of undos are not followed. */
+const MAX_UNDOS = 50;
+
+/** Quotes the change at the start of a chain of undos. The first undoes it, the second redoes it, and so on. */
+const undone: ActionFormatter = (context, activity) => {
+  const { t } = context.translator;
+  let original: Activity | undefined = activity;
+  for (let undos = 1; undos <= MAX_UNDOS && original?.undoes; undos++) {
+    original = context.original(original.undoes);
+    if (original?.undoes === null)
+      return t(`activity.phrases.${undos % 2 === 1 ? 'undid' : 'redid'}`, {
+        phrase: phrase(context, original),
+      });
+  }
+  return t('activity.phrases.undone', {
+    id: activity.undoes ?? '',
+    changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
+  });
+};
+
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'settings.correctPrice': (context, activity) =>
@@ -482,15 +499,5 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'file.add': fileChange('added'),
   'file.edit': fileChange('edited'),
   'file.delete': fileChange('deleted'),
-  'activity.undo': (context, activity) => {
-    const { t } = context.translator;
-    const { depth = 0 } = context;
-    const original = depth < MAX_DEPTH ? context.original(activity.undoes ?? '') : undefined;
-    return original === undefined
-      ? t('activity.phrases.undone', {
-          id: activity.undoes ?? '',
-          changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
-        })
-      : t('activity.phrases.undid', { phrase: phrase({ ...context, depth: depth + 1 }, original) });
-  },
+  'activity.undo': undone,
 };

@@ -10,10 +10,8 @@ import { useIncrementalRender } from '../../components/use-incremental-render.ts
 import { idOf } from '../../components/virtual-list.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
-import { countOnHand } from '../stock/levels.ts';
 import { FolderList } from './folders.tsx';
 import { FILE_VIEWS, useFileView } from './library-store.ts';
 import { PartCard } from './part-card.tsx';
@@ -59,11 +57,9 @@ function Library({ rows, files }: Readonly<{ rows: readonly PartRow[]; files: Sh
   const tag = filter.tag !== null && tags.includes(filter.tag) ? filter.tag : null;
   const folder = openFolder(files, filter.folder);
   const { view } = useFileView();
-  // Orders matter only while the list is sorted by what is on hand.
-  const orders = useReplica(({ tables }) => (order.column === 'stock' ? tables.orders : null));
   const found = useMemo(
-    () => findParts(rows, { search, folder, tag, order }, (part) => (orders ? countOnHand(orders, part) : 0)),
-    [rows, search, folder, tag, order, orders],
+    () => findParts(rows, { search, folder, tag, order }),
+    [rows, search, folder, tag, order],
   );
   const size = fileSize(sumBy(distinct(found.flatMap((row) => row.files)), 'sizeBytes'));
   return (

@@ -9,7 +9,6 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
-import { useOnHand } from '../stock/levels.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { partHref, whyNoPlates } from './parts.ts';
 import { describeHolders, firstThatFit, modelsFor, type PartRow } from './selectors.ts';
@@ -18,9 +17,8 @@ import { PartThumbnail } from './thumbnail.tsx';
 export type RowProps = Readonly<{ row: PartRow }>;
 
 export const PartCard = memo(function PartCard({ row }: RowProps) {
-  const { t, duration, number } = useTranslator();
+  const { duration } = useTranslator();
   const { id, name, plates, tags } = row;
-  const stock = useOnHand(row.part);
   const seconds = plates[0]?.plate.estimateSeconds;
   return (
     <article className="card file-card" aria-label={name}>
@@ -32,12 +30,7 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
         <Submitter row={row} />
         <Models {...row} />
         <Filament row={row} />
-        <p className="muted">
-          {joinFacts(
-            seconds ? duration(seconds * 1_000) : false,
-            stock > 0 && t('files.inStock', { number: number(stock) }),
-          )}
-        </p>
+        <p className="muted">{seconds ? duration(seconds * 1_000) : null}</p>
         <MissingCopy row={row} />
         <Tags tags={tags} />
       </div>

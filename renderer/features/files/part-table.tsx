@@ -6,7 +6,6 @@ import { FileName } from '../../components/file-name.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { setFilter } from '../filters-store.ts';
-import { useOnHand } from '../stock/levels.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { updateSelection, useFileSelection } from './library-store.ts';
 import { Filament, MissingCopy, Models, type RowProps, Submitter, Tags } from './part-card.tsx';
@@ -16,7 +15,7 @@ import { PartThumbnail } from './thumbnail.tsx';
 
 const STACKED_GRID = `
   'select name name actions'
-  'select printer stock actions' / auto minmax(0, 1fr) auto auto`;
+  'select printer printer actions' / auto minmax(0, 1fr) auto auto`;
 
 type PartTableProps = Readonly<{ rows: readonly PartRow[]; order: FileOrder; showsFolders: boolean }>;
 
@@ -73,7 +72,6 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       cell: ({ plates: [first] }) =>
         first?.plate.estimateSeconds && duration(first.plate.estimateSeconds * 1_000),
     },
-    { ...header('stock'), width: '5rem', align: 'end', cell: (row) => <OnHand row={row} /> },
     {
       ...header('added'),
       width: '7.4rem',
@@ -87,12 +85,6 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       </>
     )),
   ];
-}
-
-function OnHand({ row }: RowProps) {
-  const { number } = useTranslator();
-  const onHand = useOnHand(row.part);
-  return onHand > 0 && number(onHand);
 }
 
 function Name({ row, showsFolder }: RowProps & Readonly<{ showsFolder: boolean }>) {

@@ -32,21 +32,16 @@ it('lists each part once, and finds it by any of its files', () => {
       { type: 'file.edit', id: fileId('Box'), tags: ['Acme West'] },
     );
   const find = (filter: Partial<FileFilter>) =>
-    findParts(
-      rowsOf(shop),
-      {
-        search: '',
-        folder: null,
-        tag: null,
-        order: { column: 'added', descending: true },
-        ...filter,
-      },
-      ({ name }) => name.length,
-    ).map(({ name }) => name);
+    findParts(rowsOf(shop), {
+      search: '',
+      folder: null,
+      tag: null,
+      order: { column: 'added', descending: true },
+      ...filter,
+    }).map(({ name }) => name);
   expect(find({})).toEqual(['clip 10', 'Box', 'clip 2']);
   expect(find({ order: { column: 'name', descending: false } })).toEqual(['Box', 'clip 2', 'clip 10']);
   expect(find({ order: { column: 'printer', descending: false } })).toEqual(['Box', 'clip 2', 'clip 10']);
-  expect(find({ order: { column: 'stock', descending: true } })).toEqual(['clip 10', 'clip 2', 'Box']);
   expect(find({ search: 'pla CLIP xl' })).toEqual(['clip 10']);
   expect(find({ search: 'old_name petg k1c cables' })).toEqual(['clip 2']);
   expect(find({ search: 'acme' })).toEqual(['Box', 'clip 2']);

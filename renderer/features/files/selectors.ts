@@ -18,7 +18,7 @@ import { distinct, lowestBy } from '#shared/lib/arrays.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
-export type FileColumn = 'name' | 'printer' | 'filament' | 'time' | 'stock' | 'added';
+export type FileColumn = 'name' | 'printer' | 'filament' | 'time' | 'added';
 export type FileOrder = SortOrder<FileColumn>;
 export type FileFilter = Readonly<{
   search: string;
@@ -68,11 +68,7 @@ export const rowsOf = weakMemo((library: Pick<Shop, 'parts' | 'files'>): readonl
 );
 
 const sortKeys = weakMemo(
-  ({
-    name,
-    plates: [first],
-    addedAt,
-  }: PartRow): Record<Exclude<FileColumn, 'stock'>, string | number | null> => ({
+  ({ name, plates: [first], addedAt }: PartRow): Record<FileColumn, string | number | null> => ({
     name,
     printer: first?.file.printerModel ?? null,
     filament: mainMaterial(first?.filaments ?? []),
@@ -91,7 +87,6 @@ const searchText = weakMemo(({ name, plates, files, folders, tags }: PartRow) =>
 export function findParts(
   rows: readonly PartRow[],
   { search, folder, tag, order }: FileFilter,
-  onHandOf: (part: Part) => number,
 ): readonly PartRow[] {
   const terms = splitTerms(normaliseQuery(search));
   const found = rows.filter(
@@ -101,7 +96,7 @@ export function findParts(
       terms.every((term) => searchText(row).includes(term)),
   );
   const { column, descending } = order;
-  const keyOf = (row: PartRow) => (column === 'stock' ? onHandOf(row.part) : sortKeys(row)[column]);
+  const keyOf = (row: PartRow) => sortKeys(row)[column];
   return sortRows(found, keyOf, descending, collator.compare);
 }
 

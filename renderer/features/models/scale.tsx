@@ -115,7 +115,11 @@ export function ScalePart({ part, scalePercent }: Readonly<{ part: Part; scalePe
       }}
     >
       {orders.map((order, position) => (
-        <CheckboxField key={order.id} name={fieldOf(position)} label={joinFacts(order.customer, orderNumberOf(order))} />
+        <CheckboxField
+          key={order.id}
+          name={fieldOf(position)}
+          label={joinFacts(order.customer, orderNumberOf(order))}
+        />
       ))}
     </CommandForm>
   );

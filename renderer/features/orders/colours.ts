@@ -46,17 +46,23 @@ export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
     .map((entry) => (isUsual ? comparedWith(required, entry) : entry));
 }
 
-const colourWordsOf = (colour: string) => normalizeColour(isHex(colour) ? colourName(colour) : colour).split(' ');
+const colourWordsOf = (colour: string) =>
+  normalizeColour(isHex(colour) ? colourName(colour) : colour).split(' ');
 
 /**
  * Leaves out "Color: White" beside parts that all say White or Jade White. With two colours, the options say which goes
  * where, so they stay.
  */
-export function withoutShownColour(values: readonly LineValue[], shown: readonly string[]): readonly LineValue[] {
+export function withoutShownColour(
+  values: readonly LineValue[],
+  shown: readonly string[],
+): readonly LineValue[] {
   const [only, ...others] = distinct(shown);
   if (only === undefined || others.length > 0) return values;
   const words = colourWordsOf(only);
   const repeats = ({ option, value, isText }: LineValue) =>
-    !isText && (option === '' || isColourName(option)) && colourWordsOf(value).every((word) => words.includes(word));
+    !isText &&
+    (option === '' || isColourName(option)) &&
+    colourWordsOf(value).every((word) => words.includes(word));
   return values.filter((value) => !repeats(value));
 }

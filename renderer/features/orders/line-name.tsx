@@ -34,7 +34,9 @@ export function LineName({ line, items, onSlip = false }: Pick<LineProgress, 'li
   const { t, number } = translator;
   const [first] = items;
   const catalogue = useCatalogue();
-  const shownColours = items.flatMap((item) => contentsOf(catalogue, item)).flatMap(({ colours }) => colours.map(({ colour }) => colour));
+  const shownColours = items
+    .flatMap((item) => contentsOf(catalogue, item))
+    .flatMap(({ colours }) => colours.map(({ colour }) => colour));
   const isKit = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
   const linked = (name: string, item?: OrderItem) =>
     item && !onSlip ? <a href={partHref(item.part)}>{name}</a> : name;

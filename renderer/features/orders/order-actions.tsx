@@ -122,7 +122,10 @@ export function OrderMenu(props: ActionsProps) {
   const { t } = useTranslator();
   const { next, usual, rare } = useOrderActions(props);
   return (
-    <ActionMenu label={t('files.more', { name: orderNumberOf(props.order) })} actions={[...next, ...usual, ...rare]} />
+    <ActionMenu
+      label={t('files.more', { name: orderNumberOf(props.order) })}
+      actions={[...next, ...usual, ...rare]}
+    />
   );
 }
 

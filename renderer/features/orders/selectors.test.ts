@@ -1,12 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import {
-  findOrders,
-  type OrderColumn,
-  type OrderFilter,
-  sortOrders,
-} from './selectors.ts';
+import { findOrders, type OrderColumn, type OrderFilter, sortOrders } from './selectors.ts';
 
 const shop = new ShopFixture().do({
   type: 'order.create',

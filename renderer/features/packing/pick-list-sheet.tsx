@@ -92,11 +92,7 @@ function ForOrders({
   return (
     <p className="pick-for">
       {only && orders.length === 1
-        ? joinFacts(
-            only.customer,
-            orderNumberOf(only),
-            isReplacement && t('packing.replaced'),
-          )
+        ? joinFacts(only.customer, orderNumberOf(only), isReplacement && t('packing.replaced'))
         : t('packing.orders', { count: orders.length })}
     </p>
   );

@@ -1,8 +1,10 @@
 /** The part of the cost settings that only a shop with orders or products needs. */
 import { Fragment } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Shop } from '#shared/domain/model.ts';
 import { storeOf } from '#shared/domain/orders/charges.ts';
 import { Percent, Price } from '#shared/domain/quantities.ts';
-import { FEE_STORES, type Settings } from '#shared/domain/settings/schema.ts';
+import { FEE_STORES, type Settings, settingsOf } from '#shared/domain/settings/schema.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { formatNumberInput, formatPriceInput } from '../../components/forms/format-input.ts';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
@@ -65,10 +67,20 @@ export function changedFees(body: Readonly<Record<string, unknown>>, changed: (f
   return { storeFees };
 }
 
+type FeeStore = (typeof FEE_STORES)[number];
+
+const sellsThrough = (shop: Shop, store: FeeStore): boolean =>
+  shop.stores.values().some(({ kind }) => kind === store) ||
+  settingsOf(shop).storeFees.some((fee) => fee.store === store) ||
+  shop.orders.values().some((order) => storeOf(order) === store);
+
 export function SalesFields() {
   const { t } = useTranslator();
   const sells = useReplica(({ tables }) => tables.orders.size + tables.products.size > 0);
-  const usesStores = useReplica(({ tables }) => tables.orders.values().some(storeOf));
+  const used = useReplica(
+    useShallow(({ tables }) => FEE_STORES.filter((store) => sellsThrough(tables, store))),
+  );
+  const others = FEE_STORES.filter((store) => !used.includes(store));
   const field = { width: 3, numeric: true, placeholder: t('forms.unknown') } as const;
   if (!sells) return null;
   return (
@@ -82,26 +94,34 @@ export function SalesFields() {
         hint={t('reports.settings.postageHint')}
       />
       <BoughtPartFields label={t('reports.settings.packaging')} hint={t('reports.settings.packagingHint')} />
-      <MoreFields
-        label={t('sales.fields.feeCents')}
-        names={FEE_STORES.flatMap((store) => [`${store}Percent`, `${store}PerOrder`])}
-        startsOpen={usesStores}
-      >
-        {FEE_STORES.map((store) => (
-          <Fragment key={store}>
-            <TextField
-              {...field}
-              name={`${store}Percent`}
-              label={t('sales.fields.feePercent', { store: STORE_NAMES[store] })}
-            />
-            <TextField
-              {...field}
-              name={`${store}PerOrder`}
-              label={t('sales.fields.feePerOrder', { store: STORE_NAMES[store] })}
-            />
-          </Fragment>
-        ))}
-      </MoreFields>
+      <FeeFields stores={used} />
+      {others.length > 0 && (
+        <MoreFields
+          label={t(used.length > 0 ? 'sales.fields.otherFees' : 'sales.fields.feeCents')}
+          names={others.flatMap((store) => [`${store}Percent`, `${store}PerOrder`])}
+        >
+          <FeeFields stores={others} />
+        </MoreFields>
+      )}
     </>
   );
+}
+
+function FeeFields({ stores }: Readonly<{ stores: readonly FeeStore[] }>) {
+  const { t } = useTranslator();
+  const field = { width: 3, numeric: true, placeholder: t('forms.unknown') } as const;
+  return stores.map((store) => (
+    <Fragment key={store}>
+      <TextField
+        {...field}
+        name={`${store}Percent`}
+        label={t('sales.fields.feePercent', { store: STORE_NAMES[store] })}
+      />
+      <TextField
+        {...field}
+        name={`${store}PerOrder`}
+        label={t('sales.fields.feePerOrder', { store: STORE_NAMES[store] })}
+      />
+    </Fragment>
+  ));
 }

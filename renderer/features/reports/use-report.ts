@@ -5,6 +5,7 @@ import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 import type { Preset } from '#shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
 import { useReplica, useShopSettings, useTable } from '../../store/replica/replica-store.ts';
+import { useUndoStore } from '../../store/undo/undo-store.ts';
 import { useClients } from '../../store/clients.ts';
 
 export type Days = Pick<Report, 'from' | 'to'>;
@@ -33,6 +34,8 @@ const DEBOUNCE_MS = 150;
 function useFresh<Query, Result>(read: (query: Query) => Promise<Result>, query: Query | undefined) {
   const settings = useShopSettings();
   const corrections = useTable('priceCorrections');
+  // The stack changes with each of this window's own changes and undos, whose effect a person expects to see.
+  const ownChanges = useUndoStore(({ undoable }) => undoable);
   const connection = useReplica((replica) => replica.connection);
   const [loaded, setLoaded] = useState<Readonly<{ query: Query; report: Result }>>();
   const [failed, setFailed] = useState(false);
@@ -56,7 +59,7 @@ function useFresh<Query, Result>(read: (query: Query) => Promise<Result>, query:
       document.removeEventListener('visibilitychange', start);
       stop?.();
     };
-  }, [read, query, settings, corrections, connection]);
+  }, [read, query, settings, corrections, ownChanges, connection]);
   const isStale = loaded?.query !== query;
   return { report: failed && isStale ? undefined : loaded?.report, failed, loading: isStale && !failed };
 }

@@ -3,13 +3,11 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import {
   allocatedParts,
-  onHandOf,
   type StockLevel,
   stockLevels,
   type StockRecords,
 } from '#shared/domain/inventory/levels.ts';
 import type { Part, Shop } from '#shared/domain/model.ts';
-import { countOf } from '#shared/domain/parts/stock.ts';
 import { weakMemo } from '#shared/lib/weak-memo.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
@@ -33,8 +31,3 @@ export function useLevels(part: Part): readonly StockLevel[] {
 
 /** For lists that show only what is on hand, and so need not follow jobs and prints. */
 export const allocatedIn = weakMemo((orders: Shop['orders']) => allocatedParts(orders.values()));
-
-export const countOnHand = (orders: Shop['orders'], part: Part): number =>
-  countOf(onHandOf(part, allocatedIn(orders)));
-
-export const useOnHand = (part: Part): number => useReplica(({ tables }) => countOnHand(tables.orders, part));

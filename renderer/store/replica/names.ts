@@ -33,7 +33,9 @@ const colourNames = weakMemo((filaments: Shop['filaments']) =>
 );
 
 const hasColourWord = (word: string): boolean =>
-  colourNames(useReplica.getState().tables.filaments).some((name) => ` ${name} `.includes(` ${word.toLowerCase()} `));
+  colourNames(useReplica.getState().tables.filaments).some((name) =>
+    ` ${name} `.includes(` ${word.toLowerCase()} `),
+  );
 
 export const partName = (id: string): string => useReplica.getState().tables.parts.get(id)?.name ?? id;
 

@@ -12,6 +12,9 @@ const CASH_ON_DELIVERY =
 export const isCashOnDelivery = (method: string): boolean =>
   CASH_ON_DELIVERY.test(method.replaceAll('_', ' '));
 
+/** Stands for the method of an order on account, which has none. Answers are stored under it, so it is translated only to be shown. */
+export const ON_ACCOUNT = 'Payment due later';
+
 /** Whether an order is printed while its payment by this method is pending. Undefined until a person has said. */
 export function printsUnpaid(settings: Settings, method: string): boolean | undefined {
   const isIn = (methods: readonly string[]) => methods.some((listed) => sameText(listed, method));

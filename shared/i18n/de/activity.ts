@@ -53,6 +53,7 @@ export const activity: Translation<typeof english> = {
   message: '{{who}} hat {{phrase}}',
   row: '<who/> hat <phrase/>',
   own: '{{phrase}}',
+  ownRedo: 'Rückgängigmachen zurückgenommen',
   ownUndo: 'Rückgängig gemacht: „{{phrase}}“',
   noted: '{{phrase}} ({{note}})',
   detailed: '{{phrase}}: {{detail}}',
@@ -201,6 +202,7 @@ export const activity: Translation<typeof english> = {
       deleted: 'Datei {{name}} gelöscht',
     },
     undid: '„{{phrase}}“ rückgängig gemacht',
+    redid: '„{{phrase}}“ wiederhergestellt',
     member: {
       join: 'Computer {{name}} mit einer Einladung hinzugefügt',
       admit: 'Computer {{name}} aufgenommen',

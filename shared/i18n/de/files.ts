@@ -57,7 +57,6 @@ export const files: Translation<typeof english> = {
     title: 'Nichts gefunden',
     text: 'Kein Name, Dateiname, Ordner, Schlagwort, Material oder Druckermodell passt zu „{{search}}“.',
   },
-  inStock: '{{number}} im Bestand',
   anyPrinter: 'Jeder Drucker',
   noPrinter: 'Kein Drucker',
   rename: 'Umbenennen',

@@ -115,6 +115,8 @@ export const optionScreens: Translation<typeof english> = {
     title: 'Einstellungen für Bestellungen',
     summary: 'Die Lieferzeit importierter Bestellungen, und was sie auslassen.',
     leadDays: 'Lieferzeit (Tage)',
+    answers: 'Das sind die Antworten unter „Heute“. Ohne Haken wird wieder gefragt.',
+    cartField: 'Ein Feld aus Shopifys Warenkorb ignorieren',
     ignoredSkus: 'Artikel, die nicht gedruckt werden',
     ignoredOptions: 'Felder, die nichts ändern',
     methodsPrintedUnpaid: 'Zahlungsarten, bei denen sofort gedruckt wird',
@@ -122,10 +124,7 @@ export const optionScreens: Translation<typeof english> = {
     hints: {
       leadDays:
         'Eine Bestellung aus der Datei eines Onlineshops, etwa von Etsy, ist so lange nach ihrem Eingang fällig.',
-      ignoredSkus: 'Die SKUs von Gutscheinen und Ähnlichem. Mehrere mit Kommas trennen.',
-      ignoredOptions: 'Etwa ein Lieferdatum, das ein Plugin an jede Position hängt.',
-      methodsPrintedUnpaid: 'Für einen verbundenen Shopify-Shop, etwa Zahlung bei Abholung.',
-      methodsPaidFirst: 'Etwa Überweisung. Steht eine Zahlungsart in keiner Liste, fragt „Heute“ nach.',
+      cartField: 'Sonst gilt es als Notiz zur Bestellung.',
     },
   },
 };

@@ -15,6 +15,7 @@ export const sales: Translation<typeof english> = {
     expiresAt: 'Angebot gültig bis',
     labourMinutes: 'Arbeit je Stück (Minuten)',
     labourRateCents: 'Stundensatz für Arbeit',
+    otherFees: 'Gebühren anderer Shops',
     feePercent: '{{store}}-Gebühr (%)',
     feePerOrder: '{{store}}-Gebühr je Bestellung',
     estimated: 'Wie geschätzt',

@@ -76,6 +76,7 @@ export const stores: Translation<typeof english> = {
     paymentMethod: 'Bestellungen mit „{{method}}“ vor der Zahlung drucken?',
     unpaidOrders:
       '{{orders}}: noch nicht bezahlt. Die Antwort gilt auch für spätere Bestellungen mit dieser Zahlungsart.',
+    onAccount: 'Zahlung später fällig',
     printUnpaid: 'Sofort drucken',
     paidFirst: 'Zahlung abwarten',
     missed: 'Bestellungen können fehlen',

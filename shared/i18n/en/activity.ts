@@ -54,6 +54,7 @@ export const activity = {
   /** The current user's own action. */
   own: 'You {{phrase}}',
   /** The current user's own undo. A long description is truncated. */
+  ownRedo: 'You took back an undo',
   ownUndo: 'You undid “{{phrase}}”',
   noted: '{{phrase}} ({{note}})',
   detailed: '{{phrase}}: {{detail}}',
@@ -200,6 +201,7 @@ export const activity = {
     cancelled: 'cancelled job {{id}}',
     file: { added: 'added file {{name}}', edited: 'edited file {{name}}', deleted: 'deleted file {{name}}' },
     undid: 'undid “{{phrase}}”',
+    redid: 'redid “{{phrase}}”',
     /** Membership events. `name` is a workstation name or an invitation label. */
     member: {
       join: 'added computer {{name}} with an invitation',

@@ -53,7 +53,6 @@ export const files = {
     title: 'Nothing found',
     text: 'No name, file, folder, tag, material or printer model matches “{{search}}”.',
   },
-  inStock: '{{number}} in stock',
   anyPrinter: 'Any printer',
   noPrinter: 'No printer',
   rename: 'Rename',

@@ -13,6 +13,7 @@ export const sales = {
     expiresAt: 'Quote valid until',
     labourMinutes: 'Labour for one (minutes)',
     labourRateCents: 'Labour rate per hour',
+    otherFees: 'Other stores’ fees',
     feePercent: '{{store}} fee (%)',
     feePerOrder: '{{store}} fee per order',
     estimated: 'As estimated',

@@ -65,6 +65,7 @@ export const stores = {
     cancelUnit: 'Cancel “{{text}}”',
     paymentMethod: 'Print “{{method}}” orders before they are paid?',
     unpaidOrders: '{{orders}}: not paid yet. Later orders with this payment method get the same answer.',
+    onAccount: 'Payment due later',
     printUnpaid: 'Print at once',
     paidFirst: 'Wait for payment',
     missed: 'Orders may be missing',

@@ -266,7 +266,9 @@ class OrderPlanner {
     const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
       // An Etsy order that an earlier release imported has its buyer's name.
-      [customerOf(order, this.#preset), customerOf(order)].some((name) => sameText(existing.customer, name)) &&
+      [customerOf(order, this.#preset), customerOf(order)].some((name) =>
+        sameText(existing.customer, name),
+      ) &&
       (!isActive(existing) ||
         [sumBy(existing.lines, 'quantity'), sumBy(existing.lines, soldUnits)].includes(quantity));
     const missing = this.#missingRows(wanted, existing);

@@ -172,7 +172,11 @@ export const ORDER_FORMS = {
     },
   },
   'order.edit': { name: 'orders-edit', ...onPage, act: press('Edit') },
-  'order.cancel': { name: 'orders-cancel', ...onPage, act: ({ menu }) => menu('PO-2027-00418', 'Cancel order…') },
+  'order.cancel': {
+    name: 'orders-cancel',
+    ...onPage,
+    act: ({ menu }) => menu('PO-2027-00418', 'Cancel order…'),
+  },
   'order.quote': {
     name: 'orders-quote',
     stage: 'orders',
@@ -206,7 +210,11 @@ export const ORDER_FORMS = {
       await page.locator('[value=refund]').check();
     },
   },
-  'order.refund': { name: 'orders-refund', ...onPage, act: ({ menu }) => menu('PO-2027-00418', 'Record a refund…') },
+  'order.refund': {
+    name: 'orders-refund',
+    ...onPage,
+    act: ({ menu }) => menu('PO-2027-00418', 'Record a refund…'),
+  },
   'orders.pack': {
     name: 'orders-pack',
     stage: 'orders',

@@ -70,7 +70,9 @@ function Contents({ order }: OrderProps) {
           </h1>
           <p className="muted">
             {joinFacts(
-              t(order.state === 'quote' ? 'sales.quote.named' : 'orderScreens.named', { id: isFromStore ? orderNumberOf(order) : id }),
+              t(order.state === 'quote' ? 'sales.quote.named' : 'orderScreens.named', {
+                id: isFromStore ? orderNumberOf(order) : id,
+              }),
               !isFromStore && externalId,
               day(createdAt),
               priority !== 0 && formatPriority(translator, priority),

@@ -18,6 +18,7 @@ import { type ConnectionForm, keptValues, type useConnectionTest } from './conne
 import { FoundPrinters } from './found-printers.tsx';
 import { KindField, KindNotes } from './kind-field.tsx';
 import { StartOptionFields } from './start-option-fields.tsx';
+import { useSavedLogins } from './use-saved-logins.ts';
 
 type ConnectionFieldsProps = Readonly<{
   form: ConnectionForm;
@@ -68,6 +69,7 @@ function AddressFields({ form, tester, printer, kind, onSearch }: AddressFieldsP
   const liveProblem = useLive(({ statuses }) => printer && statuses.get(printer.id)?.problem?.code);
   // A backup without a passphrase brings back the key's name, but not the key.
   const hasKey = saved !== null && saved.secretName !== null && liveProblem !== 'keyMissing';
+  const hasCameraLogin = useSavedLogins(printer?.id).camera;
   const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
   // The workstation checks the pinned certificate before it sends the key.
   const losesKey = hasMoved && (saved?.kind !== kind || saved.fingerprint === null);
@@ -119,14 +121,14 @@ function AddressFields({ form, tester, printer, kind, onSearch }: AddressFieldsP
           name="cameraUser"
           label={t('connect.cameraUser')}
           width={3}
-          placeholder={saved?.cameraSecretName ? t('connect.keyKept') : undefined}
+          placeholder={hasCameraLogin ? t('connect.keyKept') : undefined}
         />
         <CredentialField
           kind="deviceKey"
           name="cameraPassword"
           label={t('connect.cameraPassword')}
           width={3}
-          placeholder={saved?.cameraSecretName ? t('connect.keyKept') : undefined}
+          placeholder={hasCameraLogin ? t('connect.keyKept') : undefined}
         />
       </MoreFields>
       {printer && (

@@ -13,6 +13,7 @@ import { useClients } from '../../../store/clients.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { closeDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
+import { useSavedLogins } from '../connect/use-saved-logins.ts';
 import { formatRelayState } from './format-relay.ts';
 import { type PlugForm, readPlug, usePlugForm } from './plug-form.ts';
 
@@ -118,7 +119,7 @@ function DeviceFields({
   );
   const relays = found?.place === placeOf(values) ? found.relays : [];
   const isUnlisted = channel !== '' && !relays.some((relay) => relay.channel === channel);
-  const keepsLogin = Boolean(saved?.secretName) && saved?.url === url && retrust === '';
+  const keepsLogin = useSavedLogins(printer.id).plug && saved?.url === url && retrust === '';
   const kinds = plugKindsFor(printer.connection?.kind);
   return (
     <div className="fields">

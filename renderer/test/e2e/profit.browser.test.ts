@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { setupE2e } from '../support/e2e-fixture.ts';
+import { expectText, goTo, toastOf } from '../support/pages.ts';
+
+const fixture = setupE2e([
+  { type: 'product.create', sku: 'CARD', name: 'Card', priceCents: 1_234, parts: [] },
+  { type: 'order.create', id: 'O-1', customer: 'Hal', lines: [{ sku: 'CARD', quantity: 1 }] },
+]);
+
+it('takes a sale out of the profit as soon as its shipment is undone', async () => {
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/orders/O-1'));
+  await page.getByRole('button', { name: /^Mark as (shipped|handed over)/ }).click();
+  await toastOf(page, 'Hal').waitFor();
+  await goTo(page, 'Reports');
+  const profit = page.getByRole('table', { name: 'Profit' });
+  await expectText(profit, '€12.34');
+  await page.keyboard.press('Control+z');
+  await toastOf(page, 'You undid').waitFor();
+  await expect.poll(() => profit.count()).toBe(0);
+});
