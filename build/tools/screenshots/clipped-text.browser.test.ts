@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { connectPrinters, startDemoPrinters } from '#electron/cli/demo/demo-printers.ts';
 import { FARM_MACHINES, openFarm, prepareFarmData } from '#electron/cli/demo/farm/farm.ts';
+import { LATE_ORDER } from '#electron/cli/demo/farm/orders.ts';
 import { ownerHeaders, seedAsOwner, signInAsOwner } from '#electron/test/support/owner.ts';
 import { findOverflow } from '#renderer/test/support/layout.ts';
 import { SETTINGS_SECTIONS } from '#renderer/shell/route.ts';
@@ -36,7 +37,7 @@ const STOPS: readonly Stop[] = [
   { route: 'printers/X1C-05', ready: '.side-panel .trays' },
   { route: 'wall', ready: '.tile' },
   { route: 'orders', ready: '.orders tbody' },
-  { route: 'orders/O-0006', ready: '.jobs tbody' },
+  { route: `orders/${LATE_ORDER}`, ready: '.jobs tbody' },
   { route: 'orders/bookend', click: '.order-items a', ready: '.model-panel' },
   { route: 'stock', ready: '.stock-table tbody tr' },
   { route: 'filament', ready: 'main article' },

@@ -10,6 +10,20 @@ export function cycle<T>(choices: readonly T[], n: number): T {
 
 export const numbered = (prefix: string, n: number) => `${prefix}-${String(n + 1).padStart(4, '0')}`;
 
+export const WEB_SHOP = 'Web shop';
+export const CUSTOMERS = [
+  'Lindner Cycles',
+  'Hofmann Switchgear',
+  'Northbank Phones',
+  'Weather & Sons',
+  'City Museum',
+  'Okafor Robotics',
+  'St Brendan’s Secondary School',
+  'Tidewater Marine Supplies',
+  WEB_SHOP,
+  'Brightside Dental Lab',
+];
+
 export const FILAMENTS = (
   [
     ['Bambu Lab', 'PLA', 'Jade White', '#fdfdfd', 2_290],
@@ -76,6 +90,8 @@ type Part = Readonly<{
   id: string;
   name: string;
   filament: Filament;
+  /** For one part. */
+  priceCents: number;
   layout: Layout;
   only?: readonly string[];
 }>;
@@ -83,24 +99,25 @@ type Part = Readonly<{
 // prettier-ignore
 export const PARTS: readonly Part[] = (
   [
-    ['DIN rail clip', 'din_rail_clip_35mm_reinforced_v7', 1, clip(30, 20, 10), 9, 38, 142],
-    ['Sensor housing', 'Sensor_Housing_Bottom_IP54_rev_C', 3, tray(56, 40, 22), 4, 74, 263],
-    ['Lamp mount', 'handlebar_lamp_mount_31.8mm_left', 5, angle(44, 36, 18), 4, 46, 188],
-    ['Gridfinity bin 2×2', 'gridfinity_bin_2x2x6_with_label_tab', 9, tray(84, 84, 42), 1, 58, 131],
-    ['Phone stand', 'Phone_Stand_Adjustable_Base_v3', 0, post(60, 50, 30), 2, 66, 204, ['P1S', 'X1C', 'MK4S']],
-    ['Relay cover', 'relay_cover_8_channel_vented_rev12', 2, tray(70, 34, 14), 5, 65, 214, ['K1C']],
-    ['Cable chain link', 'cable_chain_link_15x20_openable', 4, clip(26, 22, 14), 12, 44, 236],
-    ['Display plinth', 'display_plinth_museum_case_120mm', 0, post(120, 120, 46), 1, 88, 412, ['X1C', 'K1']],
-    ['Rain gauge bracket', 'rain_gauge_funnel_bracket_v2.1', 7, angle(60, 50, 24), 2, 35, 97, ['Voron', 'X1C']],
-    ['Drawer divider', 'drawer_divider_corner_piece_tall', 2, angle(34, 34, 36), 6, 61, 219],
-    ['Control knob', 'Control_Knob_D-shaft_6mm_knurled', 6, post(24, 24, 16), 12, 29, 155],
-    ['Battery holder 4S', 'battery_holder_18650_4S_with_lid_slot', 8, tray(78, 70, 20), 2, 54, 327, ['Voron', 'P1S']],
+    ['DIN rail clip', 'din_rail_clip_35mm_reinforced_v7', 1, clip(30, 20, 10), 18, 76, 568, 150],
+    ['Sensor housing', 'Sensor_Housing_Bottom_IP54_rev_C', 3, tray(56, 40, 22), 8, 148, 980, 420],
+    ['Lamp mount', 'handlebar_lamp_mount_31.8mm_left', 5, angle(44, 36, 18), 8, 92, 752, 360],
+    ['Gridfinity bin 2×2', 'gridfinity_bin_2x2x6_with_label_tab', 9, tray(84, 84, 42), 4, 150, 820, 590],
+    ['Phone stand', 'Phone_Stand_Adjustable_Base_v3', 0, post(60, 50, 30), 4, 132, 816, 690, ['P1S', 'X1C', 'MK4S']],
+    ['Relay cover', 'relay_cover_8_channel_vented_rev12', 2, tray(70, 34, 14), 5, 65, 428, 480, ['K1C']],
+    ['Cable chain link', 'cable_chain_link_15x20_openable', 4, clip(26, 22, 14), 24, 88, 944, 90],
+    ['Display plinth', 'display_plinth_museum_case_120mm', 0, post(120, 120, 46), 1, 88, 824, 2_400, ['X1C', 'K1']],
+    ['Rain gauge bracket', 'rain_gauge_funnel_bracket_v2.1', 7, angle(60, 50, 24), 6, 105, 582, 450, ['Voron', 'X1C']],
+    ['Drawer divider', 'drawer_divider_corner_piece_tall', 2, angle(34, 34, 36), 12, 122, 876, 220],
+    ['Control knob', 'Control_Knob_D-shaft_6mm_knurled', 6, post(24, 24, 16), 24, 58, 620, 120],
+    ['Battery holder 4S', 'battery_holder_18650_4S_with_lid_slot', 8, tray(78, 70, 20), 3, 81, 980, 850, ['Voron', 'P1S']],
   ] as const
-).map(([name, model, filament, shape, count, grams, minutes, only], n) => ({
+).map(([name, model, filament, shape, count, grams, minutes, priceCents, only], n) => ({
   // The uploads take the lower numbers, since each plate first gets a part of its own.
   id: numbered('PT', 100 + n),
   name,
   filament: cycle(FILAMENTS, filament),
+  priceCents,
   layout: { name: model, shape, count, grams, minutes },
   ...(only && { only }),
 }));
@@ -161,12 +178,12 @@ const PACE: Readonly<Record<Series['slicer'], number>> = {
 };
 
 /** A larger bed holds more. */
-function sliceFor(series: Series, { id, name, layout, filament }: Part) {
+function sliceFor(series: Series, { id, name, layout, filament, priceCents }: Part) {
   const count = Math.round((layout.count * series.bedMm) / 256);
   const grams = Math.round((layout.grams * count) / layout.count);
   const minutes = Math.round((layout.minutes * count * PACE[series.slicer]) / layout.count);
   const isUnlabelled = name === 'Rain gauge bracket' && series.prefix === 'X1C';
-  return { partId: id, series, filament, part: { ...layout, count, grams, minutes }, isUnlabelled };
+  return { partId: id, priceCents, series, filament, part: { ...layout, count, grams, minutes }, isUnlabelled };
 }
 
 const usualFilaments = (series: Series) => series.filaments.map((n) => cycle(FILAMENTS, n));
@@ -189,7 +206,7 @@ export const REVISION = {
   current: revised,
   earlier: {
     ...revised,
-    part: { ...revised.part, name: 'Phone_Stand_Adjustable_Base_v2', grams: 61, minutes: 151 },
+    part: { ...revised.part, name: 'Phone_Stand_Adjustable_Base_v2', grams: 122, minutes: 604 },
   },
 };
 

@@ -8,6 +8,7 @@ import { callApi, type Target, uploadFile } from '../demo-api.ts';
 import { type DemoPrinter, type Machine, readStatuses, waitFor } from '../demo-printers.ts';
 import type { Event } from '../sample-history.ts';
 import { PRINTERS, REVISION, SLICES } from './catalogue.ts';
+import { PET_TAGS } from './pet-tags.ts';
 import { farmEvents, openingJob } from './records.ts';
 import { writeSlicedFile } from './slicer.ts';
 
@@ -39,7 +40,7 @@ export const FARM_MACHINES: readonly Machine[] = PRINTERS.map(({ id, series, fil
 /** Uploads the files, and returns the events that are left to replay. */
 export async function prepareFarmData(target: Target): Promise<readonly Event[]> {
   const ids = new Map<object, string>();
-  for (const slice of [REVISION.earlier, ...SLICES]) {
+  for (const slice of [REVISION.earlier, ...SLICES, ...PET_TAGS]) {
     const { name, content } = writeSlicedFile(slice);
     ids.set(slice, await uploadFile(target, name, slice.filament.material, content));
   }

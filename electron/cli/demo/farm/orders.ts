@@ -1,20 +1,25 @@
-/** The farm's products, and an order in each state that the list usually shows. */
+/** The farm's products, and the orders that are open today. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
-import { partNamed } from './catalogue.ts';
+import { numbered, partNamed, type Slice, WEB_SHOP } from './catalogue.ts';
+import { PAST_ORDERS } from './history.ts';
+import { PET_TAGS, petTagOrders } from './pet-tags.ts';
 
 /** The number of jobs that `farmOrders` queues. */
-export const ORDER_JOBS = 7;
+export const ORDER_JOBS = 7 + PET_TAGS.length;
 
-const line = (name: string, quantity: number, priceCents: number) => ({
+const orderId = (n: number) => numbered('O', PAST_ORDERS + n);
+export const LATE_ORDER = orderId(4);
+
+const line = (name: string, quantity: number) => ({
   part: partNamed(name).id,
   quantity,
-  priceCents,
+  priceCents: partNamed(name).priceCents,
 });
 
-const CLIPS_IN_STOCK = { Charcoal: 30, 'Jade White': 21, 'Lipstick Red': 9 };
+const CLIPS_IN_STOCK = { Charcoal: 24, 'Jade White': 21, 'Lipstick Red': 9 };
 
-export function farmOrders(now: number): SingleInput[] {
+export function farmOrders(fileId: (slice: Slice) => string, now: number): SingleInput[] {
   const inDays = (days: number) => Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS;
   const type = 'order.create';
   return [
@@ -88,16 +93,8 @@ export function farmOrders(now: number): SingleInput[] {
     { type: 'part.count', id: partNamed('Sensor housing').id, stock: 3 },
     {
       type,
-      id: 'O-0001',
-      customer: 'Web shop',
-      externalId: '#1041',
-      lines: [{ sku: 'DIN-35', colour: 'Charcoal', quantity: 2 }],
-    },
-    { type: 'order.deliver', id: 'O-0001' },
-    {
-      type,
-      customer: 'Web shop',
-      externalId: '#1042',
+      customer: WEB_SHOP,
+      externalId: 'shopify:#1042',
       dueAt: inDays(1),
       lines: [
         { sku: 'DIN-35', colour: 'Charcoal', quantity: 4 },
@@ -110,8 +107,8 @@ export function farmOrders(now: number): SingleInput[] {
       customer: 'Lindner Cycles',
       dueAt: inDays(5),
       lines: [
-        line('Lamp mount', 12, 360),
-        line('Phone stand', 12, 440),
+        line('Lamp mount', 12),
+        line('Phone stand', 12),
         { sku: 'KNOB', quantity: 4, values: [{ option: 'Pack', value: 'Pack of 10' }] },
       ],
     },
@@ -120,15 +117,17 @@ export function farmOrders(now: number): SingleInput[] {
       customer: 'Okafor Robotics',
       externalId: 'PO-7731',
       dueAt: inDays(9),
-      lines: [line('Gridfinity bin 2×2', 6, 590), line('Cable chain link', 90, 60)],
+      lines: [line('Gridfinity bin 2×2', 6), line('Cable chain link', 90)],
     },
     // It will be late, because the part is sliced for only one printer.
     {
       type,
+      id: LATE_ORDER,
       customer: 'Hofmann Switchgear',
       dueAt: inDays(4),
       priority: 1,
-      lines: [line('Relay cover', 200, 480)],
+      lines: [line('Relay cover', 80)],
     },
+    ...petTagOrders(fileId, (n) => orderId(5 + n), inDays(2)),
   ];
 }

@@ -1,43 +1,59 @@
-/** The farm's records: 40 printers, 150 spools, 500 open jobs and twelve days of history. Batches keep loading quick. */
+/** The farm's records: 40 printers, 150 spools, 500 open jobs and a month of history. Batches keep loading quick. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Event } from '../sample-history.ts';
-import { cycle, FILAMENTS, numbered, PARTS, PRINTERS, REVISION, type Slice, SLICES } from './catalogue.ts';
+import { CUSTOMERS, cycle, FILAMENTS, numbered, PARTS, PRINTERS, REVISION, type Slice, SLICES } from './catalogue.ts';
+import { HISTORY_BEGINS_AGO, HISTORY_ENDS_AGO, PAST_JOBS, pastMonth } from './history.ts';
 import { farmOrders, ORDER_JOBS } from './orders.ts';
 
 const SPOOLS = 150;
 const OPEN_JOBS = 500;
 /** This many new jobs fit in one WebSocket message. */
 const BATCH = 120;
-const HISTORY_DAYS = 12;
-/** Each past order takes this many days, on one of which its printer stands still. */
-const ORDER_DAYS = 3;
-/** The prints of a day end in waves, this many hours after they began. */
-const WAVES = [2.5, 4, 9];
 
 const OPERATORS = ['Ada', 'Ben', 'Mira'];
-const CUSTOMERS = [
-  'Lindner Cycles',
-  'Hofmann Switchgear',
-  'Northbank Phones',
-  'Weather & Sons',
-  'City Museum',
-  '',
-  'Okafor Robotics',
-  'St Brendan’s Secondary School',
-  'Tidewater Marine Supplies',
-  'Web shop',
-  'Brightside Dental Lab',
-];
-const REASONS = ['Came off the plate', 'Warped', 'Layer shift', 'Came off the plate', 'Clogged nozzle'];
 
 /** The library's id of a slice's file. */
 type FileIds = (slice: Slice) => string;
 
 /** The job that the nth printer is printing when the farm opens. */
-export const openingJob = (n: number) => numbered('J', (HISTORY_DAYS / ORDER_DAYS) * PRINTERS.length + n);
+export const openingJob = (n: number) => numbered('J', PAST_JOBS + n);
 
 function equipment(): SingleInput[] {
+  return [
+    {
+      type: 'settings.edit',
+      purpose: 'selling',
+      timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+      staffedHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: '07:00', to: '20:00' }],
+      hourlyRateCents: 40,
+      powerWatts: 110,
+      electricityCentsPerMwh: 28_500,
+      labourRateCents: 2_400,
+      postageCents: 590,
+      storeFees: [{ store: 'shopify', percent: 2, perOrderCents: 25 }],
+    },
+    ...FILAMENTS.map((filament): SingleInput => {
+      const reorderBelowMg = filament.material === 'TPU' ? 3_000_000 : null;
+      return { type: 'filament.create', ...filament, netMg: 1_000_000, emptyReelMg: 200_000, reorderBelowMg };
+    }),
+    ...PRINTERS.map(
+      ({ id, series: { maker, model, group, slots } }): SingleInput => ({ type: 'printer.create', id, maker, model, group, slots, nozzlesUm: [400] }),
+    ),
+  ];
+}
+
+const maintenance = (): SingleInput[] =>
+  PRINTERS.map(({ id }, n) => ({
+    type: 'task.create',
+    printer: id,
+    name: 'Lubricate rods and rails',
+    everyHours: 200,
+    usedSeconds: (n % 19 === 8 ? 190 : n * 3) * 3600,
+  }));
+
+/** Today's spools, in the printers and on the shelves. */
+function spools(): SingleInput[] {
   const loaded = PRINTERS.flatMap(({ id, filaments }) =>
     filaments.map((filament, n) => ({ filament, printer: id, slot: n + 1 })),
   );
@@ -53,28 +69,6 @@ function equipment(): SingleInput[] {
     location,
   });
   return [
-    {
-      type: 'settings.edit',
-      timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
-      staffedHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: '07:00', to: '20:00' }],
-      hourlyRateCents: 40,
-      powerWatts: 110,
-      electricityCentsPerMwh: 28_500,
-    },
-    ...FILAMENTS.map((filament): SingleInput => {
-      const reorderBelowMg = filament.material === 'TPU' ? 3_000_000 : null;
-      return { type: 'filament.create', ...filament, netMg: 1_000_000, emptyReelMg: 200_000, reorderBelowMg };
-    }),
-    ...PRINTERS.flatMap(({ id, series: { maker, model, group, slots } }, n): SingleInput[] => [
-      { type: 'printer.create', id, maker, model, group, slots, nozzlesUm: [400] },
-      {
-        type: 'task.create',
-        printer: id,
-        name: 'Lubricate rods and rails',
-        everyHours: 200,
-        usedSeconds: (n % 19 === 8 ? 190 : n * 3) * 3600,
-      },
-    ]),
     ...loaded.flatMap(({ filament, printer, slot }, n): SingleInput[] => [
       spool(n, filament.id, 1000),
       { type: 'spool.move', id: numbered('S', n), printer, slot },
@@ -115,43 +109,15 @@ const usualWork = ({ slice, filament }: (typeof PRINTERS)[number], plates: numbe
   colour: filament.colour,
 });
 
-/** One day of prints, recorded by hand. Returns the commands of the morning, and then those of each wave. */
-function pastDay(day: number): SingleInput[][] {
-  const morning: SingleInput[] = [];
-  const waves = WAVES.map((): SingleInput[] => []);
-  const order = Math.floor(day / ORDER_DAYS);
-  const step = day % ORDER_DAYS;
-  PRINTERS.forEach((machine, index) => {
-    const { id: printer, slice } = machine;
-    const n = order * PRINTERS.length + index;
-    const id = numbered('J', n);
-    const customer = cycle(CUSTOMERS, n);
-    if (step === 0) morning.push({ type: 'job.create', id, ...usualWork(machine, ORDER_DAYS - 1), customer });
-    // An order with a failure needs its spare day.
-    const isSpare = step === n % ORDER_DAYS;
-    const fails = isSpare && n % 7 === 0 && step < ORDER_DAYS - 1;
-    if (isSpare && !fails) return;
-    morning.push({ type: 'job.start', id, printer, cleared: true });
-    const wave = fails ? 0 : WAVES.findIndex((hours) => hours * 60 >= slice.part.minutes);
-    cycle(waves, wave).push(
-      fails
-        ? { type: 'job.fail', id, usedMg: slice.part.grams * 300, reason: cycle(REASONS, n) }
-        : { type: 'job.finish', id },
-      { type: 'printer.clear', id: printer },
-    );
-  });
-  return [morning, ...waves];
-}
-
 /** The first jobs are those of the opening prints. A few of the others are overdue, urgent or on hold. */
 function openJobs(now: number): SingleInput[] {
   return Array.from({ length: OPEN_JOBS - ORDER_JOBS }, (_, n): SingleInput[] => {
     const id = openingJob(n);
-    const days = n % 83 === 45 ? -1 - (n % 2) : 1 + ((n * 11) % 21);
+    const days = n % 83 === 45 ? -1 - (n % 2) : 3 + ((n * 11) % 21);
     const create: SingleInput = {
       type: 'job.create',
       id,
-      ...usualWork(cycle(PRINTERS, n), cycle([1, 2, 1, 1, 3, 1, 1, 2, 1, 1, 1, 1, 6], n)),
+      ...usualWork(cycle(PRINTERS, n), cycle([1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 3], n)),
       customer: cycle(CUSTOMERS, n * 3),
       dueAt: n % 5 === 4 ? null : Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS,
       priority: n % 61 === 50 ? 1 : 0,
@@ -166,21 +132,16 @@ function openJobs(now: number): SingleInput[] {
 
 /** Returns the farm's events in order. They all succeed on an empty shop whose library has the files. */
 export function farmEvents(fileId: FileIds, now: number): readonly Event[] {
-  const days = Array.from({ length: HISTORY_DAYS }, (_, day) =>
-    pastDay(day).map((commands, wave) => ({
-      ago: (HISTORY_DAYS - day) * DAY_MS - (WAVES[wave - 1] ?? 0) * HOUR_MS,
-      commands,
-    })),
-  );
   const jobs = openJobs(now);
   return [
-    { ago: (HISTORY_DAYS + 1) * DAY_MS, commands: [...equipment(), ...parts(fileId)] },
-    ...days.flat(),
+    { ago: HISTORY_BEGINS_AGO + HOUR_MS, commands: [...equipment(), ...parts(fileId)] },
+    ...pastMonth(now),
+    { ago: HISTORY_ENDS_AGO, commands: [...spools(), ...maintenance()] },
     ...Array.from({ length: Math.ceil(jobs.length / BATCH) }, (_, n) => ({
       ago: (12 - n) * HOUR_MS,
       commands: jobs.slice(n * BATCH, (n + 1) * BATCH),
     })),
-    { ago: 2 * HOUR_MS, commands: farmOrders(now) },
+    { ago: 2 * HOUR_MS, commands: farmOrders(fileId, now) },
   ].map(({ ago, commands }, n) => ({
     ago,
     operator: cycle(OPERATORS, n),
