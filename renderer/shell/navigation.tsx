@@ -13,7 +13,7 @@ import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import { useTakesOrders } from '../features/checklist/purpose.tsx';
+import { useHidesSales } from '../features/checklist/purpose.tsx';
 import { jobCounts } from '../features/jobs/selectors.ts';
 import { useRowCounts } from '../features/today/attention-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
@@ -37,8 +37,8 @@ const isSecondary = (section: Section) => !PRIMARY.includes(section);
 export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const section = sectionOf(screen);
-  const hasOrders = useTakesOrders();
-  const shown = SECTIONS.filter((target) => target !== 'orders' || hasOrders || target === section);
+  const hidesSales = useHidesSales();
+  const shown = SECTIONS.filter((target) => target !== 'orders' || !hidesSales || target === section);
   return (
     <nav aria-label={t('shell.screensLabel')} className="nav">
       {shown.map((target) => {

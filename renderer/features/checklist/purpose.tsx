@@ -1,7 +1,7 @@
 import { GraduationCap, Handshake, ShoppingCart, UserRound } from 'lucide-react';
 import { useId } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
-import { type Purpose, PURPOSES, settingsOf } from '#shared/domain/settings/schema.ts';
+import { PURPOSES, settingsOf } from '#shared/domain/settings/schema.ts';
 import { weakMemo } from '#shared/lib/weak-memo.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -46,16 +46,12 @@ const keepsStock = weakMemo((parts: Shop['parts']) =>
   parts.values().some(({ bought, stock }) => bought !== null || stock.length > 0),
 );
 
-const isCommercial = (purpose: Purpose | null) => purpose === 'selling' || purpose === 'service';
+const hasSales = (shop: Shop) =>
+  shop.orders.size + shop.products.size + shop.stores.size > 0 || keepsStock(shop.parts);
 
-const takesOrders = (shop: Shop) =>
-  isCommercial(settingsOf(shop).purpose) ||
-  shop.orders.size + shop.products.size + shop.stores.size > 0 ||
-  keepsStock(shop.parts);
-
-/** Whether the shop is for customers, or has records that only the Orders screen shows. */
-export const useTakesOrders = (): boolean => useReplica(({ tables }) => takesOrders(tables));
-
-/** Whether the shop has said that it is not for customers, and has nothing that says otherwise. */
+/** Whether the shop has said that it has no customers, and has no records that only the screens for sales show. */
 export const useHidesSales = (): boolean =>
-  useReplica(({ tables }) => settingsOf(tables).purpose !== null && !takesOrders(tables));
+  useReplica(({ tables }) => {
+    const { purpose } = settingsOf(tables);
+    return (purpose === 'class' || purpose === 'personal') && !hasSales(tables);
+  });

@@ -23,6 +23,7 @@ it('gives a class of 28 their cards in at most eight clicks', async () => {
 
   const beforeSignIn = await countInteractions(page);
   await button(page, 'A class').click();
+  await page.getByRole('link', { name: 'Orders' }).waitFor({ state: 'detached' });
   const admin = await openByButton(page, 'Turn on sign-in', 'Turn on sign-in');
   expect(await admin.innerText()).not.toContain('API');
   await fill(admin, { Name: 'Ada', Password: PASSWORD, 'Repeat password': PASSWORD });

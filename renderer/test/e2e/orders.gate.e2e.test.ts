@@ -50,10 +50,6 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   const { ui, shop } = fixture();
   const page = await ui.open(1);
   const { keyboard } = page;
-  const sidebarEntry = page
-    .getByRole('navigation', { name: 'Screens' })
-    .getByRole('link', { name: 'Orders' });
-  expect(await sidebarEntry.count()).toBe(0);
 
   await runFromPalette(page, 'new order', 'New order…');
   const form = dialogOf(page, 'New order');
@@ -90,7 +86,6 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
     '7.50',
     /The cost needs the price of PETG Orange.*machine rate/,
   );
-  await sidebarEntry.waitFor();
   await seedAsOwner(
     shop.url(1),
     Object.entries({ 'J-0001': 'PETG', 'J-0002': 'PLA', 'J-0003': 'PETG' }).flatMap(

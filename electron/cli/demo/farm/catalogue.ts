@@ -183,7 +183,14 @@ function sliceFor(series: Series, { id, name, layout, filament, priceCents }: Pa
   const grams = Math.round((layout.grams * count) / layout.count);
   const minutes = Math.round((layout.minutes * count * PACE[series.slicer]) / layout.count);
   const isUnlabelled = name === 'Rain gauge bracket' && series.prefix === 'X1C';
-  return { partId: id, priceCents, series, filament, part: { ...layout, count, grams, minutes }, isUnlabelled };
+  return {
+    partId: id,
+    priceCents,
+    series,
+    filament,
+    part: { ...layout, count, grams, minutes },
+    isUnlabelled,
+  };
 }
 
 const usualFilaments = (series: Series) => series.filaments.map((n) => cycle(FILAMENTS, n));

@@ -17,7 +17,9 @@ it('fills a busy and profitable shop with files that the library understands', a
   const now = Date.now();
   onTestFinished(() => void vi.useRealTimers());
   const commands = events.map(({ command }) => command);
-  await seedShop(served.url, commands, { before: (n) => Promise.resolve(void vi.setSystemTime(now - (events[n]?.ago ?? 0))) });
+  await seedShop(served.url, commands, {
+    before: (n) => Promise.resolve(void vi.setSystemTime(now - (events[n]?.ago ?? 0))),
+  });
   const { shop } = served.solo;
 
   const month = { from: dayOf(now - 30 * DAY_MS), to: dayOf(now) };

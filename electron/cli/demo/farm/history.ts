@@ -106,7 +106,13 @@ export function pastMonth(now: number): readonly Readonly<{ ago: number; command
         const { grams, minutes } = machine.slice.part;
         const fails = failsFirst && order.first === day;
         const usedGrams = fails ? Math.round(grams * 0.3) : grams;
-        starts.push(...spools.take(machine, usedGrams), { type: 'job.start', id, printer: machine.id, cleared: true, anyway: true });
+        starts.push(...spools.take(machine, usedGrams), {
+          type: 'job.start',
+          id,
+          printer: machine.id,
+          cleared: true,
+          anyway: true,
+        });
         cycle(waves, fails ? 0 : WAVES.findIndex((hours) => hours * 60 >= minutes)).commands.push(
           fails
             ? { type: 'job.fail', id, usedMg: usedGrams * 1000, reason: cycle(REASONS, job) }

@@ -33,14 +33,20 @@ function tagShape(name: string): Box[] {
 }
 
 /** Each tag is sliced for the first rack, in one of the colours that it holds. */
-export const PET_TAGS: readonly Slice[] = ['Luna', 'Bella', 'Otis', 'Coco', 'Nala', 'Scout'].map((name, n) => ({
-  series: cycle(PRINTERS, 0).series,
-  filament: cycle(FILAMENTS, n % 3),
-  part: { name, shape: tagShape(name), count: 1, grams: 4, minutes: 18 },
-}));
+export const PET_TAGS: readonly Slice[] = ['Luna', 'Bella', 'Otis', 'Coco', 'Nala', 'Scout'].map(
+  (name, n) => ({
+    series: cycle(PRINTERS, 0).series,
+    filament: cycle(FILAMENTS, n % 3),
+    part: { name, shape: tagShape(name), count: 1, grams: 4, minutes: 18 },
+  }),
+);
 
 /** The product, and an order for each tag, which has its file already. */
-export function petTagOrders(fileId: (slice: Slice) => string, id: (n: number) => string, dueAt: number): SingleInput[] {
+export function petTagOrders(
+  fileId: (slice: Slice) => string,
+  id: (n: number) => string,
+  dueAt: number,
+): SingleInput[] {
   return [
     {
       type: 'product.create',
@@ -60,7 +66,12 @@ export function petTagOrders(fileId: (slice: Slice) => string, id: (n: number) =
         externalId: `shopify:#${1_043 + n}`,
         dueAt,
         lines: [
-          { sku: 'PET-TAG', quantity: 1, colour: tag.filament.colour, values: [{ option: 'Name', value: tag.part.name }] },
+          {
+            sku: 'PET-TAG',
+            quantity: 1,
+            colour: tag.filament.colour,
+            values: [{ option: 'Name', value: tag.part.name }],
+          },
         ],
       },
       { type: 'order.fill', id: id(n), line: 1, fileId: fileId(tag) },

@@ -2,7 +2,17 @@
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Event } from '../sample-history.ts';
-import { CUSTOMERS, cycle, FILAMENTS, numbered, PARTS, PRINTERS, REVISION, type Slice, SLICES } from './catalogue.ts';
+import {
+  CUSTOMERS,
+  cycle,
+  FILAMENTS,
+  numbered,
+  PARTS,
+  PRINTERS,
+  REVISION,
+  type Slice,
+  SLICES,
+} from './catalogue.ts';
 import { HISTORY_BEGINS_AGO, HISTORY_ENDS_AGO, PAST_JOBS, pastMonth } from './history.ts';
 import { farmOrders, ORDER_JOBS } from './orders.ts';
 
@@ -37,9 +47,15 @@ function equipment(): SingleInput[] {
       const reorderBelowMg = filament.material === 'TPU' ? 3_000_000 : null;
       return { type: 'filament.create', ...filament, netMg: 1_000_000, emptyReelMg: 200_000, reorderBelowMg };
     }),
-    ...PRINTERS.map(
-      ({ id, series: { maker, model, group, slots } }): SingleInput => ({ type: 'printer.create', id, maker, model, group, slots, nozzlesUm: [400] }),
-    ),
+    ...PRINTERS.map(({ id, series: { maker, model, group, slots } }): SingleInput => ({
+      type: 'printer.create',
+      id,
+      maker,
+      model,
+      group,
+      slots,
+      nozzlesUm: [400],
+    })),
   ];
 }
 
