@@ -182,7 +182,7 @@ function sliceFor(series: Series, { id, name, layout, filament, priceCents }: Pa
   const count = Math.round((layout.count * series.bedMm) / 256);
   const grams = Math.round((layout.grams * count) / layout.count);
   const minutes = Math.round((layout.minutes * count * PACE[series.slicer]) / layout.count);
-  const isUnlabelled = name === 'Rain gauge bracket' && series.prefix === 'X1C';
+  const isUnlabelled = name === 'Display plinth' && series.prefix === 'X1C';
   return {
     partId: id,
     priceCents,

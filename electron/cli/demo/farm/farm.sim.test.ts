@@ -4,9 +4,12 @@ import { DAY_MS } from '#shared/lib/time.ts';
 import { profitReport } from '#shared/reports/profit.ts';
 import { aggregate } from '#shared/reports/report.ts';
 import { serveSolo } from '../../../test/support/http.ts';
+import { callApi } from '../demo-api.ts';
 import { seedShop } from '../demo-fill.ts';
+import { PRINTERS } from './catalogue.ts';
 import { prepareFarmData } from './farm.ts';
 import { PAST_ORDERS } from './history.ts';
+import { openingJob } from './records.ts';
 
 const dayOf = (at: number) => new Date(at).toISOString().slice(0, 10);
 
@@ -54,4 +57,13 @@ it('fills a busy and profitable shop with files that the library understands', a
     expect(file?.plates, file?.name).toMatchObject([{ thumbnail: true }]);
     if (quantityFrom === 'file') expect(file?.name).toContain(`_x${quantity}_`);
   }
+
+  const starts = PRINTERS.map(({ id }, n) => ({
+    type: 'job.start',
+    id: openingJob(n),
+    printer: id,
+    cleared: true,
+  }));
+  await callApi({ url: served.url }, 'POST', 'commands', { type: 'batch', commands: starts });
+  expect([...served.solo.shop.printers.values()].filter(({ print }) => print !== null)).toHaveLength(40);
 });
