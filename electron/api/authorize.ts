@@ -200,6 +200,14 @@ export function authorize(
         demand('files.upload');
         return library().add(name, source, { ...options, ...author(options?.operator) });
       },
+      async attach(name, source, options) {
+        demand('files.upload');
+        return library().attach(name, source, { ...options, ...author(options?.operator) });
+      },
+      async openAttachment(order, id) {
+        demand('files.download');
+        return library().openAttachment(order, id);
+      },
       async openContent(id) {
         demand('files.download');
         return library().openContent(id);

@@ -3,6 +3,7 @@ import type { Readable } from 'node:stream';
 import { formatLibraryError, type LibraryErrorCode, type ZipContents } from '#shared/contract/library.ts';
 import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import type { FileMetadata, Plate, Thumbnail } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { SliceSettings } from '#shared/domain/parts/schema.ts';
@@ -28,6 +29,8 @@ export type AddOptions = Author &
     sizeBytes?: number;
     /** If it is a ZIP file of models or sliced files, adds those. */
     unpack?: boolean;
+    /** With `unpack`, stores its other files as attachments. */
+    attachRest?: boolean;
   }>;
 
 /** `created` is false if the library already had these contents. The file then keeps its name and tags. For a ZIP file, it is the first one in it. */
@@ -75,6 +78,13 @@ export interface Library {
    * @param name any folders in it are dropped
    */
   add(name: string, source: AsyncIterable<Uint8Array>, options?: AddOptions): Promise<AddedFile>;
+  /** Like `add`, for any file that an order is to keep. It is not parsed, and is deleted again unless an order takes it. */
+  attach(name: string, source: AsyncIterable<Uint8Array>, options?: AddOptions): Promise<Attachment>;
+  /** Like `openContent`, for an attachment that this order has. */
+  openAttachment(
+    order: string,
+    id: string,
+  ): Promise<Readonly<{ name: string; sizeBytes: number; stream: Readable }>>;
   /**
    * Opens a file's verified contents, fetching them from another workstation if necessary. The caller must consume or
    * destroy the stream. Rejects with LibraryError.

@@ -24,7 +24,7 @@ export async function promptForSavePath(
     filters: [
       {
         name: isKnownExtension(extension) ? t(FILTER_LABELS[extension]) : extension,
-        extensions: [extension.slice(1)],
+        extensions: [extension.slice(1) || '*'],
       },
     ],
     properties: ['createDirectory', 'showOverwriteConfirmation'],

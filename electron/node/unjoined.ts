@@ -133,7 +133,14 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     execute: refuse,
     resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
-    library: { add: refuse, openContent: refuse, openGeometry: refuse, openThumbnail: refuse },
+    library: {
+      add: refuse,
+      attach: refuse,
+      openAttachment: refuse,
+      openContent: refuse,
+      openGeometry: refuse,
+      openThumbnail: refuse,
+    },
     printers: { statuses: () => new Map(), watch: () => () => undefined },
     request: serveRequests(
       { manage: ({ action }) => manage(action), temperatures: () => ({ samples: [] }) },

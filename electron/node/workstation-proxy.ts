@@ -54,6 +54,8 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     request: (...args) => inner.request(...args),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
+      attach: (...args) => inner.library.attach(...args),
+      openAttachment: (...args) => inner.library.openAttachment(...args),
       openContent: (id) => inner.library.openContent(id),
       openGeometry: (...args) => inner.library.openGeometry(...args),
       openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),

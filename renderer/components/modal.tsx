@@ -10,6 +10,8 @@ type ModalProps = Readonly<{
   /** Wider layout, for tables. */
   wide?: boolean;
   onClose: () => void;
+  /** Called before `onClose` if Escape closes the dialog. */
+  onEscape?: (() => void) | undefined;
   children: ReactNode;
 }>;
 
@@ -39,7 +41,7 @@ const initialFocus = (dialog: HTMLElement | null) =>
  * A dialog that traps the focus, closes on Esc and restores the focus to its opener. Outside clicks are
  * ignored to protect unsaved input.
  */
-export function Modal({ title, description, wide = false, onClose, children }: ModalProps) {
+export function Modal({ title, description, wide = false, onClose, onEscape, children }: ModalProps) {
   const opener = useRef<Element | null>(null);
   const content = useRef<HTMLDivElement>(null);
   const { t } = useTranslator();
@@ -72,6 +74,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
               returnTarget.focus();
             else document.querySelector('main')?.focus();
           }}
+          onEscapeKeyDown={() => onEscape?.()}
           onInteractOutside={(event) => event.preventDefault()}
         >
           <header className="modal-head">

@@ -31,6 +31,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'needsApproval',
     'deliveredAt',
     'cancelledAt',
+    'acceptedQuote',
     'rejects',
   ]),
   products: new Set(['id', 'createdAt']),
@@ -106,7 +107,8 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
   if (field === 'part' || field === 'mergedInto' || field === 'supersededBy') return partName(value);
-  if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
+  if (field === 'ejectSnippet' || field === 'terms')
+    return t('ejection.lines', { count: value.split('\n').length });
   if (field === 'clears') return t(value === 'area' ? 'ejection.clears.area' : 'ejection.clears.plate');
   const usageFrom = field === 'usageFrom' && USAGE_FROM.find((one) => one === value);
   if (usageFrom) return t(`forms.printer.usageFrom.${usageFrom}`);
@@ -133,6 +135,11 @@ function formatList(translator: Translator, field: string, values: readonly unkn
       .join(' + ');
   if (['shipments', 'returns', 'listings'].includes(field)) return number(values.length);
   if (field === 'refunds') return translator.money(sumBy(values as Order['refunds'], 'cents'));
+  if (field === 'attachments') return (values as Order['attachments']).map(({ name }) => name).join(', ');
+  if (field === 'work')
+    return (values as Order['work'])
+      .map(({ name, priceCents }) => `${name} (${translator.money(priceCents)})`)
+      .join(' + ');
   if (field === 'options') return (values as Product['options']).map(({ name }) => name).join(', ');
   if (field === 'variants') return formatVariants(translator, values as Product['variants']);
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));

@@ -211,6 +211,7 @@ export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */
   z.object({ kind: z.literal('file'), id: Sha256, placement: Placement.optional() }),
+  z.object({ kind: z.literal('attachment'), order: Id, id: Sha256 }),
   z.object({ kind: z.literal('recording'), printer: Id }),
 ]);
 

@@ -1,5 +1,6 @@
 /** Limits and errors of the file library. */
 import { z } from 'zod';
+import { Attachment } from '../domain/files/attachment-schema.ts';
 import { libraryErrors } from '../i18n/en/library-errors.ts';
 import type { Translator } from '../i18n/translator.ts';
 
@@ -10,6 +11,9 @@ export const MAX_LIBRARY_FILE_BYTES = 2_000_000_000;
 export const MAX_ZIP_FILES = 200;
 
 export const PRINTABLE_EXTENSIONS = '.gcode .gco .g .bgcode .3mf .ufp .stl .obj .step .stp'.split(' ');
+
+export const isPrintableName = (name: string): boolean =>
+  PRINTABLE_EXTENSIONS.some((extension) => name.toLowerCase().endsWith(extension));
 
 /** Why a file could not be added or read. Over HTTP, this is the `code` of the problem details. */
 export type LibraryErrorCode = keyof typeof libraryErrors;
@@ -23,6 +27,11 @@ export const formatLibraryError = ({ t }: Translator, code: LibraryErrorCode): s
 
 export const ZipContents = z.object({
   files: z.array(z.string()).meta({ description: 'The IDs of its models and sliced files.' }),
+  repeats: z.array(z.string()).optional().meta({
+    description:
+      'An ID from `files` for each further copy. Four identical legs are there once, and here three times.',
+  }),
+  attachments: z.array(Attachment).optional().meta({ description: 'With `attach`, its other files.' }),
   skipped: z.array(
     z.object({ name: z.string(), code: z.enum(Object.keys(libraryErrors) as LibraryErrorCode[]) }),
   ),

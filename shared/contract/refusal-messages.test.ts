@@ -130,6 +130,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notProfile: { code: 'notProfile', params: { name: 'Lid' } },
   fileIsProfile: { code: 'fileIsProfile', params: { name: 'Lid' } },
   partFileDeleted: { code: 'partFileDeleted', params: { name: 'Lid' } },
+  attachmentGone: { code: 'attachmentGone', params: { name: 'drawing.pdf' } },
   discountTooHigh: { code: 'discountTooHigh', params: { askedCents: 900, mostCents: 800 } },
   belowRefunded: { code: 'belowRefunded', params: { priceCents: 3_000, refundedCents: 4_000 } },
   noSuchItem: { code: 'noSuchItem', params: { item: 3 } },

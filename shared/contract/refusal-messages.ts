@@ -156,6 +156,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   partsShipped: ({ t }, params) => t('refusals.partsShipped', params),
   notLatestShipment: ({ t }, params) => t('refusals.notLatestShipment', params),
   emptyRefund: ({ t }) => t('refusals.emptyRefund'),
+  attachmentGone: ({ t }, params) => t('refusals.attachmentGone', params),
   discountTooHigh: ({ t, money }, { askedCents, mostCents, name }) => {
     const amounts = { asked: money(askedCents), most: money(mostCents) };
     return name === undefined

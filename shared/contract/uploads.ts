@@ -6,6 +6,10 @@ import type { LibraryErrorCode, ZipContents } from './library.ts';
 import { UPLOAD_CHUNK_BYTES } from './limits.ts';
 import type { ErrorCode } from './protocol.ts';
 
+/** What becomes an attachment: the file itself, or whatever a ZIP file holds besides models and sliced files. */
+const Attach = z.enum(['file', 'rest']);
+export type Attach = z.output<typeof Attach>;
+
 /**
  * One step of an upload over the bridge: `begin`, any number of `chunk`s, then `end` or `cancel`. The page waits for
  * each reply, so the main process holds one chunk at a time.
@@ -16,6 +20,7 @@ export const UploadStep = z.discriminatedUnion('step', [
     name: z.string().max(1_024),
     sizeBytes: z.int().nonnegative(),
     operator: line(80).optional(),
+    attach: Attach.optional(),
   }),
   z.object({
     step: z.literal('chunk'),
@@ -46,8 +51,10 @@ export const geometryPath = (id: string): string => `/api/v2/files/${id}/geometr
 export const geometryName = ({ name, format }: Pick<LibraryFile, 'name' | 'format'>): string =>
   downloadName({ name: name.replace(/\.(?:obj|3mf|stp)$/i, ''), format: format === 'step' ? format : 'stl' });
 
+/** A name that every system can save, and none hides. */
+export const safeName = (name: string): string => name.replace(/^\.+|[\\/:*?"<>|]/g, '_');
+
 /** The name to save a file under. It always ends in the format's extension, however the file has been renamed. */
 export function downloadName({ name, format }: Pick<LibraryFile, 'name' | 'format'>): string {
-  const safe = name.replace(/^\.+|[\\/:*?"<>|]/g, '_');
-  return `${safe.replace(new RegExp(`\\.${format}$`, 'i'), '')}.${format}`;
+  return `${safeName(name).replace(new RegExp(`\\.${format}$`, 'i'), '')}.${format}`;
 }

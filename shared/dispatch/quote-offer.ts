@@ -1,33 +1,52 @@
 /** Fills in what a quote leaves open, from its estimate. */
 import type { Order } from '../domain/orders/schema.ts';
 import { DAY_MS } from '../lib/time.ts';
+import type { TimedEstimate } from './answers.ts';
 import type { OrderEstimate } from './order-estimate.ts';
+
+/** Null while some part is not sliced, or no printer can make it. */
+export const finishOf = ({ outlook, onceSupplied }: OrderEstimate): number | null =>
+  (onceSupplied ?? outlook).finishAt;
 
 /**
  * Gives lines without a price the suggested one, and a quote without a date the days that it would take, but at least the
  * shop's usual ones.
  * @param now epoch milliseconds
  */
-export function offerOf(
-  quote: Order,
-  { summary, outlook, onceSupplied }: OrderEstimate,
-  now: number,
-  usualDays: number,
-): Order {
+export function offerOf(quote: Order, estimate: OrderEstimate, now: number, usualDays: number): Order {
   const suggested = new Map(
-    summary.lines.map(({ line, suggestedCents }) => [line.id, line.priceCents ?? suggestedCents]),
+    estimate.summary.lines.map(({ line, suggestedCents }) => [line.id, line.priceCents ?? suggestedCents]),
   );
-  const { finishAt } = onceSupplied ?? outlook;
-  const days =
-    finishAt === null || quote.dueAt !== null
-      ? null
-      : Math.max(1, usualDays, Math.ceil((finishAt - now) / DAY_MS));
+  const days = Math.max(1, usualDays, Math.ceil(((finishOf(estimate) ?? now) - now) / DAY_MS));
   return {
     ...quote,
-    leadDays: quote.leadDays ?? days,
+    leadDays: quote.leadDays ?? (quote.dueAt === null ? days : null),
     lines: quote.lines.map((line) => ({
       ...line,
       priceCents: line.priceCents ?? suggested.get(line.id) ?? null,
     })),
+  };
+}
+
+type NewQuote = Pick<Order, 'dueAt' | 'leadDays'> &
+  Readonly<{ lines: readonly Readonly<{ priceCents: number | null }>[] }>;
+
+/** A new quote with as much of its offer as the estimate is sure of. A price that lacks some cost is left to a person. */
+export function withFirmOffer<Q extends NewQuote>(
+  quote: Q,
+  timed: TimedEstimate | null,
+  usualDays: number,
+): Q {
+  if (!timed?.estimated.ok) return quote;
+  const { estimated, now } = timed;
+  const offer = offerOf(estimated.order, estimated, now, usualDays);
+  const lines = quote.lines.map((line, position) => ({
+    ...line,
+    priceCents: offer.lines[position]?.priceCents ?? null,
+  }));
+  return {
+    ...quote,
+    ...(finishOf(estimated) !== null && { leadDays: offer.leadDays }),
+    ...(estimated.summary.suggestedPrice.complete && { lines }),
   };
 }

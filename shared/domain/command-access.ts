@@ -73,6 +73,7 @@ const inJob = (
 /** Every command that a submitter can send must be here. */
 const NAMED: { readonly [T in SubmitterCommand]: (body: z.output<Definitions[T]['schema']>) => Named } = {
   'file.add': () => ({}),
+  'file.attach': () => ({}),
   'job.create': inJob,
   'job.edit': (job) => ({ jobs: [job.id], ...inJob(job) }),
   'job.repeat': ({ job }) => ({ jobs: [job] }),

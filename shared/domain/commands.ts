@@ -37,6 +37,7 @@ import { replaceSpool } from './printers/spool-change.ts';
 import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { recordCommands, refillPrinter } from './ejection/handlers.ts';
+import { addAttachment } from './orders/attachments.ts';
 import { acceptQuote, cancelOrder, createOrder, editOrder, requeueOrder } from './orders/handlers.ts';
 import { createProduct, editProduct, restoreProduct, retireProduct } from './catalogue/handlers.ts';
 import { importOrder, importPart, importProduct } from './orders/imports.ts';
@@ -298,6 +299,7 @@ export const CommandSchema = z.discriminatedUnion('type', [
 /** Commands that a workstation builds itself. They are not in `CommandSchema`, so clients cannot send them. */
 const INTERNAL_COMMANDS = {
   'file.add': addFile,
+  'file.attach': addAttachment,
   'file.scan': scanFile,
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { type FieldMap, managed, type RecordOf, storedShape, type StoredShape } from './fields.ts';
 import { filamentFields } from './filaments/schema.ts';
+import { attachedFileFields } from './files/attachment-schema.ts';
 import { fileFields } from './files/schema.ts';
 import { seenFileFields, watchedFolderFields } from './folder/schema.ts';
 import { jobFields, jobViewFields } from './jobs/schema.ts';
@@ -60,8 +61,12 @@ const PRIVATE = {
   ledgers: { fields: ledgerFields },
 };
 
-/** Tables that a client can ask about, but does not receive. See `ARCHIVE_TABLES`. */
-const ARCHIVED = { archivedParts: { fields: partFields }, archivedFiles: { fields: fileFields } };
+/** Tables that a client can ask about, but does not receive. See `ARCHIVE_TABLES` and `AttachedFile`. */
+const ARCHIVED = {
+  archivedParts: { fields: partFields },
+  archivedFiles: { fields: fileFields },
+  attachedFiles: { fields: attachedFileFields },
+};
 
 /** Adds the tables whose changes the activity log does not list. */
 const ALL_TABLES = {

@@ -158,6 +158,7 @@ export type Refusal =
   | RefusalOf<'tooManyToReturn', TooMany>
   | RefusalOf<'tooManyToCancel', TooMany>
   | RefusalOf<'refundTooHigh', { askedCents: number; mostCents: number; name?: string }>
+  | RefusalOf<'attachmentGone', { name: string }>
   | RefusalOf<'discountTooHigh', { askedCents: number; mostCents: number; name?: string }>
   | RefusalOf<'belowRefunded', { priceCents: number; refundedCents: number }>
   | RefusalOf<'emptyRefund', Readonly<Record<string, never>>>

@@ -14,12 +14,18 @@ const controls = /[\u0000-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2
  * A trimmed line of user input without control characters. Lone surrogates are rejected because they do not
  * survive UTF-8, so replicas would diverge. `reason` lets forms translate the error.
  */
-export function line(maximum: number) {
+export const line = (maximum: number) => userText(maximum, (text) => controls.test(text));
+
+/** Like `line`, but it may have line breaks. */
+export const multiline = (maximum: number) =>
+  userText(maximum, (text) => controls.test(text.replaceAll(/[\t\r\n]/g, '')));
+
+function userText(maximum: number, hasControls: (text: string) => boolean) {
   return z
     .string()
     .trim()
     .max(maximum, `must be at most ${maximum} characters`)
-    .refine((text) => !controls.test(text), {
+    .refine((text) => !hasControls(text), {
       error: 'must not contain control characters',
       params: { reason: 'controls' },
     })

@@ -161,12 +161,13 @@ it('keeps stock from orders while it awaits the version question, even before it
   expect(held()).toEqual([3, 'ready']);
 });
 
-it('refuses an order that has been refunded more than its price', () => {
+it('leaves out an order that has been refunded more than its price, and says why', () => {
   const shop = new OrderShop().do(product(), order('O', [{ sku: 'LID', quantity: 2 }]));
   const file = JSON.parse([...exportShop(shop)].join('')) as File;
   file.orders[0]?.refunds.push({ at: shop.now, line: null, units: 0, cents: 900_000 });
   const plan = drain(planFileSteps('everything', JSON.stringify(file), new ShopFixture()));
-  expect(JSON.stringify(plan.errors)).toContain('belowRefunded');
+  expect(JSON.stringify(plan.warnings)).toContain('belowRefunded');
+  expect(plan.commands.map(({ type }) => type)).not.toContain('order.import');
 });
 
 it('keeps a refund that was made before the last units were cancelled', () => {
@@ -177,4 +178,22 @@ it('keeps a refund that was made before the last units were cancelled', () => {
     { type: 'order.refund', id: 'O', line: 1, units: 2 },
   );
   expect(imported(shop).into.orders.get('O')?.refunds).toEqual(shop.orders.get('O')?.refunds);
+});
+
+it("keeps an order's work, its accepted quote and the names of its attachments", () => {
+  const drawing = { id: fileId('drawing'), name: 'drawing.pdf' };
+  const fields = {
+    quote: true,
+    terms: 'Cash',
+    work: [{ name: 'Design', priceCents: 4_500 }],
+    attachments: [drawing],
+  };
+  const shop = new OrderShop().do(
+    product(),
+    { type: 'file.attach', ...drawing, sizeBytes: 1, holder: 'node-1' },
+    order('O', [{ sku: 'LID', quantity: 2 }], fields),
+    { type: 'order.accept', id: 'O' },
+  );
+  const { work, terms, attachments, acceptedQuote } = shop.order('O');
+  expect(imported(shop).into.orders.get('O')).toMatchObject({ work, terms, attachments, acceptedQuote });
 });

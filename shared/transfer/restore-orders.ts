@@ -103,13 +103,17 @@ export function* orderRecords(file: State, shop: State, lots: DealtLots): Genera
         type: 'product.import',
       }),
     };
+  const linesInShop = (lines: Order['lines']) =>
+    lines.map((line) => ({
+      ...inShop(line),
+      ...(line.boughtParts && { boughtParts: line.boughtParts.map(inShop) }),
+    }));
   for (const order of file.orders.values()) {
+    const { acceptedQuote } = order;
     const record = {
       ...order,
-      lines: order.lines.map((line) => ({
-        ...inShop(line),
-        ...(line.boughtParts && { boughtParts: line.boughtParts.map(inShop) }),
-      })),
+      lines: linesInShop(order.lines),
+      acceptedQuote: acceptedQuote && { ...acceptedQuote, lines: linesInShop(acceptedQuote.lines) },
       items: order.items.map(inShop),
     };
     const { items, shipments, returns } = order;

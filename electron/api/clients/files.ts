@@ -21,7 +21,7 @@ import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { openFile } from './opening/open-file.ts';
 import { runInSlices } from './time-slices.ts';
-import { downloadName, geometryName } from '#shared/contract/uploads.ts';
+import { downloadName, geometryName, safeName } from '#shared/contract/uploads.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { type Library, LibraryError } from '../library-interface.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
@@ -91,6 +91,12 @@ export function fileToSave(
       parts: readContent(library, file.id, placement),
     };
   }
+  if (params.kind === 'attachment') {
+    const { order, id } = params;
+    const attachment = liveOrArchived(shop, 'orders', order)?.attachments.find((listed) => listed.id === id);
+    if (attachment === undefined) throw new LibraryError('attachmentNotFound');
+    return { name: safeName(attachment.name), parts: readAttachment(library, order, id) };
+  }
   if (params.kind === 'profit')
     return { name: profitFileName(params.scope), parts: exportProfit({ shop }, params.scope) };
   if (params.kind === 'report')
@@ -112,6 +118,10 @@ export async function recordingToSave(
 
 async function* readContent(library: Library, id: string, placement?: Placement): AsyncGenerator<Uint8Array> {
   yield* (await (placement ? library.openGeometry(id, placement) : library.openContent(id))).stream;
+}
+
+async function* readAttachment(library: Library, order: string, id: string): AsyncGenerator<Uint8Array> {
+  yield* (await library.openAttachment(order, id)).stream;
 }
 
 function* withByteOrderMark(lines: Iterable<string>): Generator<string, undefined> {

@@ -61,6 +61,7 @@ const CASES: Cases = {
   'part.revise': ['submitter', { id, model: id, oldPartsGood: false }],
   'part.merge': ['submitter', { id, parts: [id] }],
   'file.add': ['submitter', file('a.gcode')],
+  'file.attach': ['submitter', { id: fileId(id), name: 'a.pdf', sizeBytes: 1, holder: 'node-1' }],
   'file.scan': ['nobody', { id: fileId(id), plates: [] }],
   'file.addHolder': ['nobody', holdings],
   'file.removeHolder': ['nobody', holdings],

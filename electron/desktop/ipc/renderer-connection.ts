@@ -149,8 +149,12 @@ const MAX_UNACKED_LENGTH = 8 * 1024 * 1024;
 function openSession(contents: WebContents, session: string, options: RendererConnectionOptions): IpcSession {
   const { build, save, choosePath, desktop, log, reportViolation, onFlood } = options;
   const flow = createFlowControl();
+  const library = async () => (await options.windowSession).workstation().library;
   const uploads = createUploadReceiver(
-    async (...args) => (await options.windowSession).workstation().library.add(...args),
+    {
+      add: async (...args) => (await library()).add(...args),
+      attach: async (...args) => (await library()).attach(...args),
+    },
     log,
   );
   let client: TextConnection | null = null;

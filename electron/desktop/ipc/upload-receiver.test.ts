@@ -18,7 +18,8 @@ const readAll: Library['add'] = (_name, source) =>
   );
 
 function setup(add = readAll) {
-  const { receive, close } = createUploadReceiver(add, testLogger());
+  const attach: Library['attach'] = async (name, source) => ({ name, id: `attached ${await text(source)}` });
+  const { receive, close } = createUploadReceiver({ add, attach }, testLogger());
   const send = (step: UploadStep) =>
     new Promise<UploadReply | 'refused'>((resolve) => {
       if (!receive(step, resolve)) resolve('refused');
@@ -56,4 +57,11 @@ it('refuses steps out of turn', async () => {
   expect(await Promise.all([send(BEGIN), send(chunk('ab'))])).toEqual([null, 'refused']);
   expect(await send(BEGIN)).toBe('refused');
   close();
+});
+
+it('stores an attachment without adding it to the library', async () => {
+  const { send } = setup();
+  for (const step of [{ step: 'begin', name: 'a.pdf', sizeBytes: 2, attach: 'file' } as const, chunk('ab')])
+    await send(step);
+  expect(await send({ step: 'end' })).toEqual({ ok: true, id: 'attached ab' });
 });

@@ -4,6 +4,7 @@
  */
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { ZipContents } from '#shared/contract/library.ts';
 import type { UploadReply, UploadResult, UploadStep } from '#shared/contract/uploads.ts';
 import { toFailure } from '../../api/clients/failures.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
@@ -22,14 +23,19 @@ const MIN_STEP_MS = 10;
 type Upload = Readonly<{ source: PassThrough; result: Promise<UploadResult> }>;
 
 /** Receives one upload at a time. */
-export function createUploadReceiver(add: Library['add'], log: Logger): UploadReceiver {
+export function createUploadReceiver(library: Pick<Library, 'add' | 'attach'>, log: Logger): UploadReceiver {
   let current: Upload | null = null;
   let busy = false;
 
-  const begin = ({ name, sizeBytes, operator }: Extract<UploadStep, { step: 'begin' }>): Upload => {
+  const begin = ({ name, sizeBytes, operator, attach }: Extract<UploadStep, { step: 'begin' }>): Upload => {
     // Errors reach the page through `result`.
     const source = new PassThrough().on('error', () => undefined);
-    const result = add(name, source, { sizeBytes, operator, unpack: true }).then(
+    const options = { sizeBytes, operator };
+    const added: Promise<Readonly<{ file: { id: string }; zip?: ZipContents }>> =
+      attach === 'file'
+        ? library.attach(name, source, options).then((file) => ({ file }))
+        : library.add(name, source, { ...options, unpack: true, attachRest: attach === 'rest' });
+    const result = added.then(
       ({ file, zip }): UploadResult => ({ ok: true, id: file.id, ...(zip && { zip }) }),
       (cause: unknown): UploadResult => {
         const error = cause instanceof LibraryError ? cause.code : toFailure(cause).code;

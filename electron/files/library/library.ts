@@ -18,12 +18,14 @@ import {
   lacksPicture,
   type LibraryFile,
   type ProjectSlicer,
+  type StoredFile,
   type Thumbnail,
 } from '#shared/domain/files/schema.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
 import { AS_DRAWN, type Placement } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
-import { liveOrArchived } from '#shared/domain/state/archives.ts';
+import { liveOrArchived, storedFile } from '#shared/domain/state/archives.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {
   type AddedFile,
@@ -110,7 +112,7 @@ export class FileLibrary implements Library {
     this.#store = ports.store;
     this.#peers = new Peers(ports.channel, {
       read: (name, offset, length) => this.#store.read(name, offset, length),
-      store: async (id) => this.hold(await this.#find(id)),
+      store: async (id) => this.hold(await this.#findStored(id)),
       verify: (name) => this.verify(name),
     });
     this.#profiles = new Profiles({
@@ -134,10 +136,7 @@ export class FileLibrary implements Library {
   ): Promise<AddedFile> {
     const fileName = parseFileName(name);
     const { sizeBytes } = options;
-    checkSize(sizeBytes ?? 0);
-    // Without a majority, fail before the upload rather than after it.
-    await this.#ports.barrier();
-    await this.#store.requireSpace(sizeBytes ?? 0).catch(rethrow);
+    await this.#admit(sizeBytes);
     if (options.unpack && /\.zip$/i.test(fileName)) return this.#addZip(fileName, source, options);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
@@ -157,9 +156,48 @@ export class FileLibrary implements Library {
     return { file: await this.#find(id), created };
   }
 
+  async attach(
+    given: string,
+    source: AsyncIterable<Uint8Array>,
+    options: AddOptions = {},
+  ): Promise<Attachment> {
+    const name = parseFileName(given);
+    await this.#admit(options.sizeBytes);
+    const id = await this.#store
+      .withUpload(checkedSource(source, options.sizeBytes, this.#signal), async (upload) => {
+        const { hash: id, sizeBytes } = upload;
+        if (sizeBytes === 0) throw new LibraryError('emptyFile');
+        const command = { type: 'file.attach', id, name, sizeBytes, holder: this.#ports.self } as const;
+        await this.#locked(id, () => this.#keep(upload, options, () => Promise.resolve(command)));
+        return id;
+      })
+      .catch(rethrow);
+    await this.#storeOnPeer(await this.#findStored(id));
+    return { id, name };
+  }
+
+  async openAttachment(order: string, id: string) {
+    await this.#tryToCatchUp();
+    const { attachments = [] } = liveOrArchived(this.#ports.shop(), 'orders', order) ?? {};
+    const attachment = attachments.find((listed) => listed.id === id);
+    const file = this.#ports.shop().attachedFiles.has(id) ? this.#storedFile(id) : undefined;
+    if (attachment === undefined || file === undefined) throw new LibraryError('attachmentNotFound');
+    const handle = await this.openBlob(file, contentBlob(file));
+    return { name: attachment.name, sizeBytes: file.sizeBytes, stream: handle.createReadStream() };
+  }
+
+  /** Fails before an upload rather than after it, if it is too large or there is no majority. */
+  async #admit(sizeBytes = 0): Promise<void> {
+    checkSize(sizeBytes);
+    await this.#ports.barrier();
+    await this.#store.requireSpace(sizeBytes).catch(rethrow);
+  }
+
   #addZip(name: string, source: AsyncIterable<Uint8Array>, options: LocalAddOptions): Promise<AddedFile> {
     const add = (entry: string, chunks: AsyncIterable<Uint8Array>, sizeBytes: number) =>
       this.add(entry, chunks, { ...options, sizeBytes, unpack: false });
+    const attach = (entry: string, chunks: AsyncIterable<Uint8Array>, sizeBytes: number) =>
+      this.attach(entry, chunks, { ...options, sizeBytes });
     return this.#store
       .withUpload(checkedSource(source, options.sizeBytes, this.#signal), async ({ path, sizeBytes }) => {
         // Browsers rename some 3MF files, which are ZIP files too.
@@ -167,7 +205,9 @@ export class FileLibrary implements Library {
           () => true,
           () => false,
         );
-        return isOneFile ? add(name, createReadStream(path), sizeBytes) : addZip(path, add);
+        return isOneFile
+          ? add(name, createReadStream(path), sizeBytes)
+          : addZip(path, add, options.attachRest ? attach : undefined);
       })
       .catch(rethrow);
   }
@@ -247,7 +287,7 @@ export class FileLibrary implements Library {
   }
 
   /** Opens a file's verified contents or thumbnail, fetching it if necessary. The caller closes the handle. */
-  openBlob(file: LibraryFile, blob: BlobRef) {
+  openBlob(file: StoredFile, blob: BlobRef) {
     return this.#withBlob(file, blob, () => this.#store.open(blob.name));
   }
 
@@ -331,7 +371,7 @@ export class FileLibrary implements Library {
   }
 
   /** Fetches a file unless an intact copy is here, and records this workstation as a holder. */
-  async hold(file: LibraryFile): Promise<void> {
+  async hold(file: StoredFile): Promise<void> {
     const { self: holder, submit } = this.#ports;
     // A lost thumbnail must not keep the contents from being copied.
     await this.fetchThumbnails(file).catch(() => undefined);
@@ -340,7 +380,7 @@ export class FileLibrary implements Library {
     );
   }
 
-  async fetchThumbnails({ id, thumbnails }: LibraryFile): Promise<void> {
+  async fetchThumbnails({ id, thumbnails }: StoredFile): Promise<void> {
     for (const { plateIndex } of thumbnails) await this.openThumbnail(id, plateIndex);
   }
 
@@ -358,7 +398,7 @@ export class FileLibrary implements Library {
   }
 
   /** Deletes the contents, but not the thumbnails, if enough other holders have just verified theirs. Returns whether it did. */
-  async evict({ id, holders }: LibraryFile): Promise<boolean> {
+  async evict({ id, holders }: StoredFile): Promise<boolean> {
     const { self: holder, submit } = this.#ports;
     const others: string[] = [];
     for (const peer of this.#peers.reachable())
@@ -379,7 +419,7 @@ export class FileLibrary implements Library {
       // A read barrier would not do: only a write settles a command that timed out or was sent before a crash.
       await submit({ type: 'file.scan', id, plates: [] });
       for (const name of await this.#store.list())
-        if (fileIdOf(name) === id && isOrphan(name, this.#recordOf(id))) await this.#store.remove(name);
+        if (fileIdOf(name) === id && isOrphan(name, this.#storedFile(id))) await this.#store.remove(name);
     };
     // A scan, like an upload, stores blobs before it commits them.
     return this.#locked(`scan ${id}`, () => this.#locked(id, collect));
@@ -441,31 +481,34 @@ export class FileLibrary implements Library {
     );
   }
 
-  async #register(
-    name: string,
-    upload: Upload,
-    sliced: SlicedFile,
-    { tags = [], operator, principal, register }: LocalAddOptions,
-  ) {
-    const { self: holder, submit } = this.#ports;
+  async #register(name: string, upload: Upload, sliced: SlicedFile, options: LocalAddOptions) {
+    const { tags = [], register } = options;
     const { hash: id, sizeBytes } = upload;
     const { metadata } = sliced;
     const created = this.#recordOf(id) === undefined;
-    // An existing copy may belong to an earlier attempt whose outcome is unknown.
-    const wasStored = await this.#store.has(id);
-    try {
+    await this.#keep(upload, options, async () => {
       const thumbnails = await this.#storeThumbnails(id, sliced.thumbnails);
+      const file = { id, name, tags: [...tags], sizeBytes, metadata, thumbnails, holder: this.#ports.self };
+      return InternalCommand.parse(register?.(file) ?? { type: 'file.add', ...file });
+    });
+    return { id, created };
+  }
+
+  /** Stores an upload, and then commits the command that `prepare` returns. Call it with the upload's lock. */
+  async #keep(upload: Upload, { operator, principal }: Author, prepare: () => Promise<InternalCommand>) {
+    const { hash: id } = upload;
+    // An existing copy may belong to an earlier attempt whose outcome is unknown.
+    const isNew = this.#storedFile(id) === undefined && !(await this.#store.has(id));
+    try {
+      const command = await prepare();
       await upload.keep(id);
-      const file = { id, name, tags: [...tags], sizeBytes, metadata, thumbnails, holder };
-      const command = InternalCommand.parse(register?.(file) ?? { type: 'file.add', ...file });
-      const result = await submit(command, { operator, principal });
+      const result = await this.#ports.submit(command, { operator, principal });
       // The uploader may have lost the permission while the file was being received.
       if (!result.ok && result.refusal.code === 'forbidden')
         throw new Forbidden(result.refusal.params.permission);
-      if (!result.ok && register) throw new LibraryError('fileNotFound');
-      return { id, created };
+      if (!result.ok) throw new LibraryError('fileNotFound');
     } catch (error) {
-      if (created && !wasStored && !(error instanceof UnknownOutcome)) await this.#store.removeAllOf(id);
+      if (isNew && !(error instanceof UnknownOutcome)) await this.#store.removeAllOf(id);
       else this.#ports.onStoreChanged();
       throw error;
     }
@@ -485,12 +528,12 @@ export class FileLibrary implements Library {
   }
 
   /** Resolves once one peer holds the file, or all have failed. */
-  async #storeOnPeer(file: LibraryFile): Promise<void> {
+  async #storeOnPeer(file: StoredFile): Promise<void> {
     for (const peer of this.#holdersFirst(file)) if (await this.#peers.ask(peer, 'store', file.id)) return;
   }
 
   /** Runs `use` while an intact copy of the blob is in the store. */
-  #withBlob<T>(file: LibraryFile, blob: BlobRef, use: () => Promise<T>): Promise<T> {
+  #withBlob<T>(file: StoredFile, blob: BlobRef, use: () => Promise<T>): Promise<T> {
     return this.#locked(blob.name, async () => {
       if (!(await this.#verify(blob.name))) await this.#download(file, blob).catch(rethrow);
       return use();
@@ -505,12 +548,12 @@ export class FileLibrary implements Library {
       log.warn(`The stored copy of ${name} is damaged and will be fetched again.`);
       await this.#store.remove(name);
     }
-    if (state === 'damaged' || this.#recordOf(name)?.holders.includes(self)) onStoreChanged();
+    if (state === 'damaged' || this.#storedFile(name)?.holders.includes(self)) onStoreChanged();
     return false;
   }
 
   /** Also tries peers that are not holders: they keep thumbnails, and cannot record a copy without a majority. */
-  async #download(file: LibraryFile, blob: BlobRef): Promise<void> {
+  async #download(file: StoredFile, blob: BlobRef): Promise<void> {
     for (const peer of this.#holdersFirst(file)) {
       if (await this.#downloadFrom(peer, blob)) {
         this.#ports.onStoreChanged();
@@ -536,7 +579,7 @@ export class FileLibrary implements Library {
     }
   }
 
-  #holdersFirst({ holders }: LibraryFile): readonly string[] {
+  #holdersFirst({ holders }: StoredFile): readonly string[] {
     return this.#peers
       .reachable()
       .toSorted((a, b) => Number(holders.includes(b)) - Number(holders.includes(a)));
@@ -548,6 +591,18 @@ export class FileLibrary implements Library {
     const file = this.#recordOf(id);
     if (file === undefined) throw new LibraryError('fileNotFound');
     return file;
+  }
+
+  /** Like `#find`, but it may also be an attachment. */
+  async #findStored(id: string): Promise<StoredFile> {
+    if (this.#storedFile(id) === undefined) await this.#ports.barrier();
+    const file = this.#storedFile(id);
+    if (file === undefined) throw new LibraryError('fileNotFound');
+    return file;
+  }
+
+  #storedFile(id: string): StoredFile | undefined {
+    return storedFile(this.#ports.shop(), id);
   }
 
   #recordOf(id: string): LibraryFile | undefined {

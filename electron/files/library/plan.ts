@@ -6,8 +6,8 @@ import {
   lacksHotends,
   lacksObjects,
   lacksPicture,
+  type StoredFile,
 } from '#shared/domain/files/schema.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
 
@@ -16,8 +16,8 @@ export type Situation = Readonly<{
   members: ReadonlySet<string>;
   /** The connected peers. */
   reachable: ReadonlySet<string>;
-  /** Live and archived. Whatever else is stored gets deleted. */
-  files: ReadonlyMap<string, LibraryFile>;
+  /** Live, archived and attached. Whatever else is stored gets deleted. */
+  files: ReadonlyMap<string, StoredFile>;
   /** The files of open jobs. */
   needed: ReadonlySet<string>;
   /** Whether an ejection depends on where the objects of their plates are. */
@@ -35,7 +35,7 @@ export type Step = Readonly<
   /** Drops a holder that is no longer a member. */
   | { type: 'forget'; holder: string; ids: readonly string[] }
   /** `claim` records a copy that is already here. */
-  | { type: 'claim' | 'evict' | 'fetch' | 'fetchThumbnails'; file: LibraryFile }
+  | { type: 'claim' | 'evict' | 'fetch' | 'fetchThumbnails'; file: StoredFile }
 >;
 
 /** Returns the steps in the order in which to take them. */
@@ -60,8 +60,8 @@ export function plan(situation: Situation): readonly Step[] {
     .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
     .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
-  const isDue = (file: LibraryFile) => !isScanned(file) || lacksHotends(file);
-  const isAwaited = (file: LibraryFile) =>
+  const isDue = (file: StoredFile) => !isScanned(file) || lacksHotends(file);
+  const isAwaited = (file: StoredFile) =>
     needed.has(file.id) &&
     (isDue(file) || (situation.needsObjects === true && file.plates.some(lacksObjects)));
   const scans = (isUrgent: boolean) =>
@@ -77,14 +77,14 @@ export function plan(situation: Situation): readonly Step[] {
   return [...steps, ...scans(true), ...planContents(situation, files), ...thumbnails, ...scans(false)];
 }
 
-const totalBytes = (files: readonly LibraryFile[]) => sumBy(files, 'sizeBytes');
+const totalBytes = (files: readonly StoredFile[]) => sumBy(files, 'sizeBytes');
 
 /** Fills the available space with the files of open jobs, then those with too few copies, then the newest. */
-function planContents(situation: Situation, files: readonly LibraryFile[]): readonly Step[] {
+function planContents(situation: Situation, files: readonly StoredFile[]): readonly Step[] {
   const { self, members, reachable, needed, stored, quotaBytes, spareBytes } = situation;
-  const copiesOn = (workstations: ReadonlySet<string>, { holders }: LibraryFile) =>
+  const copiesOn = (workstations: ReadonlySet<string>, { holders }: StoredFile) =>
     holders.filter((holder) => holder !== self && workstations.has(holder)).length;
-  const isScarce = (file: LibraryFile) => copiesOn(members, file) < MIN_COPIES;
+  const isScarce = (file: StoredFile) => copiesOn(members, file) < MIN_COPIES;
 
   const held = files.filter(({ id }) => stored.has(id));
   const budget = Math.min(quotaBytes, totalBytes(held) + spareBytes);
@@ -93,8 +93,8 @@ function planContents(situation: Situation, files: readonly LibraryFile[]): read
     .map((file) => ({ file, priority: needed.has(file.id) ? 2 : Number(isScarce(file)) }))
     .sort((a, b) => b.priority - a.priority || b.file.createdAt - a.file.createdAt);
 
-  const wanted: LibraryFile[] = [];
-  const evicted: LibraryFile[] = [];
+  const wanted: StoredFile[] = [];
+  const evicted: StoredFile[] = [];
   let unassigned = budget - totalBytes(held.filter(isScarce));
   for (const { file } of candidates) {
     if (file.sizeBytes <= unassigned) {

@@ -2,7 +2,8 @@
 import { dependsOnPlaces } from '#shared/domain/ejection/reach.ts';
 import { MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
 import { fileIdsOf } from '#shared/domain/jobs/plates.ts';
-import type { Change, LibraryFile } from '#shared/domain/model.ts';
+import type { StoredFile } from '#shared/domain/files/schema.ts';
+import type { Change } from '#shared/domain/model.ts';
 import { allFiles } from '#shared/domain/state/archives.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
@@ -29,9 +30,10 @@ export type ReplicatorPorts = LibraryPorts &
 
 /** Whether a change can affect the plan. */
 const affectsFiles = ({ table, entity }: Change): boolean =>
-  ['files', 'archivedFiles', 'parts'].includes(table) || (table === 'jobs' && Boolean(entity?.part));
+  ['files', 'archivedFiles', 'attachedFiles', 'parts'].includes(table) ||
+  (table === 'jobs' && Boolean(entity?.part));
 
-const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
+const isUploading = ({ holders, createdAt, sizeBytes }: StoredFile) =>
   holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < sizeBytes / HEAD_START_BYTES_PER_MS;
 
 export class Replicator {
@@ -134,7 +136,8 @@ export class Replicator {
   async #plan(): Promise<readonly Step[]> {
     const { self, store, shop, channel, members, quotaBytes } = this.#ports;
     const stored = new Set(await store.list());
-    if (stored.size === 0 && shop().files.size + shop().archivedFiles.size === 0) return [];
+    if (stored.size === 0 && shop().files.size + shop().archivedFiles.size + shop().attachedFiles.size === 0)
+      return [];
     const { freeBytes, floorBytes } = await store.space();
     // Stay well above the floor, to leave room for uploads.
     const spareBytes = freeBytes - 2 * floorBytes;

@@ -12,10 +12,10 @@ const LID = binaryStlOf(box(30, 20, 10));
 const BASE = binaryStlOf(box(30, 20, 5));
 const TEXT = Buffer.from('Hello');
 
-async function add(bytes: Uint8Array) {
+async function add(bytes: Uint8Array, attachRest = false) {
   const { library, directory } = await new TestShop().start('a');
   const result = await library
-    .add('request.zip', Readable.from([bytes]), { unpack: true })
+    .add('request.zip', Readable.from([bytes]), { unpack: true, attachRest })
     .catch((error: unknown) => error);
   return { result, stored: await readdir(directory) };
 }
@@ -43,6 +43,20 @@ it('adds the models in any folder, and names what it skips', async () => {
       ],
     },
   });
+});
+
+it('counts identical models, and keeps the other files as attachments if it is asked to', async () => {
+  const legs = Object.fromEntries([1, 2, 3, 4].map((n) => [`leg${n}.stl`, LID]));
+  const { result, stored } = await add(zipSync({ ...legs, 'top.stl': BASE, 'docs/Notes.txt': TEXT }), true);
+  expect(result).toMatchObject({
+    zip: {
+      files: [sha256(LID), sha256(BASE)],
+      repeats: [LID, LID, LID].map((leg) => sha256(leg)),
+      attachments: [{ id: sha256(TEXT), name: 'Notes.txt' }],
+      skipped: [],
+    },
+  });
+  expect(stored).toContain(sha256(TEXT));
 });
 
 it('adds both models if their names differ only in letter case', async () => {

@@ -1,12 +1,14 @@
-/** Uploads and downloads of library files. Their records have the same routes as any other collection. */
+/** Uploads and downloads of library files and attachments. Library files' records have the same routes as any other collection. */
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type LibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
-import { downloadName, geometryName } from '#shared/contract/uploads.ts';
+import { downloadName, geometryName, safeName } from '#shared/contract/uploads.ts';
 import { LibraryFile } from '#shared/contract/v2.ts';
+import type { Principal } from '#shared/domain/access/permissions.ts';
+import { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import { AS_DRAWN, SliceSettings } from '#shared/domain/parts/schema.ts';
 import { Tags } from '#shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
@@ -27,6 +29,7 @@ export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   badFileName: 400,
   uploadInterrupted: 400,
   fileNotFound: 404,
+  attachmentNotFound: 404,
   noThumbnail: 404,
   fileTooLarge: 413,
   emptyFile: 422,
@@ -58,14 +61,30 @@ export function registerFiles(app: ZodApp): void {
         code,
       );
     });
-    registerUpload(scope);
+    registerUploads(scope);
     registerDownloads(scope);
     done();
   });
 }
 
-function registerUpload(app: ZodApp): void {
+function registerUploads(app: ZodApp): void {
   const limit = createConcurrencyLimit(UPLOADS);
+  async function receive<R>(
+    principal: Principal,
+    raw: IncomingMessage,
+    store: (source: AsyncIterable<Uint8Array>) => Promise<R>,
+  ) {
+    const release = limit.acquire(principal);
+    allowSlowBody(raw);
+    try {
+      return await store(raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>);
+    } finally {
+      release();
+      // A browser reads an error response only after it has sent the whole body.
+      raw.resume();
+    }
+  }
+
   app.post('/api/v2/files', {
     config: { permission: 'files.upload' },
     schema: {
@@ -83,6 +102,10 @@ function registerUpload(app: ZodApp): void {
           .preprocess((tags) => [tags].flat(), Tags)
           .optional()
           .meta({ description: 'Can be repeated.' }),
+        attach: z
+          .enum(['true', 'false'])
+          .optional()
+          .meta({ description: "Keeps a ZIP file's other files, for an order's `attachments`." }),
       }),
       headers: OperatorHeaders,
       body: Binary,
@@ -96,34 +119,57 @@ function registerUpload(app: ZodApp): void {
         ...problems(413, 415, 422, 504, 507),
       },
     },
-    // Form types are safe to accept: browsers send Origin with every POST, and the server has checked it.
-    onRequest: ({ raw: { headers } }, _reply, done) => {
-      if (/^multipart\/.*boundary=/i.test(headers['content-type'] ?? ''))
-        return done(new HttpError(415, 'Send the file itself as the body, not a multipart form.'));
-      // Fastify would reject a malformed type.
-      headers['content-type'] = BYTES;
-      done();
-    },
-    handler: async ({ workstation, raw, query, headers: { operator } }, reply) => {
-      const release = limit.acquire(workstation.principal);
-      allowSlowBody(raw);
-      try {
-        const source = raw.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
+    onRequest: acceptAnyType,
+    handler: ({ workstation, raw, query, headers: { operator } }, reply) =>
+      receive(workstation.principal, raw, async (source) => {
         const { file, created, zip } = await workstation.library.add(query.name, source, {
           operator,
           tags: query.tag,
           sizeBytes: declaredSize(raw),
           unpack: true,
+          attachRest: query.attach === 'true',
         });
         reply.code(201).header('location', locationOf('files', file.id));
         return { id: file.id, created, entity: presentFile(workstation.shop, file), zip };
-      } finally {
-        release();
-        // A browser reads an error response only after it has sent the whole body.
-        raw.resume();
-      }
-    },
+      }),
   });
+
+  app.post('/api/v2/attachments', {
+    config: { permission: 'files.upload' },
+    schema: {
+      summary: 'Upload a drawing, a note or any other file for an order.',
+      description:
+        "The body is the file itself, up to 2 GB. List the response in an order's `attachments` within 8 days, or the file is deleted.",
+      consumes: [BYTES],
+      querystring: z.strictObject({ name: z.string() }),
+      headers: OperatorHeaders,
+      body: Binary,
+      response: { 201: Attachment, ...problems(413, 415, 422, 504, 507) },
+    },
+    onRequest: acceptAnyType,
+    handler: ({ workstation, raw, query, headers: { operator } }, reply) =>
+      receive(workstation.principal, raw, async (source) => {
+        const attachment = await workstation.library.attach(query.name, source, {
+          operator,
+          sizeBytes: declaredSize(raw),
+        });
+        reply.code(201);
+        return attachment;
+      }),
+  });
+}
+
+/** Form types are safe to accept: browsers send Origin with every POST, and the server has checked it. */
+function acceptAnyType(
+  { raw: { headers } }: Readonly<{ raw: IncomingMessage }>,
+  _reply: unknown,
+  done: (error?: Error) => void,
+): void {
+  if (/^multipart\/.*boundary=/i.test(headers['content-type'] ?? ''))
+    return done(new HttpError(415, 'Send the file itself as the body, not a multipart form.'));
+  // Fastify would reject a malformed type.
+  headers['content-type'] = BYTES;
+  done();
 }
 
 function declaredSize({ headers }: IncomingMessage): number | undefined {
@@ -152,6 +198,22 @@ function registerDownloads(app: ZodApp): void {
     handler: async ({ workstation, params }, reply) => {
       const { file, stream } = await workstation.library.openContent(params.id);
       return sendDownload(reply, downloadName(file), file.sizeBytes, stream);
+    },
+  });
+
+  app.get('/api/v2/orders/:id/attachments/:attachment', {
+    config: OWN_RECORDS,
+    schema: {
+      summary: "Download one of an order's attachments.",
+      params: IdParams.extend({ attachment: z.string() }),
+      response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 507) },
+    },
+    handler: async ({ workstation, params }, reply) => {
+      const { name, sizeBytes, stream } = await workstation.library.openAttachment(
+        params.id,
+        params.attachment,
+      );
+      return sendDownload(reply, safeName(name), sizeBytes, stream);
     },
   });
 

@@ -34,8 +34,13 @@ it('reads and exports an archived part and its file, reports its size, and delet
     files: [{ id: tag.id }],
   });
   expect(fileToSave(served.solo, { kind: 'file', id: tag.id }).name).toBe('O-1.stl');
-  expect(await report('2000-01-01T00:00:00Z')).toEqual({ parts: 0, files: 0, sizeBytes: 0 });
-  expect(await report('2100-01-01T00:00:00Z')).toEqual({ parts: 1, files: 1, sizeBytes: tag.sizeBytes });
+  expect(await report('2000-01-01T00:00:00Z')).toEqual({ parts: 0, orders: 0, files: 0, sizeBytes: 0 });
+  expect(await report('2100-01-01T00:00:00Z')).toEqual({
+    parts: 1,
+    orders: 0,
+    files: 1,
+    sizeBytes: tag.sizeBytes,
+  });
   expect((await send('GET', 'reports/order-files?before=soon')).status).toBe(400);
   expect((await send('POST', 'settings/deleteOrderFiles', {})).status).toBe(400);
   expect((await send('POST', 'settings/deleteOrderFiles', { before: Date.UTC(2100, 0) })).status).toBe(200);

@@ -19,6 +19,7 @@ async function setUp() {
   const shop = {
     files,
     archivedFiles,
+    attachedFiles: new Map(),
     printers: new Map(),
     spools: new Map(),
     jobs: new Map(),

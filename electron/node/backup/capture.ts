@@ -1,7 +1,7 @@
 /** Decides what goes into a backup, starting from the state at one log index. */
 import { FORMAT } from '#shared/contract/format.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
+import type { StoredFile } from '#shared/domain/files/schema.ts';
 import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
 import { allFiles } from '#shared/domain/state/archives.ts';
 import { BackupError, type PreparedBackup } from '../../api/backups-interface.ts';
@@ -45,8 +45,7 @@ export async function captureBackup(
 
   const shopKey = passphrase === undefined ? null : await wrapKey(await readKey(source, keyId), passphrase);
   const encryption = passphrase === undefined ? undefined : await Encryption.create(passphrase);
-  const open = (blob: BlobRef) =>
-    source.library.openBlob(files.get(fileIdOf(blob.name)) as LibraryFile, blob);
+  const open = (blob: BlobRef) => source.library.openBlob(files.get(fileIdOf(blob.name)) as StoredFile, blob);
   async function* read(blob: BlobRef): AsyncGenerator<Uint8Array> {
     yield* (await open(blob)).createReadStream() as AsyncIterable<Uint8Array>;
   }
@@ -93,7 +92,7 @@ async function readKey(source: BackupSource, id: string | undefined): Promise<Ui
 }
 
 /** Several plates can have the same picture. */
-function blobsOf(file: LibraryFile): Iterable<BlobRef> {
+function blobsOf(file: StoredFile): Iterable<BlobRef> {
   const blobs = [contentBlob(file), ...file.thumbnails.map((thumbnail) => thumbnailBlob(file.id, thumbnail))];
   return new Map(blobs.map((blob) => [blob.name, blob])).values();
 }

@@ -332,6 +332,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     set('packaging', []),
     set('methodsPrintedUnpaid', []),
     set('methodsPaidFirst', []),
+    ...['businessName', 'shopAddress', 'taxNumber', 'quoteTerms'].map((field) => set(field, '')),
+    set('logo', null),
   ],
   // `format-14/variants.test.ts` checks the products that gain a variant.
   products: [set('variants', []), set('listings', [])],
@@ -367,6 +369,10 @@ const after13 = ({ name }: Fixture): Differences => ({
     set('lines.cancelled', 0),
     set('shippingCents', 0),
     set('storeRef', null),
+    set('terms', null),
+    set('work', []),
+    set('attachments', []),
+    set('acceptedQuote', null),
     derived('needsCheck', (order) => wasDelivered(order) && order['state'] !== 'delivered'),
     derived(
       'shipments',

@@ -194,6 +194,8 @@ export function createSolo(): Solo {
     filesDirectory,
     library: {
       add: async (...args) => (await getLibrary()).add(...args),
+      attach: async (...args) => (await getLibrary()).attach(...args),
+      openAttachment: async (...args) => (await getLibrary()).openAttachment(...args),
       openContent: async (id) => (await getLibrary()).openContent(id),
       openGeometry: async (...args) => (await getLibrary()).openGeometry(...args),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),

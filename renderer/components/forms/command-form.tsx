@@ -18,6 +18,7 @@ import {
   useUiStore,
 } from '../../store/ui-store.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
+import { setDraftAside } from '../../store/drafts/draft-manager.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { DraftPrompt } from './draft-prompt.tsx';
 import { useDraftForm } from './use-draft-form.ts';
@@ -169,6 +170,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
       wide={props.wide}
       {...(description === undefined ? {} : { description })}
       onClose={close}
+      onEscape={setDraftAside}
     >
       <FormProvider {...form}>
         <form

@@ -82,6 +82,15 @@ export function TextField({ placeholder, defaultValue, numeric = false, ...field
   return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;
 }
 
+export function TextAreaField(field: FieldProps) {
+  const { register } = useFormContext<Record<string, string>>();
+  return (
+    <Field {...field}>
+      {(control) => <textarea {...control} {...register(field.name)} className="prose" rows={4} />}
+    </Field>
+  );
+}
+
 /** The attributes also tell password managers what to fill in and what to save. */
 const CREDENTIAL_INPUTS = {
   name: { autoComplete: 'username' },

@@ -191,6 +191,7 @@ const CASES: {
   orderedIn: [[job, { code: 'orderedIn', params: { name: 'Lid', material: 'PLA' } }, null]],
   noModel: [[job, { code: 'noModel', params: { name: 'Lid' } }, null]],
   twoModels: [[job, { code: 'twoModels', params: { name: 'Lid' } }, null]],
+  attachmentGone: [[job, { code: 'attachmentGone', params: { name: 'drawing.pdf' } }, null]],
   discountTooHigh: [[job, { code: 'discountTooHigh', params: { askedCents: 900, mostCents: 800 } }, null]],
   belowRefunded: [[job, { code: 'belowRefunded', params: { priceCents: 800, refundedCents: 900 } }, null]],
   notProfile: [[job, { code: 'notProfile', params: { name: 'Lid' } }, null]],

@@ -446,10 +446,7 @@ const undone: ActionFormatter = (context, activity) => {
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'settings.correctPrice': (context, activity) =>
     context.translator.t('reports.correct.activity', { changes: changes(context, activity) }),
-  'settings.deleteOrderFiles': ({ translator: { t } }, activity) =>
-    t('personalised.oldFiles.activity', {
-      count: activity.changes.filter(({ table }) => table === 'parts').length,
-    }),
+  'settings.deleteOrderFiles': ({ translator: { t } }) => t('personalised.oldFiles.activity'),
   'filament.create': added('filaments'),
   'filament.edit': edited('filaments'),
   'spool.create': addedSpools,

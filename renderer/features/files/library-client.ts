@@ -1,16 +1,20 @@
 /** Moves file contents between this page and its workstation, without holding a whole file in memory. */
 import { z } from 'zod';
 import type { Bridge } from '#shared/contract/bridge.ts';
+import type { SaveParams } from '#shared/contract/import-export.ts';
 import { formatLibraryError, isLibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
 import { UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import {
+  type Attach,
   downloadName,
+  safeName,
   geometryName,
   geometryPath,
   type TransferError,
   type UploadResult,
 } from '#shared/contract/uploads.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { downloadUrl } from '../../lib/save-file.ts';
@@ -18,6 +22,7 @@ import type { Transport } from '../../net/transport.ts';
 
 type UploadOptions = Readonly<{
   operator?: string;
+  attach?: Attach | undefined;
   signal: AbortSignal;
   onProgress: (sentBytes: number) => void;
 }>;
@@ -27,6 +32,12 @@ export type LibraryClient = Readonly<{
   upload: (file: File, options: UploadOptions) => Promise<UploadResult>;
   /** Saves a copy on this device, which with a placement is a model's geometry. Resolves with an error message, or null. */
   download: (file: LibraryFile, translator: Translator, placement?: Placement) => Promise<string | null>;
+  /** Like `download`. It is only ever saved, since it may be a page with scripts. */
+  downloadAttachment: (
+    order: string,
+    attachment: Attachment,
+    translator: Translator,
+  ) => Promise<string | null>;
 }>;
 
 export function formatTransferError(translator: Translator, error: TransferError): string {
@@ -54,11 +65,12 @@ function toTransferError(status: number, body: unknown): TransferError {
 
 /** The client for a browser. */
 export const httpLibraryClient: LibraryClient = {
-  upload: (file, { operator, signal, onProgress }) =>
+  upload: (file, { operator, attach, signal, onProgress }) =>
     new Promise((resolve) => {
       // `fetch` does not report upload progress.
       const request = new XMLHttpRequest();
-      request.open('POST', `/api/v2/files?${new URLSearchParams({ name: file.name }).toString()}`);
+      const query = new URLSearchParams({ name: file.name, ...(attach === 'rest' && { attach: 'true' }) });
+      request.open('POST', `/api/v2/${attach === 'file' ? 'attachments' : 'files'}?${query.toString()}`);
       request.responseType = 'json';
       request.setRequestHeader('content-type', 'application/octet-stream');
       if (operator !== undefined) request.setRequestHeader('operator', encodeURIComponent(operator));
@@ -71,32 +83,49 @@ export const httpLibraryClient: LibraryClient = {
       signal.addEventListener('abort', () => request.abort());
       request.send(file);
     }),
-  async download(file, translator, placement) {
+  download(file, translator, placement) {
     const url = placement
       ? `${geometryPath(file.id)}?scalePercent=${placement.scalePercent}&down=${placement.down}`
       : `/api/v2/files/${file.id}/content`;
-    try {
-      // The browser streams a link to disk but does not say why one fails, so check it first.
-      const response = await fetch(url);
-      if (!response.ok)
-        return formatTransferError(translator, toTransferError(response.status, await response.json()));
-      await response.body?.cancel();
-    } catch {
-      return formatTransferError(translator, 'unreachable');
-    }
-    downloadUrl(placement ? geometryName(file) : downloadName(file), url);
-    return null;
+    return downloadFrom(url, placement ? geometryName(file) : downloadName(file), translator);
   },
+  downloadAttachment: (order, { id, name }, translator) =>
+    downloadFrom(`/api/v2/orders/${encodeURIComponent(order)}/attachments/${id}`, safeName(name), translator),
 };
+
+async function downloadFrom(url: string, name: string, translator: Translator): Promise<string | null> {
+  try {
+    // The browser streams a link to disk but does not say why one fails, so check it first.
+    const response = await fetch(url);
+    if (!response.ok)
+      return formatTransferError(translator, toTransferError(response.status, await response.json()));
+    await response.body?.cancel();
+  } catch {
+    return formatTransferError(translator, 'unreachable');
+  }
+  downloadUrl(name, url);
+  return null;
+}
 
 /** The client for the app window. */
 export function createDesktopLibraryClient(
   bridge: Pick<Bridge, 'upload'>,
   transport: Pick<Transport, 'request'>,
 ): LibraryClient {
+  const save = (params: z.output<typeof SaveParams>, translator: Translator) =>
+    transport.request('save', params).then(
+      (saved) => (saved.outcome === 'failed' ? saved.message : null),
+      () => formatTransferError(translator, 'internal'),
+    );
   return {
-    async upload(file, { operator, signal, onProgress }) {
-      let result = await bridge.upload({ step: 'begin', name: file.name, sizeBytes: file.size, operator });
+    async upload(file, { operator, attach, signal, onProgress }) {
+      let result = await bridge.upload({
+        step: 'begin',
+        name: file.name,
+        sizeBytes: file.size,
+        operator,
+        attach,
+      });
       for (let sent = 0; result === null; sent = Math.min(file.size, sent + UPLOAD_CHUNK_BYTES)) {
         onProgress(sent);
         const chunk = file.slice(sent, sent + UPLOAD_CHUNK_BYTES);
@@ -109,10 +138,7 @@ export function createDesktopLibraryClient(
       }
       return result;
     },
-    download: ({ id }, translator, placement) =>
-      transport.request('save', { kind: 'file', id, placement }).then(
-        (saved) => (saved.outcome === 'failed' ? saved.message : null),
-        () => formatTransferError(translator, 'internal'),
-      ),
+    download: ({ id }, translator, placement) => save({ kind: 'file', id, placement }, translator),
+    downloadAttachment: (order, { id }, translator) => save({ kind: 'attachment', order, id }, translator),
   };
 }

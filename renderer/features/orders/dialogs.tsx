@@ -1,5 +1,6 @@
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
+import { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import {
   BY_ID,
@@ -11,6 +12,7 @@ import {
 } from '../../components/define-dialog.tsx';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { PrintQuote } from '../quotes/print-quote.tsx';
+import { ShopDetailsForm } from '../quotes/shop-details.tsx';
 import { PostageForm } from '../shipping/postage-form.tsx';
 import { RefundForm } from '../shipping/refund-form.tsx';
 import { ReturnForm } from '../shipping/return-form.tsx';
@@ -40,13 +42,18 @@ function orderDialog<S extends z.ZodRawShape = typeof BY_ID>(
 }
 
 export const ORDER_DIALOGS = {
-  'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional(), customer: z.string().optional() }),
+  'order.create': dialog(OrderForm, {
+    parts: BY_IDS.ids.optional(),
+    attachments: z.array(Attachment).readonly().optional(),
+    customer: z.string().optional(),
+  }),
   'order.edit': orderDialog(OrderForm, { files: BY_IDS.ids.optional() }),
   'orders.answer': dialog(AnswersDialog, {}),
   'orders.settings': dialog(OrderSettingsForm, {}),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.decline': recordDialog('order', DeclineOrder),
-  'order.quote': orderDialog(PrintQuote),
+  'order.quote': orderDialog(PrintQuote, { accepts: z.boolean().optional() }),
+  'shop.details': dialog(ShopDetailsForm, { quote: z.string().optional() }),
   'order.reject': orderDialog(RejectOrderParts),
   'order.slip': orderDialog(PrintPackingSlip, { shipment: z.int().optional() }),
   'order.ship': orderDialog(ShipForm),

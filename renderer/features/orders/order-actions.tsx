@@ -13,6 +13,7 @@ import {
 } from 'lucide-react';
 import { isEmptyParcel, readyParcel } from '#shared/domain/orders/parcel.ts';
 import { orderNumberOf } from '#shared/domain/orders/number.ts';
+import { quoteOf } from '#shared/domain/orders/quote.ts';
 import { countKept } from '#shared/domain/orders/returns.ts';
 import { isActive, type Order } from '#shared/domain/orders/schema.ts';
 import type { OrderProgress } from '#shared/domain/orders/progress.ts';
@@ -112,6 +113,7 @@ function useOrderActions({ order, progress }: ActionsProps): Record<'next' | 'us
       canReturn && isActive(order) && takeBack,
       isSold && refund,
       progress.allocated > 0 && reject,
+      quoteOf(order) !== null && quote.print,
       csv,
       isActive(order) && cancel,
     ),

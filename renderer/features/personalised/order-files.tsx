@@ -1,4 +1,4 @@
-/** Frees disk space by deleting the files of old personalised orders. */
+/** Frees disk space by deleting the attachments and personalised files of old orders. */
 import { Trash2 } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { MAX_CLEARED_PARTS, type OrderFiles } from '#shared/domain/orders/old-files.ts';
@@ -51,9 +51,9 @@ function DeleteDialog({ before, onClose }: Readonly<{ before: number; onClose: (
   useEffect(() => {
     request('orderFiles', { before }).then(setFound, () => setFound('failed'));
   }, [request, before]);
-  const { parts = 0, files = 0, sizeBytes = 0 } = typeof found === 'object' ? found : {};
+  const { parts = 0, orders = 0, files = 0, sizeBytes = 0 } = typeof found === 'object' ? found : {};
   const deleteAll = async () => {
-    for (let left = parts; left > 0; left -= MAX_CLEARED_PARTS)
+    for (let left = Math.max(parts, orders); left > 0; left -= MAX_CLEARED_PARTS)
       if (!(await send({ type: 'settings.deleteOrderFiles', before }))) return;
     onClose();
   };

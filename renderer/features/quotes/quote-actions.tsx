@@ -1,4 +1,5 @@
 import { CalendarPlus, Check, Printer } from 'lucide-react';
+import { hasOpenTerms } from '#shared/domain/orders/quote.ts';
 import { isExpired, type Order, QUOTE_DAYS } from '#shared/domain/orders/schema.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import type { MenuAction } from '../../components/action-menu.tsx';
@@ -7,7 +8,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 
-/** `next` accepts the quote, or renews it if it has expired. */
+/** `next` accepts the quote, or renews it if it has expired. Terms that are still open are shown first. */
 export function useQuoteActions(quote: Order): Record<'next' | 'print', MenuAction> {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
@@ -26,7 +27,10 @@ export function useQuoteActions(quote: Order): Record<'next' | 'print', MenuActi
           label: t('sales.quote.accept'),
           icon: <Check size={15} />,
           needs: 'order.accept',
-          run: () => runCommand({ type: 'order.accept', id }, `order:${id}`),
+          run: () =>
+            hasOpenTerms(quote)
+              ? openDialog({ form: 'order.quote', id, accepts: true })
+              : runCommand({ type: 'order.accept', id }, `order:${id}`),
         },
     print: {
       label: t('sales.quote.print'),

@@ -6,6 +6,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { DeliveryEstimate } from '../orders/delivery-estimate.tsx';
 import { Money, OrderBadge } from '../orders/figures.tsx';
 import { Adjustments } from '../orders/page/adjustments.tsx';
+import { QuoteTotal } from './quote-total.tsx';
 import { QuoteValidity } from './quote-validity.tsx';
 import { useQuoteEstimate } from './use-quote-estimate.ts';
 
@@ -26,6 +27,7 @@ export function QuoteOverview({ quote }: Readonly<{ quote: Order }>) {
             <Money amount={priceOf(quote)} currency={quote.currency} />
           </Fact>
           <Adjustments order={quote} />
+          <QuoteTotal order={quote} />
           <Fact name={t('orderScreens.columns.due')}>{dueAt === null ? null : <Deadline at={dueAt} />}</Fact>
           <Fact name={t('sales.fields.leadDays')}>{leadDays === null ? null : number(leadDays)}</Fact>
         </dl>

@@ -3,7 +3,7 @@ import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useShopName, useShopSetting } from '../../store/replica/replica-store.ts';
+import { useShopName, useShopSettings } from '../../store/replica/replica-store.ts';
 import { contentsOf } from '../orders/colours.ts';
 import { LineName, useCatalogue } from '../orders/line-name.tsx';
 import { customerReferenceOf } from '#shared/domain/orders/number.ts';
@@ -13,7 +13,7 @@ import { useReportFormats } from '../reports/formats.ts';
 export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
   const { t, day, number } = useTranslator();
   const shop = useShopName();
-  const currency = useShopSetting('currency');
+  const { currency, businessName, shopAddress, taxNumber, logo } = useShopSettings();
   const { money } = useReportFormats(quote.currency ?? currency);
   const { id, customer, createdAt, expiresAt, dueAt, leadDays, setupCents, shippingCents, taxPercent } =
     quote;
@@ -38,9 +38,14 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
       ? [t('sales.quote.leadTime'), leadDays === null ? null : t('sales.quote.days', { count: leadDays })]
       : [t('sales.quote.readyBy'), day(dueAt)],
   ].filter(([, value]) => value);
+  const charges = [
+    ...quote.work,
+    ...[
+      { name: t('sales.fields.setupCents'), priceCents: setupCents },
+      { name: t('sales.quote.shipping'), priceCents: shippingCents },
+    ].filter(({ priceCents }) => priceCents > 0),
+  ];
   const sums = [
-    [t('sales.fields.setupCents'), setupCents && money(setupCents)],
-    [t('sales.quote.shipping'), shippingCents && money(shippingCents)],
     [t('sales.fields.discountCents'), discountCents && money(-discountCents)],
     [t('sales.quote.subtotal'), taxPercent && ifPriced(price.cents ?? 0)],
     [t('sales.quote.tax', { percent: number(taxPercent ?? 0) }), taxPercent && ifPriced(taxOf(quote))],
@@ -49,9 +54,14 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
   return (
     <div className="quote">
       <div className="quote-head">
-        <h3>{t('sales.quote.named', { id })}</h3>
-        <p>{shop}</p>
+        <address>
+          <strong>{businessName || shop}</strong>
+          {shopAddress && <p>{shopAddress}</p>}
+          {taxNumber && <p>{t('sales.quote.taxNumber', { number: taxNumber })}</p>}
+        </address>
+        {logo && <img src={logo} alt="" />}
       </div>
+      <h3>{t('sales.quote.named', { id })}</h3>
       <dl>
         {facts.map(([name, value]) => (
           <div key={name}>
@@ -82,6 +92,14 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
               ))}
             </tr>
           ))}
+          {charges.map(({ name, priceCents }, position) => (
+            <tr key={`charge${position}`}>
+              <th scope="row" colSpan={3}>
+                <strong>{name}</strong>
+              </th>
+              <td>{money(priceCents)}</td>
+            </tr>
+          ))}
         </tbody>
         {/* A footer would be repeated on every page. */}
         <tbody className="quote-sums">
@@ -95,6 +113,12 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
           ))}
         </tbody>
       </table>
+      {quote.terms && (
+        <div className="quote-terms">
+          <h4>{t('sales.quote.terms')}</h4>
+          <p>{quote.terms}</p>
+        </div>
+      )}
     </div>
   );
 }

@@ -10,6 +10,7 @@ import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { PurposeChoice, useHidesSales } from '../checklist/purpose.tsx';
 import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';
 import { OrderSettingsButton } from '../orders/order-settings.tsx';
+import { ShopDetailsButton } from '../quotes/shop-details.tsx';
 import { CostSettingsButton } from '../reports/cost-settings.tsx';
 
 const SCOPE = 'settings';
@@ -76,6 +77,9 @@ export function ShopSettings() {
       )}
       <SettingsRow name={t('sales.profit.cost')} description={t('reports.settings.summary')}>
         <CostSettingsButton />
+      </SettingsRow>
+      <SettingsRow name={t('sales.details.quotes')} description={t('sales.details.summary')}>
+        <ShopDetailsButton />
       </SettingsRow>
     </SettingsGroup>
   );

@@ -351,3 +351,16 @@ it('does not persist drafts without Web Locks', async () => {
   await Promise.resolve();
   expect(draftStorage.all()).toEqual([]);
 });
+
+it('does not open a draft that Escape has set aside', async () => {
+  const { open, draftStorage } = fakeBrowser();
+  const of = `dialog:${JSON.stringify(edit)}`;
+  draftStorage.put('d1', {
+    of,
+    at: 1_000_000_000_000,
+    values: { note: 'dry' },
+    unconfirmed: null,
+    setAside: true,
+  });
+  expect([(await open()).shown().dialog, draftStorage.ids()]).toEqual([null, ['d1']]);
+});

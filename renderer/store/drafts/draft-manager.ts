@@ -1,7 +1,7 @@
 /**
  * Restores form input after a crash, a closed window or a restart. Each open form has its own draft, locked
  * by its page, so two windows never share one. An orphaned draft is opened by the next window or offered in
- * the same form. Cancelling discards a draft; closing the window does not.
+ * the same form. A form's Close button discards its draft; Escape and closing the window do not.
  */
 import { useEffect, useState } from 'react';
 import type { z } from 'zod';
@@ -43,7 +43,7 @@ async function adopt(
   return null;
 }
 
-const draftOf = ({ of: _, at: __, ...draft }: StoredDraft): Draft => draft;
+const draftOf = ({ of: _, at: __, setAside: ___, ...draft }: StoredDraft): Draft => draft;
 const isSame = (stored: StoredDraft | undefined, { values, unconfirmed, lost }: Draft) =>
   stored !== undefined &&
   JSON.stringify([stored.values, stored.unconfirmed, stored.lost]) ===
@@ -99,7 +99,7 @@ export async function persistDrafts(
       ui.setState({ draftId: newKey() });
     return;
   }
-  const orphan = await adopt(drafts, ({ of }) => parseDialogKey(of, schema) !== null);
+  const orphan = await adopt(drafts, ({ of, setAside }) => !setAside && parseDialogKey(of, schema) !== null);
   if (orphan === null) return;
   const [id, stored] = orphan;
   if (ui.getState().dialog === null)
@@ -120,9 +120,28 @@ const windowDrafts: DraftDeps = {
   locks: windowLocks,
 };
 
+let dialogSchema: z.ZodType<OpenDialog> | null = null;
+const dialogOf = (of: string) => dialogSchema && parseDialogKey(of, dialogSchema);
+
 /** Runs `persistDrafts` for this window. Call once the shop is known. */
-export const startDrafts = (schema: z.ZodType<OpenDialog>): Promise<void> =>
-  persistDrafts(windowDrafts, useUiStore, schema);
+export function startDrafts(schema: z.ZodType<OpenDialog>): Promise<void> {
+  dialogSchema = schema;
+  return persistDrafts(windowDrafts, useUiStore, schema);
+}
+
+/** Keeps a copy of the open form's input, which outlasts the form. Input that has been sent is followed up by a notice. */
+export function setDraftAside(): void {
+  const { dialog, draft } = useUiStore.getState();
+  if (dialog === null || draft?.unconfirmed !== null || Object.keys(draft.values).length === 0) return;
+  draftStorage.put(newKey(), { ...draft, of: toDialogKey(dialog), at: Date.now(), setAside: true });
+}
+
+/** An empty form also offers the drafts that began with something in it, such as an order for dropped files. */
+function isDraftFor(dialog: OpenDialog, { of }: StoredDraft): boolean {
+  return (
+    of === toDialogKey(dialog) || (Object.keys(dialog).length === 1 && dialogOf(of)?.form === dialog.form)
+  );
+}
 
 export type RecoverableDraft = Readonly<{ at: number; restore: () => void; discard: () => void }>;
 
@@ -134,7 +153,7 @@ export function useRecoverableDraft(): RecoverableDraft | null {
     if (dialog === null || draft !== null) return undefined;
     let cancelled = false;
     let claimed: string | null = null;
-    void adopt(windowDrafts, ({ of }) => of === toDialogKey(dialog)).then((found) => {
+    void adopt(windowDrafts, (stored) => isDraftFor(dialog, stored)).then((found) => {
       if (found === null) return;
       if (cancelled) windowDrafts.locks.release(found[0]);
       else {
@@ -151,7 +170,12 @@ export function useRecoverableDraft(): RecoverableDraft | null {
   const [id, stored] = orphan;
   return {
     at: stored.at,
-    restore: () => useUiStore.setState({ draft: draftOf(stored), draftId: id }),
+    restore: () =>
+      useUiStore.setState(({ dialog }) => ({
+        dialog: dialogOf(stored.of) ?? dialog,
+        draft: draftOf(stored),
+        draftId: id,
+      })),
     discard() {
       windowDrafts.draftStorage.remove(id);
       windowDrafts.locks.release(id);

@@ -28,6 +28,8 @@ export type StoredDraft = Readonly<{
   unconfirmed: UnconfirmedCommand | null;
   /** The draft was submitted too long ago to look up the outcome. */
   lost?: true;
+  /** Escape closed its form, so it is offered there, but never opened unasked. */
+  setAside?: true;
 }>;
 
 export type DraftStorage = Readonly<{
@@ -56,6 +58,7 @@ const StoredDraftSchema = z.object({
   values: z.record(z.string(), z.string()),
   unconfirmed: z.object({ key: z.string().min(1), command: SentCommand }).nullable(),
   lost: z.literal(true).optional(),
+  setAside: z.literal(true).optional(),
   ...ShopScoped,
 });
 

@@ -167,6 +167,10 @@ const INPUTS: Fields = {
   labourRateCents: '18',
   labourMinutes: '5',
   taxPercent: '19',
+  businessName: 'North Prints',
+  shopAddress: '1 Mill Lane\nLeeds',
+  taxNumber: 'GB123',
+  quoteTerms: 'Half in advance',
   setupCents: '7',
   discountCents: '2',
   shippingCents: '4',
@@ -456,6 +460,15 @@ const FORMS: {
     refused: { leadDays: '366' },
     expectedError: /Enter 365 or less/,
   },
+  'shop.details': {
+    open: async (page) => {
+      await openSettings(page, 'general');
+      return openByButton(page, 'Shop details', 'Shop details');
+    },
+    title: 'Shop details',
+    refused: { taxNumber: '1'.repeat(61) },
+    expectedError: /60/,
+  },
   'dispatch.settings': {
     open: async (page) => {
       await openSettings(page, 'general');
@@ -663,7 +676,9 @@ const FORMS: {
 const readFields = (dialog: Locator): Promise<Readonly<Record<string, string>>> =>
   dialog.evaluate((element) => {
     const fields = [
-      ...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>('input, select, button[name]'),
+      ...element.querySelectorAll<HTMLInputElement | HTMLSelectElement>(
+        'input, select, textarea.prose, button[name]',
+      ),
     ];
     return Object.fromEntries(
       fields.map((field) => {

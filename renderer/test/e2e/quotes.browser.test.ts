@@ -32,7 +32,8 @@ it("turns a customer's ZIP into a printed quote, an order and a profit", async (
   await button(page, 'New order').waitFor();
   await dropFiles(page, zip);
   const form = dialogOf(page, 'New order');
-  await expectText(form, 'bracket', 'drawing.pdf', 'Skipped');
+  await expectText(form, 'bracket');
+  await button(form, 'Remove drawing.pdf').waitFor();
   await form.getByText('Price and quote').click();
   await fill(form, { Customer: '<b>Zed</b>', Quantity: '1', 'Unit price': '15', 'Set-up fee': '5' });
   await button(form, 'Save as quote').click();

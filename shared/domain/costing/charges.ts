@@ -5,7 +5,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import type { Order, Shop } from '../model.ts';
 import { feeCentsOf, isForeign, labourCentsOf, storeOf, usualFeeOf } from '../orders/charges.ts';
-import { isPriced, priceOfUnits } from '../orders/price.ts';
+import { chargesOf, isPriced, priceOfUnits } from '../orders/price.ts';
 import type { Shipment, ShippedLine, UsedBoughtPart } from '../orders/shipment-schema.ts';
 import { amountOfCharge } from '../prints/corrected-prices.ts';
 import { boughtKey, feeKey, settingKey } from '../prints/first-prices.ts';
@@ -53,7 +53,7 @@ function paidAtShipping(order: Order, { at }: Shipment): number {
     const cancelledLater = sumBy(later, (refund) => (refund.line === line.id ? refund.units : 0));
     return priceOfUnits(order, line, 0, line.quantity - line.cancelled + cancelledLater);
   });
-  return lines + order.setupCents + order.shippingCents;
+  return lines + chargesOf(order);
 }
 
 function firstFeeOf(shop: Prices, store: string) {

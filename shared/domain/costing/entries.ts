@@ -5,7 +5,7 @@
 import { addTo } from '../../lib/maps.ts';
 import type { Order, Print } from '../model.ts';
 import { MILLICENTS_PER_CENT } from '../prints/prices.ts';
-import { listPriceOf, priceOfUnits, split } from '../orders/price.ts';
+import { chargesOf, listPriceOf, priceOfUnits, split } from '../orders/price.ts';
 import type { Shipment, ShippedParts, UsedBoughtPart } from '../orders/shipment-schema.ts';
 import type { Adjustment, ChargedTo, PrintCost } from '../parts/lot-schema.ts';
 import { boughtPriceOf, feeOf, labourOf, postageOf } from './charges.ts';
@@ -137,7 +137,7 @@ function* lineEntries(costs: Costs, order: Order, { at, lines }: Shipment, sold:
 }
 
 /**
- * The sales and costs of what an order has shipped. Units count on the day of their shipment. Shipping charged, the
+ * The sales and costs of what an order has shipped. Units count on the day of their shipment. Shipping charged, work, the
  * set-up fee, the store's fees and any earlier refund count with the first.
  */
 export function* entriesOfOrder(costs: Costs, order: Order): Generator<Entry> {
@@ -145,7 +145,7 @@ export function* entriesOfOrder(costs: Costs, order: Order): Generator<Entry> {
   if (first === undefined) return;
   const shared = (at: number, kind: Entry['kind'], cents: number | null) =>
     spread(order, entryOf(at, kind, null, inMillicents(cents)));
-  yield* shared(first.at, 'sales', order.setupCents + order.shippingCents);
+  yield* shared(first.at, 'sales', chargesOf(order));
   yield* shared(first.at, 'fees', feeOf(costs.shop, order));
   const sold = new Map<number, number>();
   for (const shipment of order.shipments) {

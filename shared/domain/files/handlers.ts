@@ -1,6 +1,5 @@
 /** Command handlers for library files, and for the record of which workstations hold them. */
 import { z } from 'zod';
-import { distinct } from '../../lib/arrays.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit, notFound, refuse } from '../handler.ts';
 import type { PlateRef } from '../parts/schema.ts';
@@ -93,7 +92,7 @@ export const evictFile = command(
   { permission: null },
   z.object({ id: Sha256, holder: Holder, others: z.array(Holder).max(100) }),
   (draft, { id, holder, others }) => {
-    const file = draft.get('files', id);
+    const file = draft.get('files', id) ?? draft.get('attachedFiles', id);
     if (file === undefined) return notFound('files', id);
     const remaining = file.holders.filter((other) => other !== holder && others.includes(other));
     if (remaining.length < MIN_COPIES) return refuse({ code: 'lastCopies', params: { name: file.name } });
@@ -102,11 +101,12 @@ export const evictFile = command(
   },
 );
 
-/** Ignores a file that has been deleted. */
+/** Ignores a file that has been deleted. The same contents may be both a library file and an attachment. */
 function setHolder(draft: Draft, id: Id, holder: string, holds: boolean): void {
-  const holders = draft.get('files', id)?.holders;
-  if (holders === undefined) return;
-  edit(draft, 'files', id, {
-    holders: holds ? distinct([...holders, holder]) : holders.filter((other) => other !== holder),
-  });
+  for (const table of ['files', 'attachedFiles'] as const) {
+    const file = draft.get(table, id);
+    if (file === undefined || file.holders.includes(holder) === holds) continue;
+    const holders = holds ? [...file.holders, holder] : file.holders.filter((other) => other !== holder);
+    draft.put(table, { ...file, holders });
+  }
 }

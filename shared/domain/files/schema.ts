@@ -229,9 +229,15 @@ export const fileFields = {
 /** A sliced file or a model in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;
 
+/** What it takes to store, copy and back up a library file or an attachment. */
+export type StoredFile = Pick<
+  LibraryFile,
+  'id' | 'name' | 'sizeBytes' | 'holders' | 'createdAt' | 'thumbnails' | 'plates' | 'mesh'
+>;
+
 export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
 
-export const isUnread = ({ mesh }: LibraryFile): boolean => mesh?.loses === 'unread';
+export const isUnread = ({ mesh }: StoredFile): boolean => mesh?.loses === 'unread';
 
 /** Version 3 keeps its settings in another form, and takes other arguments. */
 export const isSlicerTooNew = (version: string | null): boolean => Number.parseInt(version ?? '') >= 3;
@@ -247,9 +253,9 @@ export const canBeProfile = ({ slicer, slicerVersion, format, plates: [plate] }:
 export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);
 
-export const isScanned = ({ plates }: LibraryFile): boolean => plates.every(({ scan }) => scan !== undefined);
+export const isScanned = ({ plates }: StoredFile): boolean => plates.every(({ scan }) => scan !== undefined);
 
-export const lacksHotends = ({ plates }: LibraryFile): boolean => plates.some((plate) => plate.hotendsUnread);
+export const lacksHotends = ({ plates }: StoredFile): boolean => plates.some((plate) => plate.hotendsUnread);
 
 /** Whether an earlier release scanned the plate, which did not note where its objects are. */
 export const lacksObjects = ({ scan }: Plate): boolean => Boolean(scan?.heightMm) && !scan?.objects;

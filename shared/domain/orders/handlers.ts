@@ -41,9 +41,13 @@ import {
   QUOTE_DAYS,
   reopenedIfOwed,
   shippedUnits,
+  WorkLines,
 } from './schema.ts';
 import { withScrapped } from '../inventory/scrap.ts';
 import { Price } from '../quantities.ts';
+import { Attachments } from '../files/attachment-schema.ts';
+import { releaseAttachments, resolveAttachments } from './attachments.ts';
+import { quotedFieldsOf } from './quote.ts';
 import { storeOf } from './charges.ts';
 import { checkDiscounts } from './discounts.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
@@ -100,6 +104,8 @@ export const createOrder = steppedCommand(
   },
   createSchema(orderFields).extend({
     lines: NewLines,
+    work: WorkLines.optional(),
+    attachments: Attachments.optional(),
     refundedCents: RefundedCents,
     quote: z
       .boolean()
@@ -110,8 +116,15 @@ export const createOrder = steppedCommand(
     const { externalId, currency, setupCents, shippingCents, discountCents, feeCents, taxPercent } = fields;
     const prices = lines.map((line) => line.priceCents ?? (line.discountCents || null));
     const isShops =
-      Boolean(quote || setupCents || shippingCents || discountCents || refundedCents || fields.needsCheck) ||
-      [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
+      Boolean(
+        quote ||
+        fields.work?.length ||
+        setupCents ||
+        shippingCents ||
+        discountCents ||
+        refundedCents ||
+        fields.needsCheck,
+      ) || [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
     if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);
@@ -120,14 +133,18 @@ export const createOrder = steppedCommand(
     if (fields.priority > 0 && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const contents = yield* resolveLines(draft, lines, { lines: [], items: [] });
     if ('code' in contents) return refuse(contents);
+    const attachments = resolveAttachments(draft, fields.attachments ?? []);
+    if ('code' in attachments) return refuse(attachments);
     const { principal } = meta.actor;
     const order = newRecord(orderFields, {
       ...fields,
       ...contents,
+      attachments,
       ...(quote && {
         state: 'quote' as const,
         expiresAt: fields.expiresAt ?? meta.at + QUOTE_DAYS * DAY_MS,
         taxPercent: fields.taxPercent ?? draft.settings.taxPercent,
+        terms: fields.terms ?? (draft.settings.quoteTerms || null),
       }),
       id: requestedId ?? draft.newId('orders'),
       submittedBy: principal && 'id' in principal ? principal.id : null,
@@ -147,13 +164,20 @@ export const editOrder = steppedCommand(
     permission: 'jobs.manage',
     summary: 'Update an order. Its jobs follow, and running prints finish.',
   },
-  editSchema(orderFields).extend({ lines: EditedLines.optional(), refundedCents: RefundedCents }),
+  editSchema(orderFields).extend({
+    lines: EditedLines.optional(),
+    work: WorkLines.optional(),
+    attachments: Attachments.optional(),
+    refundedCents: RefundedCents,
+  }),
   function* (draft, { id, lines, refundedCents, ...fields }, meta) {
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
     const contents = lines === undefined ? { lines: order.lines } : yield* resolveLines(draft, lines, order);
     if ('code' in contents) return refuse(contents);
-    const given = { ...order, ...omitUndefined(fields), ...contents };
+    const attachments = resolveAttachments(draft, fields.attachments ?? order.attachments, order.attachments);
+    if ('code' in attachments) return refuse(attachments);
+    const given = { ...order, ...omitUndefined(fields), ...contents, attachments };
     const isResized = order.shipments.length > 0 && !isSameValue(quantitiesOf(order), quantitiesOf(given));
     const [before, edited] = isResized
       ? [withDiscountOnLines(order, order), withDiscountOnLines(order, given)]
@@ -190,6 +214,7 @@ export function* updateOrder(draft: Draft, order: Order, given: Order, meta: Met
   if (other !== undefined && other.id !== id)
     return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
   draft.put('orders', edited);
+  releaseAttachments(draft, order.attachments, edited.attachments);
   for (const job of jobsOf(draft, order))
     edit(draft, 'jobs', job.id, {
       ...(dueAt !== order.dueAt && { dueAt, orderDueAt: dueAt }),
@@ -277,7 +302,7 @@ export const acceptQuote = command(
     const dueAt = quote.dueAt ?? (quote.leadDays === null ? null : meta.at + quote.leadDays * DAY_MS);
     // Parts may have been merged, and products added, since it was made.
     const items = quote.items.map((item) => withCurrentPart(draft, item));
-    const order: Order = { ...quote, state: 'open', dueAt, items };
+    const order: Order = { ...quote, state: 'open', dueAt, items, acceptedQuote: quotedFieldsOf(quote) };
     draft.put('orders', order);
     const result = drain(supplyOrder(draft, order, meta));
     if (result.ok) resolveSkusOf(draft, draft.get('orders', id) ?? order, meta);

@@ -47,7 +47,17 @@ import { ImportedListings } from '../catalogue/variant-schema.ts';
 import { allBoughtParts } from '../catalogue/variants.ts';
 import { saveProduct } from '../catalogue/handlers.ts';
 import { Colour, MAX_PRODUCT_PARTS, productFields, Sku } from '../catalogue/schema.ts';
-import { Discount, isActive, MAX_ORDER_LINES, ORDER_STATES, orderFields, type OrderItem } from './schema.ts';
+import { Attachments } from '../files/attachment-schema.ts';
+import {
+  AcceptedQuote,
+  WorkLines,
+  Discount,
+  isActive,
+  MAX_ORDER_LINES,
+  ORDER_STATES,
+  orderFields,
+  type OrderItem,
+} from './schema.ts';
 import { setLots } from '../inventory/adjustments.ts';
 import { joinLots } from '../inventory/lots.ts';
 import {
@@ -243,6 +253,13 @@ export const importOrder = command(
     ...origin,
     lines: z.array(Line).min(1).max(MAX_ORDER_LINES),
     items: z.array(Item).max(MAX_ITEMS),
+    work: WorkLines.default([]),
+    attachments: Attachments.default([]).meta({
+      description: 'Only their names, until they are uploaded again.',
+    }),
+    acceptedQuote: AcceptedQuote.extend({ lines: z.array(Line).max(MAX_ORDER_LINES) })
+      .nullable()
+      .default(null),
     ...ImportedLedger.shape,
     state: z.enum(ORDER_STATES),
     needsApproval: z.boolean().default(false),

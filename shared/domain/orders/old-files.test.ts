@@ -23,9 +23,9 @@ it('deletes the files of closed orders before the date, archived or not, and fre
   const sizeBytes = 2 * (shop.files.get(fileId('Ida'))?.sizeBytes ?? NaN);
   const read = () => [shop.order('O'), shop.order('P'), shop.job('J-0001'), centsByKind(shop)];
   const figures = read();
-  expect(measure(shop, before)).toEqual({ parts: 2, files: 2, sizeBytes });
+  expect(measure(shop, before)).toEqual({ parts: 2, orders: 0, files: 2, sizeBytes });
   expect(kept(shop.do(deleteBefore(before)))).toEqual(['Noah', 'lid']);
-  expect([measure(shop, before), read()]).toEqual([{ parts: 0, files: 0, sizeBytes: 0 }, figures]);
+  expect([measure(shop, before), read()]).toEqual([{ parts: 0, orders: 0, files: 0, sizeBytes: 0 }, figures]);
   expect(shop.refusal({ type: 'activity.undo', id: shop.lastActivity() })).toMatchObject({
     code: 'notUndoable',
   });
@@ -35,7 +35,7 @@ it('keeps the files that an open order, a repeated job or the library has', () =
   const shop = new TagShop().sell('O', 'Emma').sell('P', 'Ida').sell('Q', 'Noah').archiveAll();
   shop.do(tagOrder('open', 'Emma'), ...fillWith('open', 'Emma'), plateFile('Ida'));
   shop.do({ type: 'job.repeat', job: 'J-0003' }).advance(DAY_MS);
-  expect(measure(shop)).toEqual({ parts: 2, files: 0, sizeBytes: 0 });
+  expect(measure(shop)).toEqual({ parts: 2, orders: 0, files: 0, sizeBytes: 0 });
   expect(kept(shop.do(deleteBefore(shop.now)))).toEqual(['Emma', 'Ida', 'Noah', 'lid']);
   expect(shop.openJobs().map((job) => job.fileId)).toEqual([fileId('Emma'), fileId('Noah')]);
   expect(shop.refusal({ type: 'activity.undo', id: shop.lastActivity() })).toMatchObject({

@@ -1,4 +1,4 @@
-/** Deletes the files of old personalised orders, which are seldom printed again. */
+/** Deletes the attachments and the personalised files of old orders, which are seldom needed again. */
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { accept, command, edit } from '../handler.ts';
@@ -6,9 +6,11 @@ import { awaitsFile, fileIdsIn, type Part } from '../parts/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
-import { byFile, byItem, byPart } from '../state/keys.ts';
+import { byAttachment, byFile, byItem, byPart } from '../state/keys.ts';
 import type { Steps } from '../steps.ts';
 import { type Id, inIdOrder } from '../text.ts';
+import type { StoredFile } from '../files/schema.ts';
+import { sweepLooseFiles } from './attachments.ts';
 import { isClosed } from './schema.ts';
 
 /** Bounds what one command changes. */
@@ -16,7 +18,10 @@ export const MAX_CLEARED_PARTS = 200;
 
 export const OrderFiles = z.object({
   parts: Count.meta({ description: 'The personalised parts that would lose their files.' }),
-  files: Count.meta({ description: 'The files that would be deleted, since no other part has them.' }),
+  orders: Count.meta({ description: 'The orders that would lose their attachments.' }),
+  files: Count.meta({
+    description: 'The files that would be deleted, since no other part or order has them.',
+  }),
   sizeBytes: Count.meta({ description: 'The size of one copy of those files.' }),
 });
 export type OrderFiles = z.output<typeof OrderFiles>;
@@ -47,6 +52,29 @@ function* filesOnlyOf(draft: Draft, parts: readonly Part[]) {
   for (const id of new Set(parts.flatMap(fileIdsIn))) yield fileOnlyOf(draft, owners, id);
 }
 
+/** Each attachment, with the closed orders from before a time that have it. `isOnlyTheirs` if no other order does. */
+function* oldAttachments(draft: Draft, before: number) {
+  for (const file of [...draft.all('attachedFiles')].sort(inIdOrder)) {
+    const all = draft.find('orders', byAttachment(file.id));
+    const orders = all.filter((order) => isClosed(order) && order.createdAt < before).map(({ id }) => id);
+    yield { file, orders, isOnlyTheirs: all.length > 0 && orders.length === all.length };
+  }
+}
+
+function deleteAttachments(draft: Draft, before: number): void {
+  const orders = new Set<Id>();
+  for (const id of oldAttachments(draft, before).flatMap((old) => old.orders))
+    if (orders.add(id).size === MAX_CLEARED_PARTS) break;
+  for (const order of orders) {
+    const attachments = draft.get('orders', order)?.attachments ?? [];
+    edit(draft, 'orders', order, { attachments: [] });
+    for (const { id } of attachments)
+      if (draft.get('attachedFiles', id) && draft.find('orders', byAttachment(id)).length === 0)
+        draft.remove('attachedFiles', id);
+  }
+  sweepLooseFiles(draft);
+}
+
 /** What repeating `settings.deleteOrderFiles` until nothing is left would delete. */
 export function* measureOrderFiles(draft: Draft, before: number): Steps<OrderFiles> {
   const parts: Part[] = [];
@@ -54,18 +82,29 @@ export function* measureOrderFiles(draft: Draft, before: number): Steps<OrderFil
     parts.push(part);
     yield;
   }
-  const files = [];
+  const files: Pick<StoredFile, 'sizeBytes'>[] = [];
   for (const file of filesOnlyOf(draft, parts)) {
     if (file) files.push(file);
     yield;
   }
-  return { parts: parts.length, files: files.length, sizeBytes: sumBy(files, 'sizeBytes') };
+  const orders = new Set<Id>();
+  for (const old of oldAttachments(draft, before)) {
+    for (const id of old.orders) orders.add(id);
+    if (old.isOnlyTheirs) files.push(old.file);
+    yield;
+  }
+  return {
+    parts: parts.length,
+    orders: orders.size,
+    files: files.length,
+    sizeBytes: sumBy(files, 'sizeBytes'),
+  };
 }
 
 export const deleteOrderFiles = command(
   {
     permission: 'settings.manage',
-    summary: `Permanently delete the files of up to ${MAX_CLEARED_PARTS} personalised parts of closed orders, oldest first. A replacement then waits for a new file.`,
+    summary: `Permanently delete the files of up to ${MAX_CLEARED_PARTS} personalised parts of closed orders, oldest first, and the attachments of as many orders. A replacement then waits for a new file.`,
     batchable: false,
   },
   z.object({ before: Count.meta({ description: 'Only those ordered before this time, in epoch ms.' }) }),
@@ -80,6 +119,7 @@ export const deleteOrderFiles = command(
       });
       if (draft.get('slicings', id)) draft.remove('slicings', id);
     }
+    deleteAttachments(draft, before);
     return accept(draft.settings.id);
   },
 );

@@ -20,8 +20,14 @@ export const listPriceOf = ({ priceCents, quantity }: OrderLine): number => (pri
 /** A line's list price less its own discount. */
 export const linePriceOf = (line: OrderLine): number => Math.max(0, listPriceOf(line) - line.discountCents);
 
+/** The set-up fee and the lines for work. */
+export const workCentsOf = ({ setupCents, work }: Order): number => setupCents + sumBy(work, 'priceCents');
+
+/** What the customer pays on top of the lines for parts. */
+export const chargesOf = (order: Order): number => workCentsOf(order) + order.shippingCents;
+
 /** What the order's discount is taken from: everything but shipping. */
-export const discountableOf = (order: Order): number => sumBy(order.lines, linePriceOf) + order.setupCents;
+export const discountableOf = (order: Order): number => sumBy(order.lines, linePriceOf) + workCentsOf(order);
 
 /**
  * What all units of each line bring in, by line id. A line keeps its own discount, and the order's is split by list price:
@@ -70,9 +76,9 @@ export function paidFor(order: Order, line: OrderLine): number {
   );
 }
 
-/** What the customer pays before refunds, with the set-up fee and shipping. */
+/** What the customer pays before refunds, with work and shipping. */
 export const paidOf = (order: Order, lines = order.lines): number =>
-  sumBy(lines, (line) => paidFor(order, line)) + order.setupCents + order.shippingCents;
+  sumBy(lines, (line) => paidFor(order, line)) + chargesOf(order);
 
 /** What was paid and has not been paid back. */
 export const refundableOf = (order: Order): number => paidOf(order) - refundedCentsOf(order);

@@ -3,7 +3,14 @@ import { DAY_MS } from '../../lib/time.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { CLIP, CLIP_PART, ModelShop } from '../testing/slicing.ts';
+import { CommandSchema } from '../commands.ts';
+import { MAX_LOGO_LENGTH } from '../settings/schema.ts';
+import { ledgerViolations } from '../testing/ledger-invariants.ts';
+import { centsByKind } from '../testing/ledger.ts';
+import { priceOf, taxOf } from './price.ts';
+import { quoteOf } from './quote.ts';
 
+const DESIGN = [{ name: 'Design', priceCents: 4_500 }];
 const ACCEPT = { type: 'order.accept', id: 'Q' } as const;
 const quote = (fields: object = {}) => order('Q', [{ sku: 'LID', quantity: 6 }], { quote: true, ...fields });
 
@@ -84,6 +91,7 @@ it.each([
   { refundedCents: 100 },
   { discountCents: -100 },
   { setupCents: 100 },
+  { work: DESIGN },
   { feeCents: 0 },
   { currency: 'JPY' },
   { taxPercent: 19 },
@@ -100,4 +108,64 @@ it('has an expected cost once it is accepted, while its slices await approval', 
   const { expectedCost, openJobs } = shop.order('Q');
   expect([expectedCost.cents, openJobs]).toEqual([100, []]);
   expect(shop.do({ type: 'part.approve', id: CLIP_PART }).order('Q').expectedCost).toEqual(expectedCost);
+});
+
+it("keeps the shop's terms of its day", () => {
+  const shop = stocked().do({ type: 'settings.edit', quoteTerms: 'Half in advance.\nNo returns.' }, quote());
+  shop.do({ type: 'settings.edit', quoteTerms: 'Cash' });
+  expect(shop.order('Q').terms).toBe('Half in advance.\nNo returns.');
+});
+
+it('can be read as it was accepted, whatever happens to the order', () => {
+  const shop = stocked().do(quote({ taxPercent: 19, leadDays: 5, work: DESIGN, shippingCents: 490 }), ACCEPT);
+  shop.do(
+    {
+      type: 'order.edit',
+      id: 'Q',
+      work: [],
+      shippingCents: 0,
+      lines: [{ id: 1, quantity: 9, priceCents: 100 }],
+    },
+    { type: 'order.refund', id: 'Q', line: 1, units: 1, cents: 50 },
+  );
+  const accepted = quoteOf(shop.orders.get('Q')!)!;
+  expect(accepted).toMatchObject({
+    dueAt: null,
+    leadDays: 5,
+    lines: [{ quantity: 6 }],
+    items: [{ wanted: 6 }],
+  });
+  expect([priceOf(accepted).cents, taxOf(accepted)]).toEqual([7_990, 1_518]);
+  expect(quoteOf(shop.orders.get('A')!)).toBeNull();
+});
+
+it('earns its work and shipping once, with the first shipment, and without tax', () => {
+  const shop = stocked().do(quote({ taxPercent: 19, work: DESIGN, shippingCents: 490 }), ACCEPT);
+  expect(centsByKind(shop).sales).toBeUndefined();
+  shop.do({ type: 'order.ship', id: 'Q', lines: [{ line: 1, units: 2 }] });
+  expect(centsByKind(shop).sales).toBe(1_000 + 4_500 + 490);
+  shop.printPlates('J-0002').do({ type: 'order.deliver', id: 'Q' });
+  expect([centsByKind(shop).sales, shop.order('Q').price.cents, ledgerViolations(shop)]).toEqual([
+    7_990,
+    7_990,
+    [],
+  ]);
+});
+
+it('takes a discount off its work too', () => {
+  expect(
+    stocked()
+      .do(quote({ work: DESIGN, discountCents: 4_000 }))
+      .order('Q').price.cents,
+  ).toBe(3_500);
+});
+
+it.each([
+  'data:image/svg+xml;base64,PHN2Zy8+',
+  'data:text/html;base64,PGI+',
+  'https://example.com/logo.png',
+  `data:image/png;base64,${'A'.repeat(MAX_LOGO_LENGTH)}`,
+])('takes only a small bitmap as the logo (%#)', (logo) => {
+  const isValid = (given: string) => CommandSchema.safeParse({ type: 'settings.edit', logo: given }).success;
+  expect([isValid(logo), isValid('data:image/png;base64,iVBORw0KGgo=')]).toEqual([false, true]);
 });

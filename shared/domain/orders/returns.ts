@@ -130,7 +130,8 @@ export function suggestedRefund(order: Order, quantities: Parcel['replacements']
   const givenBack = order.returns
     .flatMap(({ replace, items }) => (replace ? [] : items))
     .map(({ item, parts }) => ({ item, parts: countOf(parts) }));
-  const [prices, pricesGivenBack] = [priceOfParts(order, quantities), priceOfParts(order, givenBack)];
+  const prices = priceOfParts(order, quantities);
+  const pricesGivenBack = priceOfParts(order, givenBack);
   const cents = sumBy([...order.lines.entries()], ([position, line]) => {
     const keptCents = paidFor(order, line) - (pricesGivenBack.get(line.id) ?? 0);
     const leftCents = paidFor(order, line) - refundsOn(line.id) - (shared[position] ?? 0);

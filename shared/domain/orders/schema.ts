@@ -7,6 +7,8 @@ import { PartChoice, StockEntry } from '../parts/schema.ts';
 import { Count, Currency, Percent, Price, Priority, Timestamp } from '../quantities.ts';
 import { LineValue } from '../catalogue/option-schema.ts';
 import { Refund, Return, Shipment } from './shipment-schema.ts';
+import { Attachment } from '../files/attachment-schema.ts';
+import { QuoteTerms } from '../settings/schema.ts';
 import { Note, requiredLine } from '../text.ts';
 
 export const ORDER_STATES = ['quote', 'open', 'ready', 'delivered', 'cancelled'] as const;
@@ -139,6 +141,28 @@ export type OrderSource = z.output<typeof OrderSource>;
 
 export const Discount = z.int().min(-1e9, 'is too low').max(1e9, 'is too high');
 
+export const MAX_WORK_LINES = 50;
+/** Something that the customer pays for besides the parts, such as design or finishing. */
+export const WorkLine = z.object({ name: requiredLine(120), priceCents: Price });
+export const WorkLines = z
+  .array(WorkLine)
+  .max(MAX_WORK_LINES, `must be at most ${MAX_WORK_LINES} lines`)
+  .meta({ description: 'Charged on top of `lines`, such as design or finishing. Prices are without tax.' });
+
+/** The fields of an order that its quote showed. */
+export const AcceptedQuote = z.object({
+  lines: z.array(OrderLine).readonly(),
+  work: WorkLines.readonly(),
+  setupCents: Price,
+  shippingCents: Price,
+  discountCents: Discount,
+  taxPercent: Percent.nullable(),
+  dueAt: z.number().nullable(),
+  leadDays: Count.nullable(),
+  expiresAt: z.number().nullable(),
+  terms: QuoteTerms.nullable(),
+});
+
 const Moment = z.number().nullable().default(null);
 
 export const orderFields = {
@@ -192,11 +216,21 @@ export const orderFields = {
     deadline: true,
     description: 'Of a quote, in epoch milliseconds. By default, 30 days after it is made.',
   }),
+  terms: input(QuoteTerms.nullable().default(null), {
+    description: 'Printed below a quote. It starts with the setting `quoteTerms`.',
+  }),
   needsCheck: input(z.boolean().default(false), {
     description: 'An update had to assume what its customer has, so Today asks a person to check it.',
   }),
   /** Commands set this through `resolveLines`. */
   lines: managed(z.array(OrderLine)),
+  work: managed(z.array(WorkLine).default([]), { description: 'Charged on top of `lines`.' }),
+  attachments: managed(z.array(Attachment).default([]), {
+    description: "The customer's drawings and notes.",
+  }),
+  acceptedQuote: managed(AcceptedQuote.nullable().default(null), {
+    description: 'Its quote as it was accepted, which later edits leave as it is.',
+  }),
   items: managed(z.array(OrderItem).default([]), {
     description: 'The parts that the lines need, with their progress.',
     derived: true,

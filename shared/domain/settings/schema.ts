@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { WeeklyHours } from '../dispatch/schema.ts';
-import { Id, requiredLine } from '../text.ts';
+import { Id, line, multiline, requiredLine } from '../text.ts';
 import { input, managed, newRecord, type RecordOf } from '../fields.ts';
 import { Currency, Parts, Percent, Price, Watts } from '../quantities.ts';
 
@@ -18,6 +18,19 @@ export const LeadDays = z
   .int('must be a whole number')
   .min(0, 'must not be negative')
   .max(365, 'must be at most 365');
+
+export const QuoteTerms = multiline(3_000);
+
+/** In characters. With the other settings, it fits into one message. */
+export const MAX_LOGO_LENGTH = 40_000;
+/** Only a bitmap, because an SVG file can hold scripts and links. */
+const Logo = z
+  .string()
+  .max(MAX_LOGO_LENGTH, `must be at most ${MAX_LOGO_LENGTH} characters`)
+  .regex(
+    /^data:image\/(?:png|jpeg|webp);base64,[A-Za-z0-9+/]+={0,2}$/,
+    'must be the data URL of a PNG, JPEG or WebP picture',
+  );
 
 export const MAX_IGNORED = 1_000;
 const Ignored = z.array(requiredLine(255)).max(MAX_IGNORED, `must be at most ${MAX_IGNORED}`);
@@ -97,8 +110,20 @@ export const settingsFields = {
     description: 'The bought parts that each parcel takes, such as one mailer.',
   }),
   taxPercent: input(Percent.default(0), { description: 'What a new quote adds to its price.' }),
+  businessName: input(line(80).default(''), {
+    description: "Printed on quotes. If empty, the shop's name is.",
+  }),
+  shopAddress: input(multiline(400).default(''), {
+    description: 'With contact details, as printed on quotes.',
+  }),
+  taxNumber: input(line(60).default(''), { description: 'Printed on quotes.' }),
+  logo: input(Logo.nullable().default(null), {
+    description: 'Printed on quotes: a data URL of a PNG, JPEG or WebP picture.',
+  }),
+  quoteTerms: input(QuoteTerms.default(''), { description: 'The `terms` that a new quote starts with.' }),
   leadDays: input(LeadDays.default(3), {
-    description: "An order from a store's file is due this many days after it was placed.",
+    description:
+      "An order from a store's file is due this many days after it was placed. A quote offers at least as many.",
   }),
   ignoredSkus: input(Ignored.default([]), {
     description:

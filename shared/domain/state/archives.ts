@@ -1,9 +1,10 @@
+import type { AttachedFile } from '../files/attachment-schema.ts';
+import type { StoredFile } from '../files/schema.ts';
 import {
   type ArchiveName,
   ARCHIVES,
   type Entities,
   hasArchive,
-  type LibraryFile,
   type Part,
   type Shop,
   type State,
@@ -31,11 +32,20 @@ export const allParts = ({ parts, archivedParts }: Shop): Part[] => [
   ...parts.values(),
 ];
 
-/** Every file whose contents the shop keeps. It is a copy, so use `liveOrArchived` to look up a few. */
-export function allFiles({ files, archivedFiles }: Shop): Table<LibraryFile> {
-  const all = new Map(archivedFiles);
-  for (const [id, file] of files) all.set(id, file);
+const asStored = (file: AttachedFile): StoredFile => ({ ...file, thumbnails: [], plates: [], mesh: null });
+
+/** Every file whose contents the shop keeps. It is a copy, so use `storedFile` to look up a few. */
+export function allFiles({ files, archivedFiles, attachedFiles }: Shop): Table<StoredFile> {
+  const all = new Map<Id, StoredFile>();
+  for (const [id, file] of attachedFiles) all.set(id, asStored(file));
+  for (const table of [archivedFiles, files]) for (const [id, file] of table) all.set(id, file);
   return all;
+}
+
+/** One of `allFiles`. */
+export function storedFile(state: State, id: Id): StoredFile | undefined {
+  const attached = state.attachedFiles.get(id);
+  return liveOrArchived(state, 'files', id) ?? (attached && asStored(attached));
 }
 
 /** A record from its table, or else from that table's archive. */

@@ -22,6 +22,8 @@ export const byAwaitedPart = (part: Id) => `awaited/${part}`;
 export const byItem = (part: Id) => `item/${part}`;
 /** Finds the quotes for a part. */
 export const byQuotedPart = (part: Id) => `quoted/${part}`;
+/** Finds the orders that have an attachment, even if they are archived. */
+export const byAttachment = (file: Id) => `attachment/${file}`;
 /** Finds the parts that have a plate in a file, or have it as their model. */
 export const byFile = (file: Id) => `file/${file}`;
 /** Finds the cleared prints for an order that failed or had bad parts, even if they are archived. */
@@ -35,6 +37,7 @@ const NONE: readonly string[] = [];
 function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
   if (order.source) keys.push(bySource(order.source.store, order.source.ref));
+  keys.push(...order.attachments.map(({ id }) => byAttachment(id)));
   if (order.state === 'quote') keys.push(...order.items.map(({ part }) => byQuotedPart(part)));
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));

@@ -33,7 +33,7 @@ function withSale(line: OrderLine, cents: number): OrderLine {
   return { ...line, priceCents, discountCents: priceCents * line.quantity - whole };
 }
 
-/** The order's own discount makes up for the lines that a person has added or removed. */
+/** The order's own discount makes up for the work and the lines that a person has added or removed. */
 function withPrices(order: Order, payment: Payment): Order {
   const byKey = linesByKey(order);
   const priced = new Map<OrderLine, OrderLine>();
@@ -49,7 +49,10 @@ function withPrices(order: Order, payment: Payment): Order {
   const lines = order.lines.map((line) => priced.get(line) ?? line);
   const undiscounted = { ...order, lines, currency, shippingCents, setupCents, discountCents: 0 };
   const surplus = sumBy(lines, (line) => paidFor(undiscounted, line)) - salesCents;
-  return { ...undiscounted, discountCents: payment.discountCents + surplus };
+  return {
+    ...undiscounted,
+    discountCents: payment.discountCents + surplus + sumBy(order.work, 'priceCents'),
+  };
 }
 
 /** The price of the units that a person has yet to cancel. It will leave the order with them. */

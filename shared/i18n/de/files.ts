@@ -187,6 +187,8 @@ export const files: Translation<typeof english> = {
     incomplete: 'Noch nicht eingereiht: Material oder Gewicht fehlt.',
     model: 'Noch nicht eingereiht: Ein Modell braucht eine Bestellung.',
     offered: 'Ist das das Modell, das noch zu slicen war?',
+    attached: 'An die Bestellung angehängt',
+    attachment: 'Wird an die Bestellung der Modelle angehängt.',
     notPrintable: 'Übersprungen: kein Modell und keine geslicte Datei.',
     skipped: 'Übersprungen. {{reason}}',
     useFor: 'Ja, für {{name}} verwenden',

@@ -23,6 +23,8 @@ export const libraryErrors: Translation<typeof english> = {
   diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
   fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',
+  attachmentNotFound:
+    'Dieser Anhang ist nicht gespeichert. Falls die Datei vorliegt, bitte erneut zur Bestellung hinzufügen.',
   noThumbnail: 'Diese Platte hat kein Vorschaubild.',
   fileUnavailable:
     'Kein Computer mit einer intakten Kopie dieser Datei ist erreichbar. Bitte einen einschalten oder die Datei erneut hinzufügen.',

@@ -57,17 +57,16 @@ export const personalised: Translation<typeof english> = {
     unknown: 'Wird gesucht, sobald es eine Vorlage gibt',
   },
   oldFiles: {
-    title: 'Dateien alter personalisierter Bestellungen',
+    title: 'Dateien alter Bestellungen',
     before: 'Bestellt vor dem',
     description:
-      'Das Löschen ist endgültig. Die Bestellungen und ihre Kosten bleiben, und ein Ersatz wartet auf eine neue Datei oder seine Vorlage.',
+      'Ihre Anhänge und personalisierten Dateien werden endgültig gelöscht. Die Bestellungen und ihre Kosten bleiben, und ein Ersatz wartet auf eine neue Datei oder seine Vorlage.',
     open: 'Dateien löschen…',
     none: 'Keine abgeschlossene Bestellung vor diesem Tag hat eine eigene Datei.',
     frees_one: 'Das Löschen von 1 Datei gibt {{size}} frei.',
     frees_other: 'Das Löschen von {{count}} Dateien gibt {{size}} frei.',
     submit: 'Dateien löschen',
-    activity_one: 'die Dateien von 1 personalisierten Teil gelöscht',
-    activity_other: 'die Dateien von {{count}} personalisierten Teilen gelöscht',
+    activity: 'die Dateien alter Bestellungen gelöscht',
   },
   refusals: {
     notShared:

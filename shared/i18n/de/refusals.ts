@@ -155,6 +155,7 @@ export const refusals: Translation<typeof english> = {
   tooManyToCancel: 'Es lassen sich nicht {{asked}} × {{name}} stornieren. Noch zu versenden: {{most}}.',
   refundTooHigh: 'Es lassen sich nicht {{asked}} erstatten. Vom bezahlten Betrag sind noch {{most}} übrig.',
   lineRefundTooHigh: 'Für {{name}} lassen sich nicht {{asked}} erstatten, sondern höchstens noch {{most}}.',
+  attachmentGone: 'Der Anhang {{name}} ist nicht gespeichert. Bitte entfernen und erneut hinzufügen.',
   discountTooHigh:
     'Ein Rabatt von {{asked}} übersteigt den Preis der Bestellung, der ohne Versand {{most}} beträgt.',
   lineDiscountTooHigh: 'Ein Rabatt von {{asked}} übersteigt den Preis von {{name}}, der {{most}} beträgt.',

@@ -177,6 +177,8 @@ export const files = {
     incomplete: 'Not queued yet: the material or weight is missing.',
     model: 'Not queued yet: a model goes on an order.',
     offered: 'Is this the model that was waiting to be sliced?',
+    attached: 'Attached to the order',
+    attachment: 'It goes with the order for the models.',
     notPrintable: 'Skipped: not a model or a sliced file.',
     skipped: 'Skipped. {{reason}}',
     useFor: 'Yes, use it for {{name}}',

@@ -18,6 +18,7 @@ export const libraryErrors = {
   diskFull: 'There is not enough disk space for this file on this computer.',
   uploadInterrupted: 'The upload was interrupted. Add the file again.',
   fileNotFound: 'This file is not in the library.',
+  attachmentNotFound: 'This attachment is not stored. If you have the file, add it to the order again.',
   noThumbnail: 'This plate has no thumbnail.',
   fileUnavailable:
     'No computer with an intact copy of this file can be reached. Turn one on, or add the file again.',

@@ -53,17 +53,16 @@ export const personalised = {
     unknown: 'Looked for once there is a template',
   },
   oldFiles: {
-    title: 'Files of old personalised orders',
+    title: 'Files of old orders',
     before: 'Ordered before',
     description:
-      'Deleting them is permanent. The orders and their costs stay, and a replacement waits for a new file or its template.',
+      'This permanently deletes their attachments and personalised files. The orders and their costs stay, and a replacement waits for a new file or its template.',
     open: 'Delete files…',
     none: 'No closed order before that day has a file of its own.',
     frees_one: 'Deleting 1 file frees {{size}}.',
     frees_other: 'Deleting {{count}} files frees {{size}}.',
     submit: 'Delete files',
-    activity_one: 'deleted the files of 1 personalised part',
-    activity_other: 'deleted the files of {{count}} personalised parts',
+    activity: 'deleted the files of old orders',
   },
   refusals: {
     notShared: '{{name}} is made for one order line at a time, so it cannot be shared, stocked or merged.',

@@ -139,6 +139,7 @@ export const refusals = {
   tooManyToCancel: 'You cannot cancel {{asked}} × {{name}}. Still to ship: {{most}}.',
   refundTooHigh: 'You cannot refund {{asked}}. Of what was paid, {{most}} is left.',
   lineRefundTooHigh: 'You cannot refund {{asked}} for {{name}}. At most {{most}} is left to refund for it.',
+  attachmentGone: 'The attachment {{name}} is not stored. Remove it, and add it again.',
   discountTooHigh:
     'A discount of {{asked}} is more than the order’s price, which is {{most}} without shipping.',
   lineDiscountTooHigh: 'A discount of {{asked}} is more than the price of {{name}}, which is {{most}}.',

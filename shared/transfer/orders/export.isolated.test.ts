@@ -15,7 +15,7 @@ vi.mock('../../domain/orders/schema.ts', async (importOriginal) => {
   return { ...original, orderFields: { ...original.orderFields, carrier } };
 });
 
-/** `externalId`, `lines` and `items` are in other columns. */
+/** `externalId`, `lines`, `work` and `items` are in other columns. */
 const WITHOUT_OWN_COLUMN = [
   'externalId',
   'storeRef',
@@ -24,8 +24,12 @@ const WITHOUT_OWN_COLUMN = [
   'taxPercent',
   'leadDays',
   'expiresAt',
+  'terms',
   'needsCheck',
   'lines',
+  'work',
+  'attachments',
+  'acceptedQuote',
   'items',
   'rejects',
   'shipments',
@@ -78,3 +82,13 @@ it.each(['Colour', 'Color', 'Farbe'])(
     expect(exportOf(shop).join()).toMatch(/,Item,Colour,Quantity,.*,Lid,Red,1,.*,Lid,,2,/);
   },
 );
+
+it('adds the work to the set-up fee, so that the file has the whole price', () => {
+  const fields = { setupCents: 500, work: [{ name: 'Design', priceCents: 4_500 }] };
+  const [headers = [], row = []] = exportOf(
+    newShop().do(order('O', [{ sku: 'LID', quantity: 1 }], fields)),
+  ).map((line) => line.split(','));
+  expect(['Set-up fee', 'Order price'].map((header) => Number(row[headers.indexOf(header)]))).toEqual([
+    50, 55,
+  ]);
+});

@@ -3,7 +3,14 @@ import { colourText } from '../../domain/parts/schema.ts';
 import type { Order, State } from '../../domain/model.ts';
 import type { Amount } from '../../domain/orders/progress.ts';
 import { type LineSummary, summariseOrder } from '../../domain/costing/summary.ts';
-import { isPriced, linePriceOf, listPriceOf, paidOf, shareOf } from '../../domain/orders/price.ts';
+import {
+  isPriced,
+  linePriceOf,
+  listPriceOf,
+  paidOf,
+  shareOf,
+  workCentsOf,
+} from '../../domain/orders/price.ts';
 import { refundedCentsOf, soldUnits } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
@@ -99,7 +106,8 @@ export function* writeOrders(shop: State, only?: Id): Generator<string, undefine
   const orders = only === undefined ? allOrders(shop) : [liveOrArchived(shop, 'orders', only) ?? []].flat();
   for (const order of orders) {
     const summary = summariseOrder(shop, order);
-    const sold = asSold(order);
+    // The file has one column for the set-up fee and all work.
+    const sold = asSold({ ...order, setupCents: workCentsOf(order), work: [] });
     const rows = summary.lines
       .map((part, position) => ({ ...part, line: sold.lines[position] ?? part.line }))
       .filter(({ line }) => line.quantity > 0)

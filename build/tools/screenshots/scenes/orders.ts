@@ -155,6 +155,12 @@ export const ORDER_FORMS = {
     screen: 'settings/general',
     act: press('Order settings'),
   },
+  'shop.details': {
+    name: 'orders-shop-details',
+    stage: 'orders',
+    screen: 'settings/general',
+    act: press('Shop details'),
+  },
   'order.create': {
     name: 'orders-new',
     stage: 'orders',

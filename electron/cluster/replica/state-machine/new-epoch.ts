@@ -11,10 +11,11 @@ import { requiresSignIn } from '#shared/domain/access/permissions.ts';
 export function newEpochChanges(shop: Shop, members: ReadonlySet<string>): readonly Change[] {
   const settings = { ...settingsOf(shop), printerControl: false };
   const changes: Change[] = [{ table: 'settings', id: settings.id, entity: settings }];
-  for (const table of ['files', 'archivedFiles'] as const)
+  for (const table of ['files', 'archivedFiles', 'attachedFiles'] as const)
     for (const [id, file] of shop[table]) {
       const holders = file.holders.filter((holder) => members.has(holder));
-      if (holders.length < file.holders.length) changes.push({ table, id, entity: { ...file, holders } });
+      if (holders.length < file.holders.length)
+        changes.push({ table, id, entity: { ...file, holders } } as Change);
     }
   for (const [id, printer] of shop.printers) {
     const { connection } = printer;

@@ -3,7 +3,7 @@ import { PRINTABLE_EXTENSIONS } from '#shared/contract/library.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
-import { lineOf, type UploadTarget } from './uploader.ts';
+import { lineOf, takesAttachments, type UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 
@@ -37,7 +37,7 @@ export function usePickFiles(onPick?: () => void): (target: UploadTarget) => voi
   const folder = useUploadFolder();
   return (target) =>
     pickFiles(
-      EXTENSIONS,
+      takesAttachments(target) ? '' : EXTENSIONS,
       (files) => {
         onPick?.();
         void addFiles(uploader, files, target, folder);

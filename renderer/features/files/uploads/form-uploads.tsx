@@ -3,6 +3,7 @@ import { FileUp } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
@@ -23,23 +24,26 @@ export function useFormUploads(): readonly Upload[] {
 
 type FormUploadsProps = Readonly<{
   /** Called once for each file, when it is in the library. */
-  onFile: (file: LibraryFile) => void;
+  onFile: (file: LibraryFile, copies: number) => void;
+  /** Without it, only models and sliced files are taken. */
+  onAttachment?: ((attachment: Attachment) => void) | undefined;
   /** Shown before the button. */
   children?: ReactNode;
 }>;
 
 /** An upload button, and the progress of the open form's uploads. */
-export function FormUploads({ onFile, children }: FormUploadsProps) {
+export function FormUploads({ onFile, onAttachment, children }: FormUploadsProps) {
   const { t } = useTranslator();
   const { uploader } = useClients();
   const pickFiles = usePickFiles();
   const draft = useUiStore((ui) => ui.draftId) ?? '';
   const uploads = useFormUploads();
   const takeUploaded = useEffectEvent(() => {
-    for (const { key, target, status } of uploader.store.getState().uploads) {
-      if (draftOf(target) !== draft || !('record' in status)) continue;
+    for (const { key, target, status, copies = 1 } of uploader.store.getState().uploads) {
+      if (draftOf(target) !== draft || !('record' in status || 'attachment' in status)) continue;
       uploader.remove(key);
-      onFile(status.record);
+      if ('record' in status) onFile(status.record, copies);
+      else onAttachment?.(status.attachment);
     }
   });
   useEffect(() => takeUploaded(), [uploads]);
@@ -48,7 +52,11 @@ export function FormUploads({ onFile, children }: FormUploadsProps) {
       <div className="order-add">
         {children}
         <Allowed needs="files.upload">
-          <button type="button" className="button" onClick={() => pickFiles({ draft })}>
+          <button
+            type="button"
+            className="button"
+            onClick={() => pickFiles({ draft, attaches: onAttachment !== undefined })}
+          >
             <FileUp size={16} />
             {t('orderScreens.form.upload')}
           </button>

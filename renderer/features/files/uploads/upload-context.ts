@@ -1,12 +1,13 @@
-import { distinct } from '#shared/lib/arrays.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import {
   addToOf,
+  attachmentsIn,
+  copiesIn,
   draftOf,
   printerOf,
-  recordsOf,
   type Upload,
   type Uploader,
   type UploadTarget,
@@ -23,9 +24,14 @@ declare module '../../../store/clients.ts' {
 }
 
 /** A job needs a plate, so models that someone wants printed go on an order, which is their own unless they say otherwise. */
-export function orderModels(parts: readonly string[]): void {
+export function orderModels(parts: readonly string[], attachments: readonly Attachment[] = []): void {
   const customer = getOperator() || useReplica.getState().health?.shop;
-  openDialog({ form: 'order.create', parts, ...(customer && { customer }) });
+  openDialog({
+    form: 'order.create',
+    parts,
+    ...(customer && { customer }),
+    ...(attachments.length > 0 && { attachments }),
+  });
 }
 
 /** Uploads files, and opens the form for the first one that needs any, unless that would interrupt the user. */
@@ -39,7 +45,7 @@ export async function addFiles(
   if (document.querySelector(OVERLAY_SELECTOR) !== null || draftOf(target) !== undefined) return;
   const order = addToOf(target);
   const question = uploader.questionFor(uploads, target);
-  const ids = recordsOf(uploads).map(({ id }) => id);
+  const ids = copiesIn(uploads);
   const incomplete = uploads.find(({ status }) => status.state === 'incomplete' || status.state === 'model');
   if (question)
     openDialog({ form: 'part.revise', parts: question.parts, ...(order && { order, files: ids }) });
@@ -51,11 +57,13 @@ export async function addFiles(
 export function askForDetails(uploader: Uploader, { key, status, target }: Upload): void {
   if (status.state === 'model') {
     const { parts } = useReplica.getState().tables;
-    const models = uploader.store
-      .getState()
-      .uploads.flatMap((one) => (one.status.state === 'model' ? { ...one.status.record, key: one.key } : []));
-    for (const model of models) uploader.remove(model.key);
-    orderModels(distinct(models.flatMap(({ id }) => partsOfFile(parts, id)[0]?.id ?? [])));
+    const { uploads } = uploader.store.getState();
+    const ordered = uploads.filter((upload) => ['model', 'attachment'].includes(upload.status.state));
+    for (const upload of ordered) uploader.remove(upload.key);
+    orderModels(
+      copiesIn(ordered).flatMap((id) => partsOfFile(parts, id)[0]?.id ?? []),
+      attachmentsIn(ordered),
+    );
   }
   if (status.state !== 'incomplete') return;
   uploader.remove(key);

@@ -25,6 +25,8 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   known: 'good',
   queued: 'good',
   filled: 'good',
+  attached: 'good',
+  attachment: 'warn',
   incomplete: 'warn',
   model: 'warn',
   offered: 'warn',

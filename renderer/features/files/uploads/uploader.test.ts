@@ -98,6 +98,9 @@ it('never gives a printer the model that a file is sliced for', async () => {
 });
 
 describe('with a model', () => {
+  const DRAWING = { id: fileId('drawing.pdf'), name: 'drawing.pdf' };
+  const zip = { files: [CLIP], repeats: [CLIP, CLIP, CLIP], attachments: [DRAWING], skipped: [] };
+
   /** The shop has the files already, and has an order of the model. */
   function setupModel(allows = true) {
     const shop = new ModelShop().do(file('clip.gcode'), model('hook.stl'), file('hook.gcode'), {
@@ -107,7 +110,8 @@ describe('with a model', () => {
     });
     const run = vi.fn((_command: CommandInput) => Promise.resolve(true));
     const { add, questionFor } = createUploader({
-      upload: ({ name }) => Promise.resolve({ ok: true, id: fileId(name) }),
+      upload: ({ name }, { attach }) =>
+        Promise.resolve(attach === 'rest' ? { ok: true, id: CLIP, zip } : { ok: true, id: fileId(name) }),
       replica: createStore<{ tables: Shop }>(() => ({ tables: shop })),
       run,
       allows: () => allows,
@@ -128,6 +132,22 @@ describe('with a model', () => {
     await add(files('clip.stl', 'clip.gcode'), { customer: 'Sam' });
     const order = { type: 'order.create', customer: 'Sam', lines: [{ fileId: CLIP, quantity: 1 }] };
     expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [order, job('clip.gcode')] }]]);
+  });
+
+  it("orders each copy in a submitter's ZIP, with its drawing", async () => {
+    const { add, run } = setupModel(false);
+    const uploads = await add(files('request.zip'), { customer: 'Sam' });
+    expect(states(uploads)).toEqual(['queued', 'attached']);
+    expect(run.mock.calls).toMatchObject([
+      [{ lines: [{ fileId: CLIP, quantity: 4 }], attachments: [DRAWING] }],
+    ]);
+  });
+
+  it('attaches a file to the order that it is dropped on, and keeps one that comes with a model for its form', async () => {
+    const { add, run } = setupModel();
+    expect(states(await add(files('hook.stl', 'drawing.pdf'), 'queue'))).toEqual(['model', 'attachment']);
+    expect(states(await add(files('drawing.pdf'), { addTo: 'O-0001' }))).toEqual(['attached']);
+    expect(run.mock.calls).toEqual([[{ type: 'order.edit', id: 'O-0001', attachments: [DRAWING] }]]);
   });
 
   it('asks what it is to the part that it is dropped on, and changes nothing meanwhile', async () => {

@@ -1,7 +1,8 @@
 /** Uploads files one at a time, tracks their progress and queues their jobs. */
 import { createStore, type StoreApi } from 'zustand';
-import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
-import type { TransferError } from '#shared/contract/uploads.ts';
+import { isPrintableName, MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
+import type { Attach, TransferError } from '#shared/contract/uploads.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import { awaitsSlicing } from '#shared/domain/parts/plates.ts';
@@ -18,9 +19,10 @@ import { plateFor, questionByName, questionOnPart } from './version-question.ts'
 
 /**
  * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
- * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
+ * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads. With
+ * `attaches`, that form also takes attachments.
  * `part` adds it to the library as a plate of that part, or as its model.
- * `addTo` adds it to the library, and then to the form of that order.
+ * `addTo` adds it to the library, and then to the form of that order. An attachment goes straight to the order.
  * `customer` is like `queue`, but also orders one of each model in that name.
  * `line` makes it the file of that order line.
  */
@@ -29,7 +31,11 @@ export type UploadTarget =
   | 'queue'
   | FillTarget
   | Readonly<
-      { printer: string } | { draft: string } | { part: string } | { addTo: string } | { customer: string }
+      | { printer: string }
+      | { draft: string; attaches?: boolean }
+      | { part: string }
+      | { addTo: string }
+      | { customer: string }
     >;
 
 export const printerOf = (target: UploadTarget) =>
@@ -46,6 +52,30 @@ export const addToOf = (target: UploadTarget) =>
 
 export const recordsOf = (uploads: readonly Upload[]): LibraryFile[] =>
   uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
+
+/** The ids of the library files, once for each copy. */
+export const copiesIn = (uploads: readonly Upload[]): string[] =>
+  uploads.flatMap(({ status, copies = 1 }) =>
+    'record' in status ? Array<string>(copies).fill(status.record.id) : [],
+  );
+
+export const attachmentsIn = (uploads: readonly Upload[]): Attachment[] =>
+  uploads.flatMap(({ status }) => (status.state === 'attachment' ? status.attachment : []));
+
+export const isModelOrZip = ({ name }: File) => /\.(?:stl|obj|ste?p|zip)$|(?<!\.gcode)\.3mf$/i.test(name);
+
+export const takesAttachments = (target: UploadTarget) =>
+  typeof target === 'object' && ('addTo' in target || ('draft' in target && target.attaches === true));
+
+const isQueue = (target: UploadTarget) =>
+  target === 'queue' || (printerOf(target) ?? customerOf(target)) !== undefined;
+
+/** Drawings and notes are kept if they are dropped on an order, or along with models, which become one. */
+function attachOf(file: File, target: UploadTarget, dropped: readonly File[]): Attach | undefined {
+  if (!takesAttachments(target) && !(isQueue(target) && dropped.some(isModelOrZip))) return undefined;
+  if (/\.zip$/i.test(file.name)) return 'rest';
+  return isPrintableName(file.name) ? undefined : 'file';
+}
 
 const partIdOf = (target: UploadTarget) =>
   typeof target === 'object' && 'part' in target ? target.part : undefined;
@@ -72,6 +102,8 @@ export type UploadStatus = Readonly<
   | { state: 'failed'; error: TransferError }
   /** It was in a ZIP file. */
   | { state: 'skipped'; error: TransferError }
+  /** `attachment`: it is stored, and waits for its order. */
+  | { state: 'attachment' | 'attached'; attachment: Attachment }
   /**
    * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
    * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
@@ -97,6 +129,8 @@ export type Upload = Readonly<{
   file: File;
   target: UploadTarget;
   status: UploadStatus;
+  /** How often a ZIP file held these contents. */
+  copies?: number;
 }>;
 
 export type Uploader = Readonly<{
@@ -138,13 +172,13 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     const record = await waitForRecord(replica, id);
     if (record === undefined) return { state: 'failed', error: 'unknownOutcome' };
     if (lineOf(target)) return { state: 'uploaded', record };
-    if (target !== 'queue' && (printerOf(target) ?? customerOf(target)) === undefined)
-      return { state: known.has(record.id) ? 'known' : 'added', record };
+    if (!isQueue(target)) return { state: known.has(record.id) ? 'known' : 'added', record };
     return { state: nextStep(record, target), record };
   };
 
   /** Resolves with the uploads that take the place of a ZIP file: one for each file in it. */
-  const send = async ({ key, file, target }: Upload): Promise<readonly Upload[]> => {
+  const send = async (entry: Upload, attach: Attach | undefined): Promise<readonly Upload[]> => {
+    const { key, file, target } = entry;
     const error = await checkFile(file);
     if (error !== null) setStatus(key, { state: 'failed', error });
     if (find(key)?.status.state !== 'waiting') return [];
@@ -152,7 +186,19 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     const onProgress = (sentBytes: number) => setStatus(key, { state: 'sending', sentBytes });
     sending = { key, controller: new AbortController() };
     onProgress(0);
-    const result = await upload(file, { signal: sending.controller.signal, onProgress });
+    const result = await upload(file, { signal: sending.controller.signal, onProgress, attach });
+    if (result.ok && attach === 'file') {
+      setStatus(key, {
+        state: 'attachment',
+        attachment: { id: result.id, name: file.name.normalize('NFC') },
+      });
+      return [];
+    }
+    // A ZIP file of drawings is kept as it is.
+    if (!result.ok && result.error === 'nothingInZip' && attach === 'rest' && !isQueue(target)) {
+      setStatus(key, { state: 'waiting' });
+      return send(entry, 'file');
+    }
     if (!result.ok || result.zip === undefined) {
       setStatus(
         key,
@@ -166,12 +212,21 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
       target,
       status,
     });
+    const { repeats = [], attachments = [] } = result.zip;
     const statuses = await Promise.all(result.zip.files.map((id) => statusOf(id, target, known)));
     const unconfirmed = statuses.find(({ state }) => state === 'failed');
     const contents = unconfirmed
       ? [{ key, file, target, status: unconfirmed }]
       : [
-          ...statuses.flatMap((status) => ('record' in status ? inZip(status.record.name, status) : [])),
+          ...statuses.flatMap((status) =>
+            'record' in status
+              ? {
+                  ...inZip(status.record.name, status),
+                  copies: 1 + repeats.filter((id) => id === status.record.id).length,
+                }
+              : [],
+          ),
+          ...attachments.map((attachment) => inZip(attachment.name, { state: 'attachment', attachment })),
           ...result.zip.skipped.map(({ name, code }) => inZip(name, { state: 'skipped', error: code })),
         ];
     store.setState(({ uploads }) => ({
@@ -186,29 +241,52 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     return isComplete(file.plates) ? 'uploaded' : 'incomplete';
   };
 
-  const queueUploaded = async (target: UploadTarget) => {
+  const queueUploaded = async (target: UploadTarget, attachments: Attachment[]) => {
     const to = lineOf(target);
-    const commandsFor = (file: LibraryFile): readonly SingleInput[] => {
+    const commandsFor = (file: LibraryFile, copies: number): readonly SingleInput[] => {
       if (to) return [{ type: 'order.fill', id: to.order, line: to.line, part: to.own, fileId: file.id }];
       return isModel(file)
         ? [
             {
               type: 'order.create',
               customer: customerOf(target) ?? '',
-              lines: [{ fileId: file.id, quantity: 1 }],
+              lines: [{ fileId: file.id, quantity: copies }],
+              ...(attachments.length > 0 && { attachments }),
             },
           ]
-        : jobsFor(file.id, file.plates, {}, printerOf(target));
+        : jobsFor(file.id, file.plates, {}, printerOf(target)).map((job) => ({
+            ...job,
+            ...(copies > 1 && { copies }),
+          }));
     };
     const ready = store
       .getState()
-      .uploads.flatMap(({ key, status }) =>
-        status.state === 'uploaded' ? { key, record: status.record } : [],
+      .uploads.flatMap(({ key, status, copies = 1 }) =>
+        status.state === 'uploaded' ? { key, copies, record: status.record } : [],
       );
     if (ready.length === 0) return;
-    const accepted = await run(asOneCommand(ready.flatMap(({ record }) => commandsFor(record))));
+    const accepted = await run(
+      asOneCommand(ready.flatMap(({ record, copies }) => commandsFor(record, copies))),
+    );
     const done = to ? 'filled' : 'queued';
     for (const { key, record } of ready) setStatus(key, { state: accepted ? done : 'notQueued', record });
+  };
+
+  /** Gives the attachments to the order that they were dropped on, or says what has become of them. */
+  const placeAttachments = async (uploads: readonly Upload[], target: UploadTarget) => {
+    const added = attachmentsIn(uploads);
+    const isForForm = draftOf(target) !== undefined || uploads.some(({ status }) => status.state === 'model');
+    if (added.length === 0 || isForForm) return;
+    const order = replica.getState().tables.orders.get(addToOf(target));
+    const isAttached = order
+      ? await run({ type: 'order.edit', id: order.id, attachments: [...order.attachments, ...added] })
+      : uploads.some(({ status }) => status.state === 'queued' && isModel(status.record));
+    for (const { key, status } of uploads)
+      if (status.state === 'attachment')
+        setStatus(
+          key,
+          isAttached ? { ...status, state: 'attached' } : { state: 'skipped', error: 'unsupportedFile' },
+        );
   };
 
   const questionFor: Uploader['questionFor'] = (uploads, target) => {
@@ -242,10 +320,13 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
       }));
       store.setState(({ uploads }) => ({ uploads: [...uploads, ...added] }));
       const done = previous.then(async () => {
-        const sent = [];
-        for (const entry of added) sent.push(entry, ...(await send(entry)));
-        await queueUploaded(target);
-        const uploads = sent.flatMap(({ key }) => find(key) ?? []);
+        const sent: Upload[] = [];
+        for (const entry of added)
+          sent.push(entry, ...(await send(entry, attachOf(entry.file, target, files))));
+        const current = () => sent.flatMap(({ key }) => find(key) ?? []);
+        await queueUploaded(target, attachmentsIn(current()));
+        await placeAttachments(current(), target);
+        const uploads = current();
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
         if (folder !== '' && ids.length > 0)
           await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));

@@ -1,4 +1,5 @@
 import { FileUp, PackagePlus } from 'lucide-react';
+import { isPrintableName } from '#shared/contract/library.ts';
 import { formatPersonalised } from '#shared/contract/personalised-messages.ts';
 import { buyersTexts } from '#shared/domain/catalogue/option-schema.ts';
 import { isClosed, partsToSlice } from '#shared/domain/orders/schema.ts';
@@ -18,7 +19,7 @@ import {
 } from '../../personalised/fill-target.ts';
 import { useLibrary, useShownPart } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
-import type { UploadTarget } from './uploader.ts';
+import { isModelOrZip, type UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -74,13 +75,11 @@ function useOpenOrder(): string | undefined {
   return useAllows()('order.edit') && order && !isClosed(order) ? order.id : undefined;
 }
 
-const isModelOrZip = ({ name }: File) => /\.(?:stl|obj|ste?p|zip)$|(?<!\.gcode)\.3mf$/i.test(name);
-
 /** An order or a product stands for its open form, or else a new one. */
 function toUploadTarget(target: UploadTarget | 'order' | 'product'): UploadTarget {
   if (target !== 'order' && target !== 'product') return target;
   if (useUiStore.getState().dialog === null) openDialog({ form: `${target}.create` });
-  return { draft: useUiStore.getState().draftId ?? '' };
+  return { draft: useUiStore.getState().draftId ?? '', attaches: target === 'order' };
 }
 
 /**
@@ -102,6 +101,9 @@ export function WindowDrop() {
   const lines = form === undefined ? waiting : [];
   const addTo = useOpenOrder();
   const targetIn = (zone: string | null, files: readonly File[] = []) => {
+    const areAttachments =
+      files.length > 0 && !files.some((file) => isPrintableName(file.name) || isModelOrZip(file));
+    if (addTo !== undefined && form === undefined && areAttachments) return { addTo };
     const line = targetOfZone(zone) ?? (lines.length === 1 ? lines[0] : undefined);
     if (line !== undefined && zone !== ORDER_ZONE) return line;
     if (lines.length > 1) return 'whichLine';
@@ -118,13 +120,16 @@ export function WindowDrop() {
       showMessage('page', t('files.errors.forbidden'));
       return;
     }
-    const sliced = files.filter((file) => !isImportable(file));
+    // A customer's notes.txt or parts list is not a table to import.
+    const isOnOrder = form === undefined ? addTo !== undefined : usual === 'order';
+    const comesWithModels = (usual === 'order' || usual === 'queue') && files.some(isModelOrZip);
+    const tables = isOnOrder || comesWithModels ? [] : files.filter(isImportable);
+    const sliced = files.filter((file) => !tables.includes(file));
     const target = targetIn(zone, sliced);
     const isTooMany = typeof target === 'object' && 'line' in target && sliced.length > 1;
     if (target === 'whichLine' || isTooMany) {
       if (sliced.length > 0) showMessage('page', t('personalised.oneFile'));
     } else if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
-    const tables = files.filter(isImportable);
     const opened = useUiStore.getState().dialog === null ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;

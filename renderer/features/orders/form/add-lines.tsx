@@ -1,4 +1,6 @@
 import { useCallback } from 'react';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import type { Product } from '#shared/domain/model.ts';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../../components/forms/picker-rows.ts';
@@ -9,7 +11,17 @@ import { useLibrary } from '../../files/parts.ts';
 import { FormUploads } from '../../files/uploads/form-uploads.tsx';
 import { partOption, printableParts, productOption, productsOnSale } from '../../today/record-pickers.tsx';
 import { useMoney } from '../figures.tsx';
-import { ADD_FIELD, addLines, lineForPart, lineForProduct, linesForFile, type NewLine } from './lines.ts';
+import { attach } from './attachments.ts';
+import {
+  addUploadedLines,
+  times,
+  ADD_FIELD,
+  addLines,
+  lineForPart,
+  lineForProduct,
+  linesForFile,
+  type NewLine,
+} from './lines.ts';
 import { useSetValues } from './use-set-values.ts';
 
 /** A part and a product can have the same id. */
@@ -49,16 +61,20 @@ export function AddLines({ inProduct = false }: Readonly<{ inProduct?: boolean }
     },
     [inProduct, productOf, library, translator, t, money],
   );
-  const add = (lines: readonly NewLine[]) => {
-    const added = inProduct ? lines.map((line) => ({ ...line, quantity: '1' })) : lines;
-    setValues((current) => addLines(current, added));
-  };
+  const counted = (lines: readonly NewLine[], copies = 1) =>
+    times(inProduct ? lines.map((line) => ({ ...line, quantity: '1' })) : lines, copies);
   const pick = (value: string) => {
     const product = productOf(value);
-    add([product ? lineForProduct(product, decimal) : lineForPart(library, value)]);
+    const line = product ? lineForProduct(product, decimal) : lineForPart(library, value);
+    setValues((current) => addLines(current, counted([line])));
   };
+  const addFile = (file: LibraryFile, copies: number) => {
+    const { tables } = useReplica.getState();
+    setValues((current) => addUploadedLines(tables, current, counted(linesForFile(tables, file), copies)));
+  };
+  const addAttachment = (attachment: Attachment) => setValues((current) => attach(current, attachment));
   return (
-    <FormUploads onFile={(file) => add(linesForFile(useReplica.getState().tables, file))}>
+    <FormUploads onFile={addFile} onAttachment={inProduct ? undefined : addAttachment}>
       <PickerField
         name={ADD_FIELD}
         label={t(inProduct ? 'products.fields.parts' : 'orderScreens.form.lines')}

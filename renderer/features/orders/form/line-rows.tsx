@@ -28,6 +28,7 @@ import {
   lineTexts,
   type LineTexts,
   removeLine,
+  removeNewVersions,
   removeRepeats,
   storedIdOf,
   withPart,
@@ -63,9 +64,10 @@ export function LineRows({ suggestedCents, ...props }: LineRowsProps) {
   const keys = lineKeys(values);
   const parts = keys.map((key) => choiceIn(shop, lineTexts(values, key)).part);
   const setValues = useSetValues();
-  const keepOneLine = useEffectEvent(() =>
-    setValues((current) => removeRepeats(shop, current, props.inProduct)),
-  );
+  const keepOneLine = useEffectEvent(() => {
+    setValues((current) => removeNewVersions(shop, current));
+    setValues((current) => removeRepeats(shop, current, props.inProduct));
+  });
   const partIds = parts.join();
   useEffect(() => keepOneLine(), [partIds]);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;

@@ -1,8 +1,16 @@
 import { expect, it } from 'vitest';
-import { fileId } from '#shared/domain/testing/files.ts';
+import { fileId, model } from '#shared/domain/testing/files.ts';
 import { plateFile } from '#shared/domain/testing/parts.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { addLines, lineField, linesForFile, removeRepeats } from './lines.ts';
+import {
+  addLines,
+  addUploadedLines,
+  lineField,
+  linesForFile,
+  removeNewVersions,
+  removeRepeats,
+  storedLineValues,
+} from './lines.ts';
 
 it('keeps one line for the files of one part, and those in which somebody has typed', () => {
   const shop = new ShopFixture().do(
@@ -33,3 +41,26 @@ it('keeps one line for the files of one part, and those in which somebody has ty
   // The same file is dropped twice to order it in two colours.
   expect(removeRepeats(tables(), dropped('a', 'a'))).toEqual({});
 });
+
+it.each([true, false])(
+  "drops an uploaded model's line once it is another line's new version (%s)",
+  (oldPartsGood) => {
+    const shop = new ShopFixture().do(model('bracket.stl'), model('bracket_v2.stl'), {
+      type: 'order.create',
+      id: 'O',
+      customer: 'Ada',
+      lines: [{ fileId: fileId('bracket.stl'), quantity: 4 }],
+    });
+    const tables = () => ({ parts: new Map(shop.parts), files: shop.files });
+    const stored = () => storedLineValues(shop.orders.get('O')!.lines, '.');
+    const upload = () =>
+      addUploadedLines(tables(), stored(), linesForFile(tables(), shop.files.get(fileId('bracket_v2.stl'))!));
+    const draft = upload();
+    expect(removeNewVersions(tables(), { ...stored(), ...draft })).toEqual({});
+
+    shop.do({ type: 'part.revise', id: 'PT-0001', model: fileId('bracket_v2.stl'), oldPartsGood });
+    expect(removeNewVersions(tables(), { ...stored(), ...draft })).toEqual({ added: '' });
+    // Uploading it once more orders it in a second colour.
+    expect(removeNewVersions(tables(), { ...stored(), ...upload() })).toEqual({});
+  },
+);

@@ -125,6 +125,10 @@ export function lineForPart(library: Library, part: string): NewLine {
     : { part, quantity: String(defaultPlate(library, { part })?.quantity ?? 1) };
 }
 
+/** The lines for several copies of a file or a part. Four identical legs are one line of 4. */
+export const times = (lines: readonly NewLine[], copies: number): NewLine[] =>
+  lines.map((line) => ({ ...line, quantity: String(Number(line.quantity) * copies) }));
+
 export const hasColourOption = ({ options }: Product) => options.some(({ kind }) => kind === 'colour');
 
 export const lineForProduct = (product: Product, decimal: DecimalSeparator): NewLine => ({
@@ -142,7 +146,50 @@ export function addLines(values: Partial<Values>, lines: readonly NewLine[]): Va
   return {
     ...Object.fromEntries(keyed.flatMap(([key, texts]) => valuesOf(key, texts))),
     added: [...added, ...keyed.map(([key]) => key)].join(),
+    // A removed line's key may be used again.
+    uploaded: splitKeys(values.uploaded)
+      .filter((key) => added.includes(key))
+      .join(),
     [ADD_FIELD]: '',
+  };
+}
+
+/** Like `addLines`, for an uploaded file. `uploaded` lists the lines whose part no other line had, for `removeNewVersions`. */
+export function addUploadedLines(
+  library: Library,
+  values: Partial<Values>,
+  lines: readonly NewLine[],
+): Values {
+  const added = addLines(values, lines);
+  const before = lineKeys(values);
+  const parts = before.map((key) => partOfLine(library, values, key));
+  const fresh = splitKeys(added.added).filter(
+    (key) => !before.includes(key) && !parts.includes(partOfLine(library, added, key)),
+  );
+  return { ...added, uploaded: [...splitKeys(added.uploaded), ...fresh].join() };
+}
+
+const partOfLine = (library: Library, values: Partial<Values>, key: string) =>
+  choiceIn(library, lineTexts(values, key)).part;
+
+/**
+ * Returns the form values that drop an uploaded file's line once it has turned out to be a new version of an earlier
+ * line's part. That line follows the version, and keeps its quantity and price.
+ */
+export function removeNewVersions(library: Library, values: Partial<Values>): Values {
+  const keys = lineKeys(values);
+  const parts = keys.map((key) => partOfLine(library, values, key));
+  const isVersion = (part: string) =>
+    [...library.parts.values()].some(({ supersededBy }) => supersededBy === part);
+  const replacing = splitKeys(values.uploaded).filter((key) => {
+    const part = parts[keys.indexOf(key)];
+    return part !== undefined && parts.indexOf(part) < keys.indexOf(key) && isVersion(part);
+  });
+  if (replacing.length === 0) return {};
+  return {
+    added: splitKeys(values.added)
+      .filter((key) => !replacing.includes(key))
+      .join(),
   };
 }
 

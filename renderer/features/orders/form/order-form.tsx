@@ -1,5 +1,8 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
+import type { TimedEstimate } from '#shared/dispatch/answers.ts';
+import { withFirmOffer } from '#shared/dispatch/quote-offer.ts';
+import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import { isClosed, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { formValues } from '../../../components/forms/entity-form.ts';
@@ -24,21 +27,29 @@ import { useProgress } from '../use-progress.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
-import { addLines, lineForPart, linesForFile, storedLineValues } from './lines.ts';
+import { addLines, lineForPart, linesForFile, storedLineValues, times } from './lines.ts';
+import { attachmentValues } from './attachments.ts';
+import { workValues } from './work.ts';
+import { FormAttachments } from '../attachments.tsx';
+import { useShopSetting } from '../../../store/replica/replica-store.ts';
 import { createCommand, orderCommand, orderSchema } from './order-schema.ts';
 
 type OrderFormProps = Readonly<{
   /** The order to edit. */
   order?: Order;
-  /** The ids of the parts that a new order starts with. */
+  /** The ids of the parts that a new order starts with, once for each copy. */
   parts?: readonly string[];
-  /** The ids of the library files that it adds lines for. */
+  /** The ids of the library files that it adds lines for, once for each copy. */
   files?: readonly string[];
+  attachments?: readonly Attachment[];
   customer?: string;
 }>;
 
+const counted = (ids: readonly string[]) =>
+  [...Map.groupBy(ids, (id) => id)].map(([id, { length }]) => ({ id, copies: length }));
+
 /** Creates or edits a whole order. */
-export function OrderForm({ order, parts = [], files = [], customer }: OrderFormProps) {
+export function OrderForm({ order, parts = [], files = [], attachments = [], customer }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const shop = useOrderShop();
@@ -49,9 +60,14 @@ export function OrderForm({ order, parts = [], files = [], customer }: OrderForm
     [decimal, shop, older, id],
   );
   const [firstLines] = useState(() => [
-    ...parts.map((part) => lineForPart(shop, part)),
-    ...files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(shop, file)),
+    ...counted(parts).flatMap((part) => times([lineForPart(shop, part.id)], part.copies)),
+    ...counted(files).flatMap((added) => {
+      const file = shop.files.get(added.id);
+      return file ? times(linesForFile(shop, file), added.copies) : [];
+    }),
   ]);
+  const estimate = useRef<TimedEstimate | null>(null);
+  const usualDays = useShopSetting('leadDays');
   const isWaiting = useFormUploads().some(isUploading);
   const isLocked = order !== undefined && isClosed(order);
   const canQuote = useAllows()('jobs.manage') && order === undefined;
@@ -67,6 +83,8 @@ export function OrderForm({ order, parts = [], files = [], customer }: OrderForm
         ...(customer && { customer }),
         ...storedLineValues(order?.lines ?? [], decimal),
         ...addLines({}, firstLines),
+        ...workValues(order?.work ?? [], decimal),
+        ...attachmentValues({ attached: attachments, detached: [] }),
       }}
       isBlocked={() => isWaiting}
       command={(body, changed) => orderCommand(withKnownCustomer(body, order?.customer), changed, order)}
@@ -74,7 +92,14 @@ export function OrderForm({ order, parts = [], files = [], customer }: OrderForm
         canQuote
           ? {
               label: t('sales.quote.save'),
-              command: (body) => ({ ...createCommand(withKnownCustomer(body, undefined)), quote: true }),
+              command: (body) => ({
+                ...withFirmOffer(
+                  createCommand(withKnownCustomer(body, undefined)),
+                  estimate.current,
+                  usualDays,
+                ),
+                quote: true,
+              }),
             }
           : undefined
       }
@@ -86,7 +111,15 @@ export function OrderForm({ order, parts = [], files = [], customer }: OrderForm
       <CustomerField width={3} />
       <DeadlineField name="dueAt" label={t('forms.fields.due')} width={3} />
       {!isLocked && <AddLines />}
-      <EstimatedLines schema={schema} order={order} isLocked={isLocked}>
+      <EstimatedLines
+        schema={schema}
+        order={order}
+        isLocked={isLocked}
+        onEstimate={(latest) => {
+          estimate.current = latest;
+        }}
+      >
+        <FormAttachments stored={order?.attachments} />
         {order && <RunningPrintsNote order={order} />}
         <TermsFields order={order} />
         <MoreFields names={['externalId', 'priority', 'note']}>
@@ -116,17 +149,20 @@ type EstimatedLinesProps = Readonly<{
   schema: ReturnType<typeof orderSchema>;
   order: Order | undefined;
   isLocked: boolean;
+  /** Null while there is none for what the form holds now. */
+  onEstimate: (estimate: TimedEstimate | null) => void;
   /** Shown between the lines and the estimate. */
   children: ReactNode;
 }>;
 
 /** The estimate does not wait for the customer's name, which changes nothing. */
-function EstimatedLines({ schema, order, isLocked, children }: EstimatedLinesProps) {
+function EstimatedLines({ schema, order, isLocked, onEstimate, children }: EstimatedLinesProps) {
   const values = useWatch<Values>();
   const { defaultValues = {} } = useFormContext<Values>().formState;
   const { data } = schema.safeParse({ ...values, customer: '?' });
   const changed = (field: string) => field !== 'customer' && values[field] !== defaultValues[field];
   const state = useEstimate(data && !isLocked ? orderCommand(data, changed, order) : null);
+  useEffect(() => onEstimate(state?.isStale === false ? state.result : null));
   const estimated = state?.result?.estimated;
   const lines = estimated?.ok ? estimated.summary.lines : [];
   // An earlier estimate may be for other lines.

@@ -14,6 +14,8 @@ import {
   removeLine,
   storedLineValues,
 } from './lines.ts';
+import { attach } from './attachments.ts';
+import { addWork, workField } from './work.ts';
 import { orderCommand, orderSchema } from './order-schema.ts';
 
 const box = fileId('box');
@@ -173,4 +175,30 @@ describe('an edit', () => {
     form.set({ 'line2-quantity': '3' });
     expect(shop.refusal(form.command())).toMatchObject({ code: 'noSuchLine' });
   });
+});
+
+it('sends the work that was entered, and asks for the amount of each', () => {
+  const form = openForm(createShop(), 'O-1');
+  form.set(addWork(form.set(addWork({}))));
+  form.set({ [workField('0', 'name')]: 'Design' });
+  expect(form.invalid()).toEqual([workField('0', 'priceCents')]);
+  form.set({ [workField('0', 'priceCents')]: '45,50' });
+  expect(form.command()).toEqual({
+    type: 'order.edit',
+    id: 'O-1',
+    work: [{ name: 'Design', priceCents: 4_550 }],
+  });
+});
+
+it('keeps an attachment that someone else has added meanwhile', () => {
+  const mine = { id: fileId('a'), name: 'a, b.pdf' };
+  const theirs = { id: fileId('b'), name: 'notes.txt' };
+  const shop = createShop();
+  const form = openForm(shop, 'O-1');
+  form.set(attach({}, mine));
+  shop.do(
+    { type: 'file.attach', ...theirs, sizeBytes: 1, holder: 'node-1' },
+    { type: 'order.edit', id: 'O-1', attachments: [theirs] },
+  );
+  expect(form.command()).toEqual({ type: 'order.edit', id: 'O-1', attachments: [theirs, mine] });
 });

@@ -31,6 +31,8 @@ import {
   storedIdOf,
 } from './lines.ts';
 import { optionIssues, type OptionShop } from './line-options.ts';
+import { attachmentChanges, withChanges } from './attachments.ts';
+import { workSchema } from './work.ts';
 import { parseValues } from './values-text.ts';
 
 function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: readonly string[]) {
@@ -113,7 +115,9 @@ export function orderSchema(decimal: DecimalSeparator, shop: OptionShop & Pick<S
   return fields
     .extend({ externalId, ...amounts })
     .and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'))
-    .and(options);
+    .and(options)
+    .and(workSchema(decimal))
+    .and(z.custom<Partial<Values>>().transform((values) => ({ attachments: attachmentChanges(values) })));
 }
 
 type OrderBody = z.output<ReturnType<typeof orderSchema>>;
@@ -121,9 +125,11 @@ type Line = OrderBody['lines'][number];
 
 export const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
 
-export const createCommand = ({ lines, removed: _, ...fields }: OrderBody) => ({
+export const createCommand = ({ lines, removed: _, work, attachments, ...fields }: OrderBody) => ({
   type: 'order.create' as const,
   ...fields,
+  ...(work.lines.length > 0 && { work: work.lines }),
+  ...(attachments.attached.length > 0 && { attachments: withChanges([], attachments) }),
   lines: lines.map(newLine),
 });
 
@@ -132,11 +138,12 @@ export const createCommand = ({ lines, removed: _, ...fields }: OrderBody) => ({
  * @param order the order as it is now, or undefined for a new one
  */
 export function orderCommand(
-  { lines, removed, ...fields }: OrderBody,
+  body: OrderBody,
   changed: (field: string) => boolean,
   order?: Order,
 ): CommandInput {
-  if (order === undefined) return createCommand({ lines, removed, ...fields });
+  if (order === undefined) return createCommand(body);
+  const { lines, removed, work, attachments, ...fields } = body;
   const edits = new Map(
     lines.flatMap(({ key, inputs }) => {
       const id = storedIdOf(key);
@@ -159,6 +166,10 @@ export function orderCommand(
     type: 'order.edit',
     id: order.id,
     ...pickChanged(fields, changed),
+    ...(work.fields.some(changed) && { work: work.lines }),
+    ...(attachments.attached.length + attachments.detached.length > 0 && {
+      attachments: withChanges(order.attachments, attachments),
+    }),
     ...(hasLines && { lines: [...kept, ...gone, ...added] }),
   };
 }

@@ -30,6 +30,16 @@ export function OrderLines({ order, progress }: Readonly<{ order: Order; progres
           {progress.lines.map((line) => (
             <Line key={line.line.id} order={order} {...line} />
           ))}
+          {order.work.map(({ name, priceCents }, position) => (
+            <tr key={`work${position}`} role="row">
+              <th role="rowheader" scope="row" colSpan={4} className="file">
+                <strong>{name}</strong>
+              </th>
+              <td role="cell" data-label={t('orderScreens.total')}>
+                <Money amount={{ cents: priceCents, complete: true }} currency={order.currency} />
+              </td>
+            </tr>
+          ))}
         </tbody>
       </table>
       <ShortParts order={order} />

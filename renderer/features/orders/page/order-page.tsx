@@ -16,6 +16,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
 import { QuoteOverview } from '../../quotes/quote-overview.tsx';
+import { QuoteTotal } from '../../quotes/quote-total.tsx';
+import { OrderAttachments } from '../attachments.tsx';
 import { CostGaps } from '../../reports/cost-gaps.tsx';
 import { OrderHistory } from '../../shipping/order-history.tsx';
 import { formatState, Money, OrderBadge, PartsBar, useMoney } from '../figures.tsx';
@@ -91,6 +93,7 @@ function Contents({ order }: OrderProps) {
         <Substitutes key={position} order={order} item={item} />
       ))}
       <OrderLines order={order} progress={progress} />
+      <OrderAttachments order={order} />
       <OrderHistory order={order} />
       <Jobs order={order} />
     </>
@@ -128,6 +131,7 @@ function Overview({ order, progress }: OrderProps & Readonly<{ progress: OrderPr
             <Money amount={incomeOf(order)} currency={order.currency} />
           </Fact>
           <Adjustments order={order} />
+          <QuoteTotal order={order} />
           <Fact name={t('orderScreens.columns.margin')}>
             {costs ? <Money amount={costs.margin} bound="≤" /> : '…'}
           </Fact>
