@@ -136,6 +136,9 @@ export function authorize(
     forecasts: {
       forecast: async () => forecasts().forecast(),
       forecastOf: async (jobs) => forecasts().forecastOf(jobs),
+      recent: async (jobs) => forecasts().recent(jobs),
+      lateness: async () => forecasts().lateness(),
+      ifPrompt: (answer) => workstation.forecasts.ifPrompt(answer),
       latest: () => forecasts().latest(),
       agenda: async () => forecasts().agenda(),
       advice: async (order) => forecasts().advice(order),

@@ -2,35 +2,31 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { type AttentionInput, attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline } from '#shared/attention/messages.ts';
-import {
-  type AttentionPlan,
-  hasDueJobs,
-  type Lateness,
-  lowStock,
-  nothingLate,
-} from '#shared/attention/plan.ts';
+import { type AttentionPlan, hasDueJobs, type Lateness, nothingLate } from '#shared/attention/plan.ts';
 import { awaitsRecord, findTrouble, OUTAGE_GRACE_MS, STOP_MEMORY_MS } from '#shared/attention/trouble.ts';
-import { agenda } from '#shared/dispatch/forecast.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Streaks } from '#shared/lib/streaks.ts';
-import { runInSlices } from '../api/clients/time-slices.ts';
 import type { Forecasts } from '../api/forecasts-interface.ts';
 import { liveInput, type LiveSource } from '../api/live-input.ts';
 import { StopWatcher } from '../api/stop-watcher.ts';
 import { sanitiseLine } from './native-text.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 
 type Items = readonly AttentionItem[];
 
-export type ItemSource = LiveSource & Readonly<{ forecasts: Pick<Forecasts, 'latest' | 'forecast'> }>;
+export type ItemSource = LiveSource &
+  Readonly<{ forecasts: Pick<Forecasts, 'agenda' | 'latest' | 'forecast'> }>;
 
 /** Statuses change many times a second, so sampling them is cheaper than following them. */
 const SAMPLE_MS = 2_000;
 /** Trouble that returns sooner is the same trouble. */
 const REPEAT_MS = 60_000;
 const MIN_PLAN_REST_MS = 10_000;
+/** Less than it takes the planning thread to end for lack of readers. */
+const MAX_PLAN_REST_MS = 60_000;
 /** Planning rests this many times as long as it took. */
 const PLAN_REST_FACTOR = 100;
-/** The tray alone is not worth keeping the planning thread for, so it makes do with a forecast of this age. */
+/** The tray alone is not worth a second stage every 30 s, so it makes do with a forecast of this age. */
 const LATENESS_MS = 5 * 60_000;
 const MAX_NAME_LENGTH = 24;
 
@@ -78,18 +74,13 @@ export function watchItems(source: ItemSource, onChange: (items: Items) => void)
     const { now, shop } = liveInput(source);
     const lateness = hasDueJobs(shop) ? await recentLateness(source, plan.lateness) : nothingLate(now);
     const startedAt = performance.now();
-    const steps = function* (): Generator<undefined, AttentionPlan> {
-      const input = liveInput(source);
-      return {
-        lateness,
-        hasFailed: lateness === null,
-        agenda: yield* agenda(input),
-        stock: lowStock(input.shop),
-      };
-    };
-    // The tray can do without the plan, which also fails when watching stops.
-    plan = await runInSlices(steps(), stopping.signal).catch(() => ({}));
-    const restMs = Math.max(MIN_PLAN_REST_MS, (performance.now() - startedAt) * PLAN_REST_FACTOR);
+    const steps = await source.forecasts.agenda();
+    plan = { ...steps, lateness, hasFailed: lateness === null || steps === null };
+    const restMs = clamp(
+      (performance.now() - startedAt) * PLAN_REST_FACTOR,
+      MIN_PLAN_REST_MS,
+      MAX_PLAN_REST_MS,
+    );
     if (!stopping.signal.aborted) timer = setTimeout(() => void replan(), restMs);
   };
   let timer = setTimeout(() => void replan(), SAMPLE_MS / 2);
@@ -124,9 +115,9 @@ const alarmKey = ({ id, kind, subject }: AttentionItem) => (kind === 'failed' ? 
  * Calls `onAlarms` with new trouble, and with new stops of self-clearing printers. Returns a function that stops
  * watching.
  */
-export function watchAlarms(source: LiveSource, onAlarms: (items: Items) => void): () => void {
+export function watchAlarms(source: ItemSource, onAlarms: (items: Items) => void): () => void {
   const seenAt = new Map<string, number>();
-  const watcher = new StopWatcher();
+  const watcher = new StopWatcher(() => source.forecasts.agenda());
   const told = new Streaks(STOP_MEMORY_MS);
   return sample(
     () => findAlarms(liveInput(source)),

@@ -18,6 +18,9 @@ import type { Forecasts } from '../api/forecasts-interface.ts';
 import { serveRequests, Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 import { operatingSystem } from '../platform/operating-system.ts';
+import { lowStock } from '#shared/attention/plan.ts';
+import { planAgenda } from '#shared/dispatch/simulation.ts';
+import { drain } from '#shared/domain/steps.ts';
 
 const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
 
@@ -26,8 +29,15 @@ const NOTHING = { id: '', now: 0, timelines: new Map(), plates: new Map(), jobs:
 const NO_FORECASTS: Forecasts = {
   forecast: () => Promise.resolve(NOTHING),
   forecastOf: () => Promise.resolve(NOTHING),
+  recent: () => Promise.resolve(NOTHING),
+  lateness: () => Promise.resolve(NOTHING),
+  ifPrompt: (answer) => answer,
   latest: () => null,
-  agenda: () => Promise.resolve({}),
+  agenda: () => {
+    const shop = new Tables();
+    const agenda = drain(planAgenda({ shop, statuses: new Map(), now: Date.now() }));
+    return Promise.resolve({ id: '', agenda, stock: lowStock(shop) });
+  },
   advice: () => Promise.resolve(null),
   estimate: () => Promise.reject(new Unavailable(NO_SHOP_MESSAGE)),
 };

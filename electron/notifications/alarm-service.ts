@@ -14,6 +14,7 @@ import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
 import { AlarmSync, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
 import { type Alarm, alarmsFor, findAlarms, isStopKey, ownFailure, stopAlarm } from './alarms.ts';
 import { activeChannels } from './active-channels.ts';
+import type { Forecasts } from '../api/forecasts-interface.ts';
 
 /** For this long after the start, the shop's health is incomplete, because the other workstations have yet to report. */
 const STARTUP_MS = 10_000;
@@ -30,6 +31,7 @@ export type AlarmPorts = Pick<AlarmWorkerPorts, 'open' | 'send' | 'report' | 'no
     shop: () => Shop;
     statuses: () => ReadonlyMap<string, PrinterStatus>;
     health: () => Health | null;
+    agenda: Forecasts['agenda'];
     /** Whether a workstation said that it was quitting or going to sleep. */
     hasQuit: (workstation: string) => boolean;
   }>;
@@ -43,7 +45,7 @@ export class AlarmService {
   readonly #alarms = new Map<string, readonly Alarm[]>();
   /** The workstations that have been connected since this one started. */
   readonly #met = new Set<string>();
-  readonly #stops = new StopWatcher();
+  readonly #stops = new StopWatcher(() => this.#ports.agenda());
   #printers = new Map<string, Printer>();
   #startedAt: number | undefined;
   #hasFailed = false;

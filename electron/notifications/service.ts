@@ -46,7 +46,7 @@ const MAX_PER_COMMAND = 100;
 
 export type NotificationPorts = Pick<
   AlarmPorts,
-  'self' | 'leader' | 'channel' | 'statuses' | 'health' | 'hasQuit'
+  'self' | 'leader' | 'channel' | 'statuses' | 'health' | 'agenda' | 'hasQuit'
 > &
   Pick<PhotoPorts, 'photo' | 'picture'> &
   Readonly<{

@@ -1,5 +1,10 @@
 /** Keeps the answer to a question for the workstation up to date. */
-import type { SlicedStore } from './sliced-store.ts';
+
+/** `get` returns null until the first answer, and the previous one while the next is awaited. */
+export type AskedStore<T> = Readonly<{
+  subscribe: (listener: () => void) => () => void;
+  get: () => T | null;
+}>;
 
 const RETRY_MS = 3_000;
 
@@ -11,7 +16,7 @@ const RETRY_MS = 3_000;
 export function createAskedStore<T>(
   ask: (last: T | null) => Promise<T | null>,
   watch: (listener: () => void) => () => void,
-): SlicedStore<T> {
+): AskedStore<T> {
   const listeners = new Set<() => void>();
   let value: T | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -15,6 +15,10 @@ export function formatCopies(
   return copies > 1 ? t('jobs.copiesAndFailed', params) : t('jobs.failed', params);
 }
 
+/** Returns `1, and 7 spare` if there are more good parts than were wanted, or else null. */
+export const formatSpares = ({ t, number }: Translator, good: number, wanted: number): string | null =>
+  good > wanted ? t('jobs.andSpare', { wanted: number(wanted), spare: number(good - wanted) }) : null;
+
 /** Returns `9 of 50 parts` plus any rejects or failures, or the copies of a job that does not count parts. */
 export function formatJobProgress(
   translator: Translator,
@@ -24,7 +28,8 @@ export function formatJobProgress(
   const { parts, goodParts, rejectedParts, failed } = job;
   if (parts === null) return formatCopies(translator, job);
   return [
-    t('parts.progress', { good: number(goodParts), wanted: number(parts), count: parts }),
+    formatSpares(translator, goodParts, parts) ??
+      t('parts.progress', { good: number(goodParts), wanted: number(parts), count: parts }),
     ...(rejectedParts > 0 ? [t('parts.rejected', { parts: number(rejectedParts) })] : []),
     // A rejected plate also counts as a failed print, so showing both would report it twice.
     ...(failed > 0 && rejectedParts === 0 ? [t('parts.failed', { count: failed })] : []),

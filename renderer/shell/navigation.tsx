@@ -14,7 +14,7 @@ import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useHidesSales } from '../features/checklist/purpose.tsx';
-import { jobCounts } from '../features/jobs/selectors.ts';
+import { queuedJobs } from '../features/jobs/selectors.ts';
 import { useRowCounts } from '../features/today/attention-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { routeHref, type Screen, type Section, sectionOf, SECTIONS } from './route.ts';
@@ -122,7 +122,7 @@ function AttentionCount() {
 /** Hidden from screen readers, because the screen states the same number. */
 function QueueCount() {
   const { number } = useTranslator();
-  const queued = useReplica(({ tables }) => jobCounts(tables.jobs).Queued);
+  const queued = useReplica(({ tables }) => queuedJobs(tables.jobs).length);
   return queued === 0 ? null : (
     <span aria-hidden className="nav-count">
       {number(queued)}

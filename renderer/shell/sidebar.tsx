@@ -76,7 +76,11 @@ function PendingIndicator() {
   const { message, subject } = formatPending(translator, commands);
   return (
     // Screen readers only announce a live region that existed before its content.
-    <div role="status" className="pending-note" data-planning={forecast.isAwaited}>
+    <div
+      role="status"
+      className="pending-note"
+      data-planning={forecast.isAwaited || forecast.areStepsAwaited}
+    >
       {commands.length > 0 && (
         <p>
           <LoaderCircle size={14} className="spin" />

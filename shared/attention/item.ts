@@ -48,6 +48,11 @@ const AnyWait = z.looseObject({ code: z.string() }) as z.ZodType as z.ZodType<Wa
 
 const Commands = z.array(z.looseObject({ type: z.string() })) as z.ZodType as z.ZodType<SingleInput[]>;
 
+const Delays = z.object({ orders: z.array(Named), jobs: z.array(Named) }).meta({
+  id: 'Delays',
+  description: 'The orders, and the jobs without one, that this makes late. They have no item of their own.',
+});
+
 const item = <K extends string, const A extends readonly string[], S extends z.ZodRawShape>(
   kind: K,
   actions: A,
@@ -61,6 +66,7 @@ const item = <K extends string, const A extends readonly string[], S extends z.Z
       severity: z.enum(SEVERITIES),
       subject: Subject,
       action: z.enum(actions).meta({ description: 'What fixes it.' }),
+      delays: Delays.optional(),
       ...facts,
     })
     .meta({ description });
@@ -155,6 +161,10 @@ export const ITEM_SCHEMAS = [
   item('waiting', CURES, 'An automatic printer does not start a job that waits for it.', {
     job: Named,
     wait: AnyWait.meta({ description: 'Why not. Its `code` is one of those in `GET /api/v2/dispatch`.' }),
+    later: z
+      .literal(true)
+      .optional()
+      .meta({ description: 'The printer is not ready yet, and this would stop it next.' }),
     busyWith: BusyWith.nullable(),
     problem: PrinterProblem.nullable(),
   }),
@@ -381,6 +391,7 @@ export const ITEM_SCHEMAS = [
   ),
   item('lateOrder', ['openOrder'], 'An order is late, or is expected to be.', {
     lateMs: z.number().nullable().meta({ description: 'At least. Null if it is not known.' }),
+    overdue: z.boolean().meta({ description: 'Its due date has passed.' }),
   }),
   item('late', ['openJobs'], 'Jobs without an order that are late, or are expected to be.', {
     jobs: z.array(Named),

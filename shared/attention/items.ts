@@ -19,6 +19,7 @@ import { printerItems } from './printers.ts';
 import { queueItems } from './queue.ts';
 import { storeItems } from './stores.ts';
 import { workstationItems } from './workstations.ts';
+import { withLateness } from './lateness.ts';
 
 export type AttentionInput = Readonly<{
   shop: Shop;
@@ -52,9 +53,13 @@ const askedOf = (item: AttentionItem): Permission | undefined =>
 
 const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
 
+/** What will stop a printer later follows what stops it now. */
+const rankOf = (item: AttentionItem) =>
+  KINDS.indexOf(item.kind === 'waiting' && item.later ? 'start' : item.kind);
+
 const worstFirst = (a: AttentionItem, b: AttentionItem) =>
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
-  KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
+  rankOf(a) - rankOf(b) ||
   compareNatural(a.subject.name, b.subject.name) ||
   byId(a.id, b.id);
 
@@ -74,14 +79,14 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     item.kind === 'waiting' &&
     causeOf(item.wait).code === 'model' &&
     models.some(({ subject, severity }) => subject.id === item.subject.id && severity === 'task');
-  return [
+  const items = [
     ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item) && !awaitsModel(item)),
     ...models,
     ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id))), now),
     ...accessItems(shop),
     ...folderItems(shop, health),
     ...storeItems(shop, now),
-    ...orderItems(shop, plan),
+    ...orderItems(shop),
     ...partItems(shop, health),
     ...personalisedItems(shop, health),
     ...(health ? workstationItems(health) : []),
@@ -91,4 +96,5 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
       return permission === undefined || allows(permission);
     })
     .sort(worstFirst);
+  return plan.lateness ? withLateness(shop, plan.lateness, items, now).sort(worstFirst) : items;
 }

@@ -31,7 +31,17 @@ const formatHold = (translator: Translator, cause: NonNullable<ItemOf<'held'>['c
 
 export function formatItem(translator: Translator, item: AttentionItem): ItemText {
   const [title, detail = ''] = titleAndDetail(translator, item);
-  return { title, detail, file: fileOf(item) };
+  return { title, detail: joinFacts(detail, formatDelays(translator, item)), file: fileOf(item) };
+}
+
+/** Such as `2 orders will be late: Ada and Ben`. Empty unless the item makes something late. */
+function formatDelays(translator: Translator, { delays }: AttentionItem): string {
+  const texts = (['orders', 'jobs'] as const).map((kind) => {
+    const delayed = delays?.[kind] ?? [];
+    const names = formatNames(translator, distinct(namesOf(delayed)));
+    return delayed.length > 0 && translator.t(`attention.delays.${kind}`, { count: delayed.length, names });
+  });
+  return joinFacts(...texts);
 }
 
 function fileOf(item: AttentionItem): string {

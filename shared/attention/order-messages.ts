@@ -52,7 +52,7 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
       ];
     case 'lateOrder':
       return [
-        t('attention.titles.lateOrder'),
+        t(item.overdue ? 'attention.titles.lateOrder' : 'attention.titles.willBeLate'),
         item.lateMs ? t('attention.lateBy', { time: translator.duration(item.lateMs) }) : '',
       ];
     case 'readyOrders':

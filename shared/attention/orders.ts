@@ -1,5 +1,4 @@
 /** What orders need. One pass over the table finds the active ones and those to check; other orders cost nothing more. */
-import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
@@ -12,12 +11,11 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { byId, sameText } from '../domain/text.ts';
 import { distinct, distinctBy, sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
-import type { AttentionPlan } from './plan.ts';
 
 const named = ({ id, customer }: Order): Named => ({ id, name: customer });
 const subjectOf = (order: Order): Subject => ({ type: 'order', ...named(order) });
 
-export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
+export function orderItems(shop: Shop): AttentionItem[] {
   const active: Order[] = [];
   const toCheck: Order[] = [];
   for (const order of shop.orders.values()) {
@@ -31,7 +29,6 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
     ...active.flatMap(undecidedItems),
     ...active.flatMap((order) => missingItems(shop, order)),
     ...toCheck.map(checkItem),
-    ...active.flatMap((order) => lateItems(shop, order, plan)),
     ...(ready.length === 0
       ? []
       : [{ ...about('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
@@ -99,13 +96,4 @@ function missingItems(shop: Shop, order: Order): AttentionItem[] {
   return count === 0
     ? []
     : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
-}
-
-function lateItems(shop: Shop, order: Order, { lateness }: AttentionPlan): AttentionItem[] {
-  const outlook = lateness && order.state === 'open' ? orderOutlook(shop, order, lateness) : null;
-  const cause = outlook?.obstacle?.code;
-  // These causes have items of their own.
-  if (!outlook?.late || ['unknownSku', 'missing', 'toFill', 'toSlice', 'toReview'].includes(cause ?? ''))
-    return [];
-  return [{ ...about('lateOrder', 'task', subjectOf(order)), action: 'openOrder', lateMs: outlook.lateMs }];
 }

@@ -1,5 +1,6 @@
 /** The slow part of what needs a person. It changes seldom, so callers keep it between calls of `attentionItems`. */
-import type { Agenda, Forecast } from '../dispatch/forecast.ts';
+import type { Forecast } from '../dispatch/forecast.ts';
+import type { Agenda } from '../dispatch/agenda.ts';
 import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
@@ -10,6 +11,9 @@ import type { ItemOf } from './item.ts';
 
 type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'> &
   Readonly<{ colours: readonly ItemOf<'colour'>[] }>;
+
+/** What follows every change of the shop. */
+export type NextSteps = Readonly<{ agenda: Agenda; stock: LowStock }>;
 
 /** The part of a forecast that says which jobs and orders are late. */
 export type Lateness = JobOutlooks & Pick<Forecast, 'late'>;

@@ -2,7 +2,7 @@
 import { faultDetail, type PrinterStatus, storageProblem } from '../contract/printer-status.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import { runOutFeed } from '../contract/run-out.ts';
-import type { Agenda, SpoolChange } from '../dispatch/forecast.ts';
+import type { Agenda, SpoolChange } from '../dispatch/agenda.ts';
 import type { Stall } from '../dispatch/stalls.ts';
 import { ruleOf } from '../dispatch/waits.ts';
 import { printerBlock } from '../domain/preflight/automatic.ts';
@@ -143,10 +143,11 @@ function itemsOf(facts: Facts): AttentionItem[] {
     : (failedItem(facts) ?? plateItem(facts));
   // What follows a failure depends on whether it is printed again.
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
-  const next = isPrinting || isUndecided ? null : nextItem(facts);
-  const slots = slotsItem(facts, next?.kind === 'spoolChange' ? next : null, hasKind(items, 'runout'));
+  const next = isUndecided ? [] : nextItems(facts);
+  const change = next.find((item) => item.kind === 'spoolChange') ?? null;
+  const slots = slotsItem(facts, change, hasKind(items, 'runout'));
   const others = [...items, plate, slots, stackItem(facts), reachItem(facts)].filter((item) => item !== null);
-  return next === null || others.some((item) => explains(item, next)) ? others : [...others, next];
+  return [...others, ...next.filter((step) => !others.some((item) => explains(item, step)))];
 }
 
 /** Whether an item makes a printer's `waiting` item needless, because it is about the same thing. */
@@ -156,6 +157,7 @@ const explains = ({ kind, severity }: AttentionItem, next: AttentionItem) =>
 const ALSO_ASKED_BY: Partial<Record<ItemOf<'waiting'>['action'], ItemKind>> = {
   clearPlate: 'failures',
   changeSpool: 'slots',
+  loadFilament: NEEDS_CLEARING,
   switchOn: 'plug',
 };
 
@@ -321,22 +323,36 @@ function stackItem({ printer, subject }: Facts): AttentionItem | null {
   return { ...about('stack', platesLeft === 0 ? 'task' : 'notice', subject), action: 'refill', platesLeft };
 }
 
-/**
- * Returns an idle printer's next step. The plan may lag behind the records, so a start that has since happened
- * is left out.
- */
-function nextItem(facts: Facts): AttentionItem | null {
-  const { shop, printer, subject, status, agenda } = facts;
-  const change = agenda?.spoolChanges.find((one) => one.printer === printer.id);
-  if (change) return spoolChangeItem(shop, printer, change);
+/** Returns everything that a printer's next start lacks, apart from a clear plate. */
+function nextItems(facts: Facts): AttentionItem[] {
+  const { shop, printer, agenda, isPrinting } = facts;
   const stall = agenda?.stalls.get(printer.id);
-  if (stall) return waitingItem(facts, stall);
-  const start = agenda?.starts.find((one) => one.printer === printer.id);
+  const remaining = stall?.afterwards && waitingItem(facts, { ...stall, wait: stall.afterwards });
+  const later = remaining ? [{ ...remaining, id: `${remaining.id}/later`, later: true as const }] : [];
+  if (isPrinting) return later;
+  const change = agenda?.spoolChanges.find((one) => one.printer === printer.id);
+  const waiting = stall && waitingItem(facts, stall);
+  // A wait for filament is the spool change itself.
+  const isOwn = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
+  const steps = [
+    change && spoolChangeItem(shop, printer, change),
+    (isOwn || !change) && waiting,
+    !change && !stall && startItem(facts),
+  ];
+  return [...steps.flatMap((step) => step || []), ...later];
+}
+
+/** The plan may lag behind the records, so a start that has since happened is left out. */
+function startItem({ shop, printer, subject, status, agenda }: Facts): AttentionItem | null {
+  const start = agenda?.byHand.find((one) => one.printer === printer.id);
   if (start === undefined || printer.state !== 'ready' || status?.state === 'busy') return null;
   return { ...about('start', 'task', subject), action: 'start', job: namedJob(shop, start.job) };
 }
 
-function waitingItem({ shop, subject, status }: Facts, { job, wait, isBrief }: Stall): AttentionItem | null {
+function waitingItem(
+  { shop, subject, status }: Facts,
+  { job, wait, isBrief }: Stall,
+): ItemOf<'waiting'> | null {
   const { cure } = ruleOf(wait);
   if (isBrief || cure === null || cure === 'listed') return null;
   return {

@@ -21,7 +21,7 @@ export function queueItems(
   now: number,
 ): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
-  const group = (kind: 'late' | 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
+  const group = (kind: 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
     const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
     return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
@@ -42,11 +42,6 @@ export function queueItems(
       customer: job.customer,
       submission: jobSubmission(shop, viewJob(shop, job)),
     })),
-    ...group(
-      'late',
-      'task',
-      plan.lateness?.late.map(({ job }) => job).filter((id) => shop.jobs.get(id)?.order === null),
-    ),
     ...(plan.hasFailed ? [{ ...about('noForecast', 'task', SHOP), action: 'wait' } as const] : []),
     ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit.filter((id) => !awaitingModel.has(id)) : []),
     ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) =>

@@ -6,11 +6,16 @@ export const rowId = ({ id, subject }: AttentionItem): string =>
   subject.type === 'printer' ? `printer/${subject.id}` : id;
 
 /**
- * Returns the first item of each row.
+ * Returns the first item of each row. The row for filament to buy stands for the printers that wait for it.
  * @param items worst first
  */
-export const leadingItems = (items: readonly AttentionItem[]): AttentionItem[] =>
-  [...Map.groupBy(items, rowId).values()].flatMap(([first]) => first ?? []);
+export function leadingItems(items: readonly AttentionItem[]): AttentionItem[] {
+  const hasShortage = items.some((item) => item.kind === 'stock' && item.shortages.length > 0);
+  const own = items.filter(
+    ({ kind, action }) => !(hasShortage && kind === 'waiting' && action === 'reorder'),
+  );
+  return [...Map.groupBy(own, rowId).values()].flatMap(([first]) => first ?? []);
+}
 
 export function countRows(items: readonly AttentionItem[]): Record<Severity, number> {
   const counts = { trouble: 0, task: 0, notice: 0 };

@@ -31,7 +31,7 @@ const outlook = {
     .nullable()
     .meta({
       description:
-        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `toFill`, `toSlice`, `toReview`, `noPrintTime`, `noForecast` if that has failed, or a job's obstacle in `/forecast`.",
+        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `toFill`, `toSlice`, `toReview`, `noPrintTime`, `noForecast` if that has failed or is not ready, or a job's obstacle in `/forecast`.",
     }),
 };
 

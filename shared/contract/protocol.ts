@@ -8,7 +8,8 @@
  * Long requests (files, batches) are split up by `chunking.ts`.
  */
 import { z } from 'zod';
-import type { PackedForecast, TimedEstimate } from '../dispatch/answers.ts';
+import type { PackedAgenda, PackedForecast, TimedEstimate } from '../dispatch/answers.ts';
+import type { NextSteps } from '../attention/plan.ts';
 import type { Permission } from '../domain/access/permissions.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import {
@@ -135,11 +136,20 @@ export const CONNECTION_REQUESTS = {
   }),
   /**
    * Returns the forecast, with every change that has been pushed, or null if it has failed. `packed` is null if `known` is
-   * its id. It is not pushed, so refetch on `changes`.
+   * its id. It is not pushed, so refetch on `changes`. With `recent`, a long queue's may lack the last 30 s.
    */
   forecast: connectionRequest({
-    params: z.object({ known: z.string().max(64).optional() }),
+    params: z.object({ known: z.string().max(64).optional(), recent: z.boolean().optional() }),
     result: returns<Readonly<{ id: string; packed: PackedForecast | null }> | null>(),
+    permission: 'shop.view',
+  }),
+  /** The same for the next steps, which never wait for the forecast. */
+  agenda: connectionRequest({
+    params: z.object({ known: z.string().max(64).optional() }),
+    result: returns<Readonly<{
+      id: string;
+      packed: (Pick<NextSteps, 'stock'> & Readonly<{ agenda: PackedAgenda }>) | null;
+    }> | null>(),
     permission: 'shop.view',
   }),
   /** Estimates an `order.create` or `order.edit` without saving it. Null if the forecast has failed. */

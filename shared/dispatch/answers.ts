@@ -1,10 +1,13 @@
-/** What a workstation's planning answers, and the form in which a forecast travels to a window. */
+/** What a workstation's planning answers, and the form in which they travel to a window. */
 import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Id } from '../domain/text.ts';
 import { getOrAdd } from '../lib/maps.ts';
-import type { Forecast, TimelineEntry } from './forecast.ts';
+import type { Forecast } from './forecast.ts';
+import type { TimelineEntry } from './schedule.ts';
 import type { Estimated } from './order-estimate.ts';
 import type { Outlook } from './outlook.ts';
+import type { Agenda } from './agenda.ts';
+import type { Wait } from './waits.ts';
 
 /** `now` is the time from which it looks ahead, in epoch milliseconds. */
 export type TimedForecast = Forecast & Readonly<{ now: number }>;
@@ -18,6 +21,45 @@ export type PackedForecast = Pick<TimedForecast, 'late' | 'now'> &
     plates: readonly (readonly [Id, readonly number[]])[];
     jobPlates: readonly JobPlate[];
   }>;
+
+type Entries<T> = {
+  readonly [K in keyof T]: T[K] extends ReadonlyMap<Id, infer V> ? readonly (readonly [Id, V])[] : T[K];
+};
+
+/** Plain JSON. */
+export type PackedAgenda = Entries<Agenda>;
+
+/** A job's status says these in better words, and thousands of jobs may have them. */
+const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
+  'held',
+  'unapproved',
+  'failedStarts',
+  'shortfall',
+  'noFreePrinter',
+  'noPrinter',
+]);
+
+const isNews = (wait: Wait) =>
+  !PLAIN_WAITS.has(wait.code) || (wait.code === 'noFreePrinter' && wait.nearest !== undefined);
+
+/** Of the jobs' waits, it keeps only those that their status does not show. */
+export const packAgenda = ({ printers, jobs, next, stalls, held, ...rest }: Agenda): PackedAgenda => ({
+  ...rest,
+  printers: [...printers],
+  jobs: [...jobs].filter(([, wait]) => isNews(wait)),
+  next: [...next],
+  stalls: [...stalls],
+  held: [...held],
+});
+
+export const unpackAgenda = ({ printers, jobs, next, stalls, held, ...rest }: PackedAgenda): Agenda => ({
+  ...rest,
+  printers: new Map(printers),
+  jobs: new Map(jobs),
+  next: new Map(next),
+  stalls: new Map(stalls),
+  held: new Map(held),
+});
 
 export function packForecast({ timelines, jobs, plates, late, now }: TimedForecast): PackedForecast {
   const jobPlates: JobPlate[] = [];

@@ -37,6 +37,7 @@ import {
 } from './model.ts';
 import { hasPrint } from './waits.ts';
 import { getOrAdd } from '../lib/maps.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 
 /** The days of staffed hours to compute: enough for the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
@@ -190,11 +191,12 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
 
 /**
  * The job of a stopped print that a person wants retried, or null. A person who did not want a retry has put the job on
- * hold or given up the copy.
+ * hold or given up the copy. A failure that nobody has answered for counts too, since the answer is usually a retry, and
+ * would otherwise take that job from another printer and move every other printer's next job along.
  */
-function askedAgain(print: Print | undefined): Id | null {
+function askedAgain(print: Print | undefined, isOnPlate: boolean): Id | null {
   if (print?.resolution) return print.resolution.retry ? print.job : null;
-  return print?.outcome === 'failed' && !isUnresolved(print) ? print.job : null;
+  return print?.outcome === 'failed' && (isOnPlate || !isUnresolved(print)) ? print.job : null;
 }
 
 /** The longest idle printer comes first, so that it wins a tie. */
@@ -216,7 +218,7 @@ function groupPrinters(
         printers: [],
         fits: new Map(),
         demand: new Map(),
-        measured: { at: -Infinity, changes: 0 },
+        measured: { at: -Infinity, changes: 0, ownMs: Infinity, sharedMs: Infinity },
         ejectMs: { file: 0, snippet: 0 },
       };
       const last = lastPrint(printer);
@@ -232,7 +234,7 @@ function groupPrinters(
         present,
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
         servedOldest: last?.decision === 'waited',
-        again: askedAgain(last),
+        again: askedAgain(last, printer.state === NEEDS_CLEARING),
         sharedWith: [],
         lastJob: last && around.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
       };

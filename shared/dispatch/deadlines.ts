@@ -58,7 +58,6 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
 
 /** It runs for most planned prints, so whatever does not depend on `at` belongs in `newClaim`. */
 function measure(staffed: readonly Period[], group: Group, at: number): void {
-  group.measured = { at, changes: 0 };
   const supply = supplyOf(staffed, group, at);
   const claims: Claim[] = [];
   const missed = new Set<OrderState>();
@@ -83,14 +82,25 @@ function measure(staffed: readonly Period[], group: Group, at: number): void {
       undatedMs += claim.ms;
       continue;
     }
-    claim.isLate = missed.size > 0 && missed.has(claim.order);
+    claim.isMissed = missed.size > 0 && missed.has(claim.order);
+    claim.isLate = claim.isMissed;
     if (claim.isLate) continue;
     claim.ownMs = claim.startBy - supply.meanFreeAt;
     claim.supplyMs = supply.until(claim.dueAt);
     backlog.add(claim);
   }
   backlog.shareSlack();
+  const measured = { at, changes: 0, ownMs: Infinity, sharedMs: Infinity };
+  for (const { dueAt, isLate, ownMs, sharedMs } of claims) {
+    if (isLate || dueAt === Infinity) continue;
+    measured.ownMs = Math.min(measured.ownMs, ownMs);
+    measured.sharedMs = Math.min(measured.sharedMs, sharedMs);
+  }
+  group.measured = measured;
 }
+
+/** How long one of a job's plates may keep other jobs from a printer. */
+export const turnMs = ({ ms }: Fit): number => ms * OVERRUN + PAUSE_MS;
 
 /** The working time that a group's printers have, per printer. */
 function supplyOf(staffed: readonly Period[], group: Group, at: number) {
@@ -122,12 +132,23 @@ function newClaim(staffed: readonly Period[], fit: Fit): Claim {
   const { order, priority, orderDueAt } = fit.work;
   const { startBy, dueAt } = orderDueAt === null ? UNDATED : datesOf(staffed, fit, orderDueAt);
   const ms = (copiesOn(fit) / printersLike(fit)) * (orderDueAt === null ? fit.ms : fit.ms + PAUSE_MS);
-  return { order, priority, ms, startBy, dueAt, isLate: false, supplyMs: NaN, ownMs: NaN, sharedMs: NaN };
+  return {
+    order,
+    priority,
+    ms,
+    startBy,
+    dueAt,
+    isLate: false,
+    isMissed: false,
+    supplyMs: NaN,
+    ownMs: NaN,
+    sharedMs: NaN,
+  };
 }
 
 /** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
 function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<Claim, 'startBy' | 'dueAt'> {
-  const { group, ms, needs, ejects } = fit;
+  const { group, needs, ejects } = fit;
   const printers = Math.max(
     1,
     Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)),
@@ -136,7 +157,7 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<Clai
   const counted = Math.min(rounds, MAX_ROUNDS);
   let startAt = latestEnd(staffed, fit, dueAt);
   for (let round = counted; round > 0; round--) {
-    startAt -= ms * OVERRUN + PAUSE_MS;
+    startAt -= turnMs(fit);
     // The first round may need a spool change.
     if (!ejects || round === 1) startAt = lastWithin(staffed, startAt, LAST_START_MS);
   }

@@ -12,10 +12,9 @@ import { file, fileId } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { HOUR_MS } from '../lib/time.ts';
-import { forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import { formatObstacle, formatWait } from './messages.ts';
 import type { LiveStatus, PlanInput } from './model.ts';
-import { planDispatch } from './planner.ts';
 
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 const WARM: Partial<LiveStatus> = { temperatures: [{ heater: 'bed', target: 60 }] };
@@ -75,11 +74,11 @@ it('starts at once exactly what dispatch starts, and nothing on a printer that i
         shop.do(file('anonymous', { printerModel: null }), spool('X', {}, { material: 'PLA-CF' }));
         for (const change of changes) shop.try(change);
         const input = { ...inputOf(shop, p1, p2), halt };
-        const { timelines, jobs } = drain(forecast(input));
+        const { timelines, jobs } = drain(simulate(input));
         const promised = [...timelines].flatMap(([printer, [first]]) =>
           isAutomatic(shop.printer(printer)) && first?.startAt === shop.now ? `${first.job} ${printer}` : [],
         );
-        const started = drain(planDispatch(input)).starts.map(({ job, printer }) => `${job} ${printer}`);
+        const started = drain(planAgenda(input)).starts.map(({ job, printer }) => `${job} ${printer}`);
         expect(promised.sort()).toEqual(started.sort());
 
         const { dispatchPaused, printerControl } = settingsOf(shop);
@@ -109,7 +108,7 @@ const nightShop = () =>
     fileJob('A', { copies: 2, estimateSeconds: 3_600 }),
   );
 const hourOfNextStart = (input: PlanInput) => {
-  const { next } = drain(forecast(input)).jobs.get('A') ?? {};
+  const { next } = drain(simulate(input)).jobs.get('A') ?? {};
   return next ? Math.floor(next.startAt / HOUR_MS) : null;
 };
 
@@ -142,20 +141,20 @@ it.each<[Partial<LiveStatus>, CommandInput[], RegExp]>([
 ])('says why it promises no time with %j after %j', (report, commands, reason) => {
   const shop = nightShop();
   for (const command of commands) shop.do(command);
-  const outlook = drain(forecast(inputOf(shop, report))).jobs.get('A');
+  const outlook = drain(simulate(inputOf(shop, report))).jobs.get('A');
   expect(outlook).toMatchObject({ finishAt: null, next: null });
   expect(formatObstacle(ENGLISH, outlook!.obstacle!)).toMatch(reason);
 });
 
 it('plans for a person to confirm a plate, after which the printer goes on by itself', () => {
   const shop = nightShop().do({ type: 'printer.restarted', printer: 'P1' });
-  expect(drain(forecast(inputOf(shop))).timelines.get('P1')).toMatchObject([
+  expect(drain(simulate(inputOf(shop))).timelines.get('P1')).toMatchObject([
     { startAt: 8 * HOUR_MS, automatic: false, byHand: false },
     { automatic: true },
   ]);
 });
 
 it('gives a job the reason of the printer that it waits for', () => {
-  const wait = drain(planDispatch(inputOf(nightShop(), WARM))).jobs.get('A');
+  const wait = drain(planAgenda(inputOf(nightShop(), WARM))).jobs.get('A');
   expect(formatWait(ENGLISH, wait!, 0)).toMatch(/^P1: bed turned on to 60 °C/);
 });

@@ -3,7 +3,7 @@ import { drain } from '../domain/steps.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { Backlog } from './backlog.ts';
-import { agenda, forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import { Scorer } from './score.ts';
 
 /** A printer for every 100 jobs, so that the number of prints grows with the queue. */
@@ -36,7 +36,7 @@ function stepsFor(shop: ShopFixture): number {
     return { owner, name, original };
   });
   try {
-    drain(forecast(inputOf(shop)));
+    drain(simulate(inputOf(shop)));
   } finally {
     for (const { owner, name, original } of originals) Reflect.set(owner, name, original);
   }
@@ -51,9 +51,9 @@ it("begins as the agenda does, and finds a long job at the queue's end in time",
   const shop = shopWith(900);
   const estimateSeconds = (120 * HOUR_MS) / 1_000;
   shop.do(job('Long', { weightMg: 1_000, estimateSeconds, dueAt: shop.now + 8 * DAY_MS }));
-  const { timelines, jobs, late } = drain(forecast(inputOf(shop)));
+  const { timelines, jobs, late } = drain(simulate(inputOf(shop)));
   expect([...jobs.values()].filter(({ finishAt }) => finishAt === null)).toEqual([]);
   expect(late).toEqual([]);
-  const { next } = drain(agenda(inputOf(shop)));
+  const { next } = drain(planAgenda(inputOf(shop)));
   for (const [id, [first]] of timelines) expect(first?.job).toBe(next.get(id)?.job);
 });

@@ -10,7 +10,9 @@ import { viewJob } from '../domain/jobs/figures.ts';
 import { distinctBy } from '../lib/arrays.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
-import { type Forecast, forecast, type TimelineEntry } from './forecast.ts';
+import type { Forecast } from './forecast.ts';
+import { simulate } from './simulation.ts';
+import type { TimelineEntry } from './schedule.ts';
 import type { PlanInput, Records } from './model.ts';
 import { awaitedJobs, type OrderOutlook, orderOutlook } from './order-outlook.ts';
 
@@ -49,7 +51,7 @@ export function* missingPlates(
   );
   if (gaps.length === 0) return null;
 
-  const { jobs, timelines } = yield* forecast({ ...input, shop: withPlates(shop, gaps) });
+  const { jobs, timelines } = yield* simulate({ ...input, shop: withPlates(shop, gaps) });
   const expectedAt = orderOutlook(shop, order, { jobs, now })?.finishAt ?? Infinity;
   // A gap is repeated for each print that it got.
   const used = gaps.flatMap((gap) =>

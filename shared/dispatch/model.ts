@@ -13,19 +13,20 @@ import type { LiveStatus, WaitInput } from './waits.ts';
 
 export type { LiveStatus };
 
-export type Records = Pick<
-  Shop,
-  | 'settings'
-  | 'printers'
-  | 'jobs'
-  | 'prints'
-  | 'spools'
-  | 'filaments'
-  | 'files'
-  | 'parts'
-  | 'slicings'
-  | 'slicers'
->;
+export const PLANNED_TABLES = [
+  'settings',
+  'printers',
+  'jobs',
+  'prints',
+  'spools',
+  'filaments',
+  'files',
+  'parts',
+  'slicings',
+  'slicers',
+] as const;
+
+export type Records = Pick<Shop, (typeof PLANNED_TABLES)[number]>;
 
 /** The tables are copied in a generator's first step, and may change afterwards. */
 export type PlanInput = Omit<WaitInput, 'shop'> &
@@ -109,6 +110,8 @@ export type Claim = Readonly<{
 type Urgency = {
   /** Whether its order cannot be on time, or would then make smaller orders late. If so, it has no slack. */
   isLate: boolean;
+  /** Whether its order cannot be on time, whatever the others do. */
+  isMissed: boolean;
   /** The time that each printer has until the job is due. */
   supplyMs: number;
   /** The slack if the job had its printers to itself. */
@@ -163,8 +166,11 @@ export type Group = Readonly<{
   ejectMs: { file: number; snippet: number };
 }> & { measured: Measurement };
 
-/** The start time for which a group's claims were measured, and how many of its jobs have changed since. */
-export type Measurement = { readonly at: number; changes: number };
+/**
+ * The start time for which a group's claims were measured, how many of its jobs have changed since, and the least slack
+ * among the jobs that can be on time.
+ */
+export type Measurement = { readonly at: number; changes: number } & Pick<Urgency, 'ownMs' | 'sharedMs'>;
 
 export type PrinterState = Availability & {
   readonly printer: Printer;

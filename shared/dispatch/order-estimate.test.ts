@@ -6,7 +6,8 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { type Forecast, forecast } from './forecast.ts';
+import type { Forecast } from './forecast.ts';
+import { simulate } from './simulation.ts';
 import { formatOrderObstacle } from './messages.ts';
 import { estimateOrder, type OrderChange, priceTrial } from './order-estimate.ts';
 import { orderOutlook } from './order-outlook.ts';
@@ -24,7 +25,7 @@ const order = (id: string, lines: readonly object[], fields: object = {}) =>
   ({ type: 'order.create', id, customer: id, lines, ...fields }) as CommandInput;
 const saved = (id: string) => shop.orders.get(id)!;
 const jobOf = (id: string, item = 0) => saved(id).items[item]!.jobs[0]!;
-const outlook = (id: string) => orderOutlook(shop, saved(id), { ...drain(forecast(input())), now })!;
+const outlook = (id: string) => orderOutlook(shop, saved(id), { ...drain(simulate(input())), now })!;
 const obstacle = (id: string) => formatOrderObstacle(ENGLISH, outlook(id).obstacle!);
 
 const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
@@ -37,7 +38,7 @@ const tryEstimate = (command: CommandInput, baseline?: Forecast['jobs']) =>
 function estimateAndSave(command: CommandInput) {
   const estimate = tryEstimate(command);
   if (!estimate.ok) throw new Error(estimate.refusal.code);
-  expect(tryEstimate(command, drain(forecast(input())).jobs)).toEqual(estimate);
+  expect(tryEstimate(command, drain(simulate(input())).jobs)).toEqual(estimate);
   shop.do(command);
   const { id } = estimate.order;
   const { expectedCost, margin, good } = summariseOrder(shop, saved(id));
@@ -101,7 +102,7 @@ describe('orderOutlook', () => {
   });
 
   it('has no answer from a forecast that is older than the order', () => {
-    const old = { ...drain(forecast(input())), now };
+    const old = { ...drain(simulate(input())), now };
     shop.do(order('A', [hooks(1)]));
     expect(orderOutlook(shop, saved('A'), old)).toBeNull();
   });

@@ -14,7 +14,8 @@ import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Steps } from '../domain/steps.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
-import { type Forecast, forecast } from './forecast.ts';
+import type { Forecast } from './forecast.ts';
+import { simulate } from './simulation.ts';
 import { missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
 import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
@@ -145,7 +146,7 @@ function* run(
 type Scenario = JobOutlooks & Readonly<{ shop: Shop }>;
 
 function* scenarioOf(shop: Shop, input: EstimateInput): Generator<undefined, Scenario & Forecast> {
-  return { ...(yield* forecast({ ...input, shop })), shop, now: input.now };
+  return { ...(yield* simulate({ ...input, shop })), shop, now: input.now };
 }
 
 function outlookIn(scenario: Scenario, order: Order): OrderOutlook {

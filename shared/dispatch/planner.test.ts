@@ -7,12 +7,11 @@ import { plateFile } from '../domain/testing/parts.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { agenda, forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import { formatLateness, formatObstacle, formatWait } from './messages.ts';
 import { periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
-import { planDispatch } from './planner.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const WEEKDAYS = [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }];
@@ -22,7 +21,7 @@ let now: number;
 let statuses: Map<string, LiveStatus>;
 
 const input = () => ({ shop, statuses, now });
-const plan = () => drain(planDispatch(input()));
+const plan = () => drain(planAgenda(input()));
 const starts = () => plan().starts.map(({ job, printer, decision }) => `${job} ${printer} ${decision}`);
 const hours = (count: number) => ({ estimateSeconds: count * 3_600 });
 const automateP2 = () =>
@@ -47,7 +46,7 @@ const jobIn = (id: string, material: string) => [
   fileJob(id, { fileId: fileId(material) }),
 ];
 
-describe('planDispatch', () => {
+describe('the first round', () => {
   it('starts a file that took its colour from the tray, whose spool describes it in another way', () => {
     const filaments = [{ tool: 0, material: 'PLA', colourHex: '#0d6284', weightMg: 50_000, lengthMm: null }];
     const trays = [tray(1, { loaded: true, material: 'PLA', colourHex: '#0d6284' })];
@@ -91,7 +90,7 @@ describe('planDispatch', () => {
     expect(starts()).toEqual(['Urgent P1 priority']);
     shop.do({ type: 'print.fail', id, retry: true });
     expect(starts()).toEqual(['A P1 again']);
-    const timeline = drain(forecast(input())).timelines.get('P1');
+    const timeline = drain(simulate(input())).timelines.get('P1');
     expect(timeline?.map(({ job }) => job)).toEqual(['A', 'Urgent', 'A', 'A']);
   });
 
@@ -138,8 +137,8 @@ describe('planDispatch', () => {
     );
     expect(starts()).toEqual(['A P1 next']);
     const black = [{ spool: 'S2' }];
-    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', loads: black }]);
-    expect(drain(forecast(input())).timelines.get('P2')?.[0]?.loads).toMatchObject(black);
+    expect(drain(planAgenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', loads: black }]);
+    expect(drain(simulate(input())).timelines.get('P2')?.[0]?.loads).toMatchObject(black);
     expect(shop.do(dispatch(shop, 'A', 'P1')).try(dispatch(shop, 'A', 'P2')).ok).toBe(false);
     expect(starts()).toEqual([]);
   });
@@ -224,10 +223,10 @@ describe('planDispatch', () => {
   });
 
   it('gives a busy printer the next job that the idle ones leave', () => {
-    shop.do(fileJob('A'), fileJob('B'), fileJob('C'));
+    shop.do(fileJob('A'), fileJob('B', hours(2)), fileJob('C'));
     shop.do(dispatch(shop, 'A'));
-    const { next, starts } = drain(agenda(input()));
-    expect(starts).toEqual([{ printer: 'P2', job: 'B' }]);
+    const { next, byHand } = drain(planAgenda(input()));
+    expect(byHand).toEqual([{ printer: 'P2', job: 'B' }]);
     expect([next.get('P2')?.job, next.get('P1')?.job]).toEqual(['B', 'C']);
   });
 });
@@ -242,7 +241,7 @@ describe('forecast', () => {
     );
     shop.do(dispatch(shop, 'A'));
     statuses.set('P1', { ...IDLE, state: 'printing', remainingSeconds: 10 * 3_600 });
-    const { timelines, late } = drain(forecast(input()));
+    const { timelines, late } = drain(simulate(input()));
     expect(timelines.get('P1')).toMatchObject([
       { print: 'P-0001', endAt: MONDAY + 19 * HOUR_MS, late: false },
       { print: null, startAt: MONDAY + DAY_MS + 8 * HOUR_MS, late: true },
@@ -254,7 +253,7 @@ describe('forecast', () => {
   });
 
   describe('of one job', () => {
-    const outlook = (id: string) => drain(forecast(input())).jobs.get(id)!;
+    const outlook = (id: string) => drain(simulate(input())).jobs.get(id)!;
     const reason = (id: string) => formatObstacle(ENGLISH, outlook(id).obstacle!);
     const lateness = (id: string) => formatLateness(ENGLISH, outlook(id));
 
@@ -317,7 +316,7 @@ describe('forecast', () => {
 
   it('expects a spool change when one runs low, also on a manual printer', () => {
     shop.do(spool('S3'), job('A', { printer: 'P2', copies: 3, weightMg: 400_000 }));
-    const loads = drain(forecast(input()))
+    const loads = drain(simulate(input()))
       .timelines.get('P2')
       ?.map((entry) => entry.loads);
     expect(loads).toEqual([[], [], [{ spool: 'S3', slot: 2, replaces: null }]]);
@@ -327,7 +326,7 @@ describe('forecast', () => {
 describe('spool changes and manual starts', () => {
   it('lists the jobs that will not start by themselves', () => {
     shop.do(fileJob('A', { copies: 2 }), { type: 'dispatch.pause', paused: true });
-    expect(drain(agenda(input())).starts).toEqual([{ printer: 'P2', job: 'A' }]);
+    expect(drain(planAgenda(input())).byHand).toEqual([{ printer: 'P2', job: 'A' }]);
   });
 
   it('warns when a spool differs from the preferred colour', () => {
@@ -335,7 +334,7 @@ describe('spool changes and manual starts', () => {
       { tool: 0, material: 'PLA-CF', colour: 'White', colourRequired: false, weightMg: 1_000 },
     ];
     shop.do(spool('CF', {}, { material: 'PLA-CF' }), fileJob('A', { materials }));
-    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
+    expect(drain(planAgenda(input())).spoolChanges).toMatchObject([{ otherColour: true }]);
   });
 
   it('asks for the spool that unblocks the most work', () => {
@@ -347,7 +346,7 @@ describe('spool changes and manual starts', () => {
       fileJob('C', { material: 'PLA-GF' }),
     );
     expect(plan().printers.get('P1')).toMatchObject({ code: 'needsSpool' });
-    expect(drain(agenda(input())).spoolChanges).toEqual([
+    expect(drain(planAgenda(input())).spoolChanges).toEqual([
       {
         printer: 'P1',
         job: 'B',
@@ -358,7 +357,7 @@ describe('spool changes and manual starts', () => {
       },
     ]);
     shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.move', id: 'PLA-GF', printer: 'P1', slot: 1 });
-    expect([starts(), drain(agenda(input())).spoolChanges]).toEqual([['B P1 next'], []]);
+    expect([starts(), drain(planAgenda(input())).spoolChanges]).toEqual([['B P1 next'], []]);
   });
 
   it('asks to move a spool to the slot of its tool', () => {
@@ -368,7 +367,7 @@ describe('spool changes and manual starts', () => {
       fileJob('A'),
     );
     expect(starts()).toEqual([]);
-    expect(drain(agenda(input())).spoolChanges).toMatchObject([
+    expect(drain(planAgenda(input())).spoolChanges).toMatchObject([
       { loads: [{ spool: 'S1', slot: 1, replaces: null }], jobs: 1 },
     ]);
   });
@@ -379,11 +378,11 @@ describe('spool changes and manual starts', () => {
     shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
     statuses.set('P1', { ...IDLE, toolMapping: 'mapped', trays });
     expect(starts()).toEqual([]);
-    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
+    expect(drain(planAgenda(input())).spoolChanges).toMatchObject([{ loads: [{ slot: 2, link: true }] }]);
   });
 
   describe('with black PLA in an unlinked tray of P2', () => {
-    const changes = () => drain(agenda(input())).spoolChanges;
+    const changes = () => drain(planAgenda(input())).spoolChanges;
     beforeEach(() => {
       const trays = [tray(1, { material: 'PLA', colourHex: '#000000' }), tray(2, { loaded: false })];
       automateP2().do({ type: 'spool.move', id: 'S2' });
@@ -428,7 +427,7 @@ describe('spool changes and manual starts', () => {
   it('plans nothing for a printer without a memory card', () => {
     automateP2().do({ type: 'spool.move', id: 'S2' }, fileJob('A'));
     statuses.set('P1', { ...IDLE, storage: { state: 'missing' } });
-    expect(drain(agenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', job: 'A' }]);
+    expect(drain(planAgenda(input())).spoolChanges).toMatchObject([{ printer: 'P2', job: 'A' }]);
   });
 });
 

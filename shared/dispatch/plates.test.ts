@@ -12,10 +12,9 @@ import { part, plateFile } from '../domain/testing/parts.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { sum } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
-import { agenda, forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import type { LiveStatus } from './model.ts';
 import { estimateOrder, type OrderChange } from './order-estimate.ts';
-import { planDispatch } from './planner.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7, 9);
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
@@ -43,7 +42,7 @@ const input = () => ({
   now: shop.now,
   statuses: new Map([...shop.printers.keys()].map((id) => [id, IDLE])),
 });
-const plan = () => drain(planDispatch(input()));
+const plan = () => drain(planAgenda(input()));
 const queue = (parts: number, fields: object = {}) =>
   shop.do({ type: 'job.create', id: 'J', part: 'clip', parts, ...fields });
 
@@ -63,7 +62,7 @@ function finish(id: string) {
 /** The hours of each printer's prints. */
 const forecastHours = () =>
   Object.fromEntries(
-    [...drain(forecast(input())).timelines].map(([id, entries]) => [
+    [...drain(simulate(input())).timelines].map(([id, entries]) => [
       id,
       entries.map(({ startAt, endAt }) => (endAt - startAt) / HOUR_MS),
     ]),
@@ -110,7 +109,7 @@ describe('a part with plates for several models', () => {
     expect(forecastHours()).toEqual({ MK4S: [], MINI: [1, 1] });
     expect(dispatchAll()).toEqual(['MINI 4']);
     expect(plan().printers.get('MK4S')).toEqual({ code: 'spares' });
-    expect(drain(agenda(input())).stalls.size).toBe(0);
+    expect(drain(planAgenda(input())).stalls.size).toBe(0);
     finish('MINI');
     expect(dispatchAll()).toEqual([]);
     shop.do(clearPlate(shop, 'MINI'));
@@ -252,7 +251,7 @@ describe('an order that no printer could make', () => {
   it('in a material without a plate says so, and starts once it has one', () => {
     setUp(['MK4S']);
     shop.do(...part('clip', {}), spool('PETG', {}, { material: 'PETG' }), orderOf({ material: 'PETG' }));
-    expect(drain(forecast(input())).jobs.get('J-0001')).toMatchObject({
+    expect(drain(simulate(input())).jobs.get('J-0001')).toMatchObject({
       finishAt: null,
       obstacle: { blockers: [{ code: 'slicedMaterial', wants: 'PETG', has: 'PLA' }] },
     });
@@ -289,7 +288,7 @@ it('plans a spool change rather than print Black in Galaxy Black, if both are so
   shop.do(product({ colours: ['Black', 'Galaxy Black'], parts: [{ part: 'clip', quantity: 1 }] }));
   shop.do(order('O', [{ sku: 'LID', quantity: 1, colour: 'Black' }]));
   expect(plan().starts).toEqual([]);
-  expect(drain(agenda(input())).spoolChanges).toMatchObject([
+  expect(drain(planAgenda(input())).spoolChanges).toMatchObject([
     { loads: [{ spool: 'MK4S', replaces: 'Galaxy' }] },
   ]);
 });

@@ -7,9 +7,8 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
 import { type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { agenda, forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import type { LiveStatus } from './model.ts';
-import { planDispatch } from './planner.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
@@ -18,12 +17,12 @@ let shop: ShopFixture;
 /** Days count from Monday. */
 const time = (day: number, hour: number) => MONDAY + day * DAY_MS + hour * HOUR_MS;
 const input = () => ({ shop, statuses: new Map(['P1', 'P2'].map((id) => [id, IDLE])), now: shop.now });
-const plan = () => drain(planDispatch(input()));
+const plan = () => drain(planAgenda(input()));
 const starts = () => plan().starts.map(({ job, decision }) => `${job} ${decision}`);
-const timeline = (printer = 'P1') => drain(forecast(input())).timelines.get(printer) ?? [];
-const late = () => drain(forecast(input())).late.map(({ job }) => job);
+const timeline = (printer = 'P1') => drain(simulate(input())).timelines.get(printer) ?? [];
+const late = () => drain(simulate(input())).late.map(({ job }) => job);
 const loads = () =>
-  drain(agenda(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
+  drain(planAgenda(input())).spoolChanges.flatMap((change) => change.loads.map((load) => load.spool));
 const goTo = (day: number, hour: number) => shop.advance(time(day, hour) - shop.now);
 const confirmAt = (day: number, hour: number) =>
   goTo(day, hour).do({ ...clearPlate(shop, 'P1'), resume: true });

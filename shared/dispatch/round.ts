@@ -1,15 +1,16 @@
-/** Gives jobs to the printers that are free at one time. Dispatch, the agenda and the forecast all use it. */
+/** Gives jobs to the printers that are free at one time. The simulation is a series of such rounds. */
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import type { Job } from '../domain/model.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
-import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
+import { mappedContent, preflight } from '../domain/preflight/preflight.ts';
+import type { Blocker } from '../domain/preflight/schema.ts';
 import { contentOf } from '../domain/machines/slot-states.ts';
 import { getOrAdd } from '../lib/maps.ts';
 import { afterPrint } from './availability.ts';
 import { hasLongQueue, measureSlack } from './deadlines.ts';
-import { sensorBlockers } from './explain.ts';
+import { isQuestion, sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
 import { type Fit, type Model, type PrinterState, type SpoolState } from './model.ts';
 import { betterForRest, leavesRest } from './last-plates.ts';
@@ -91,17 +92,27 @@ export class Round {
     return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
   }
 
+  /** What would keep an automatic printer from starting the match, once it is ready and loaded. Call it before `book`. */
+  lacks(match: Match): readonly Blocker[] {
+    const { fit, supplies } = match;
+    if (!fit.automatic || this.#mode === 'start') return [];
+    if (this.#mode === 'prepare') return this.#check(match).lacks;
+    // Of a later start, only this is known already: nobody has said what a slot holds.
+    const isUndescribed = supplies.some(({ spool }) => spool.filament.material === '');
+    return isUndescribed ? this.#check(match).lacks.filter(isQuestion) : [];
+  }
+
   /** Records the print in the model, and returns the spool changes that it needs. */
-  book(match: Match, startAt = this.#at): Load[] {
+  book(match: Match): Load[] {
     const { printer, fit, supplies } = match;
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
     printer.again = null;
     printer.lastJob = fit.work.job.id;
-    printer.busyUntil = startAt + fit.ms;
+    printer.busyUntil = this.#at + fit.ms;
     Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
     this.#isWanted.clear();
     this.#spares.clear();
-    fit.work.waitingSince = startAt;
+    fit.work.waitingSince = this.#at;
     fit.work.order.isStarted = fit.work.job.order !== null;
     const isLast = fit.jobPlate.partsPerPlate >= fit.work.waiting;
     printer.sharedWith = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
@@ -141,10 +152,14 @@ export class Round {
     const ranking = this.#shortlists.ranking(printer, (fit) =>
       this.#isShort(fit) ? null : this.#scorer.merit(fit, printer),
     );
+    // Equal printers share a ranking, so it does not know what this one is to print again.
+    const again = this.#model.jobs
+      .get(printer.again ?? '')
+      ?.fits.filter((fit) => group.fits.get(fit.work) === fit);
     const isWaiting = ({ work }: Fit) => work.waiting > 0;
     // A printer is left idle only if it can take no job at all.
     return (
-      this.#bestOf(printer, shortlistOf(ranking), best) ??
+      this.#bestOf(printer, [...(again ?? []), ...shortlistOf(ranking)], best) ??
       this.#bestOf(
         printer,
         ranking.flatMap((kind) => kind.filter(isWaiting)),
@@ -228,7 +243,14 @@ export class Round {
     if (score > toBeat) score -= this.#nightLoss({ printer, fit, supplies });
     const match: Match = { printer, fit, supplies, score };
     if (score <= toBeat || (fit.work.isStock && this.#delaysWork(match, from === 'loaded'))) return null;
-    return !leavesRest(this.#model, fit, this.#at) && this.#isPermitted(match, isReady) ? match : null;
+    if (leavesRest(this.#model, fit, this.#at)) return null;
+    if (sensorBlockers(this.#model, fit.work.job, printer.printer).length > 0) return null;
+    if (this.#mode === 'predict') return this.#isShort(fit) ? null : match;
+    const { isPermitted, lacks } = this.#check(match);
+    if (!isPermitted || (lacks.length > 0 && this.#mode === 'start')) return null;
+    if (lacks.length === 0 || !fit.automatic) return match;
+    // The printer would rather start any job that lacks nothing.
+    return score + POINTS.manual > toBeat ? { ...match, score: score + POINTS.manual } : null;
   }
 
   /** The points that a self-clearing printer loses by stopping before people return. */
@@ -258,12 +280,14 @@ export class Round {
     return isWanted;
   }
 
-  /** Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available. */
-  #isPermitted({ printer: { printer, slots }, fit, supplies }: Match, isReady: boolean): boolean {
+  /**
+   * Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available.
+   * `lacks` prevents only an automatic start.
+   */
+  #check({ printer: { printer, slots }, fit, supplies }: Match) {
     const { facts } = this.#model;
     const { job } = fit.work;
-    if (this.#mode === 'predict')
-      return !this.#isShort(fit) && sensorBlockers(this.#model, job, printer).length === 0;
+    const isReady = supplies.every(({ isLoaded }) => isLoaded);
     const chosen = isReady
       ? []
       : supplies.flatMap(({ need, spool }) =>
@@ -272,10 +296,9 @@ export class Round {
           ),
         );
     const result = preflight(facts, job, printer, { chosen });
-    if (isReady && result.changes > 0) return false;
-    return (this.#mode === 'start' ? allBlockers(result) : result.blockers).every(
-      (blocker) => isUnavailability(blocker) || (!isReady && needsLoading(blocker)),
-    );
+    const remains = (blocker: Blocker) => !isUnavailability(blocker) && (isReady || !needsLoading(blocker));
+    const isPermitted = !(isReady && result.changes > 0) && !result.blockers.some(remains);
+    return { isPermitted, lacks: result.manual.filter(remains) };
   }
 
   /** Whether a later round must leave the filament to other jobs. In the present, preflight decides that. */

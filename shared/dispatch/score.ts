@@ -5,7 +5,7 @@
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { clamp } from '../lib/numbers.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { measureSlack } from './deadlines.ts';
+import { measureSlack, turnMs } from './deadlines.ts';
 import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
 
@@ -19,7 +19,7 @@ export const POINTS = {
   /** The job's printers have no time for anything but the jobs that are due. */
   crowded: 40,
   dueSoon: 14,
-  /** The job will be late in any case. It yields to urgent jobs, but not to jobs that have time. */
+  /** The least that a late job gets. It yields to urgent jobs, but not to jobs that have time. */
   late: 15,
   startedOrder: 6,
   queueOrder: 1,
@@ -167,12 +167,24 @@ export class Scorer {
     if (fit.work.orderDueAt === null) return 0;
     measureSlack(this.#staffed, fit.group, this.#at, this.#isRough);
     if (fit.claim === null) return 0;
-    const { isLate, ownMs, sharedMs } = fit.claim;
-    if (isLate) return POINTS.late;
-    return (
-      weightOf(printer) * POINTS.urgent * shareOf(SLACK_MS.urgent, ownMs) +
-      POINTS.crowded * shareOf(SLACK_MS.crowded, sharedMs) +
-      POINTS.dueSoon * shareOf(SLACK_MS.dueSoon, Math.min(ownMs, sharedMs))
-    );
+    const { isLate, isMissed, ownMs, sharedMs } = fit.claim;
+    if (isMissed) return overduePoints(fit, printer);
+    return isLate ? POINTS.late : slackPoints(printer, ownMs, sharedMs);
   }
+}
+
+const slackPoints = (printer: PrinterState, ownMs: number, sharedMs: number) =>
+  weightOf(printer) * POINTS.urgent * shareOf(SLACK_MS.urgent, ownMs) +
+  POINTS.crowded * shareOf(SLACK_MS.crowded, sharedMs) +
+  POINTS.dueSoon * shareOf(SLACK_MS.dueSoon, Math.min(ownMs, sharedMs));
+
+/**
+ * A job that is late in any case goes before every job that can wait for its plate, and after those that cannot. An
+ * overdue print of 15 minutes beats one that is due in five hours, but not one that is due in 20 minutes.
+ */
+function overduePoints(fit: Fit, printer: PrinterState): number {
+  const { ownMs, sharedMs } = fit.group.measured;
+  const ms = turnMs(fit);
+  const lead = ms <= Math.min(ownMs, sharedMs) ? POINTS.startedOrder + POINTS.queueOrder : 0;
+  return Math.max(POINTS.late, slackPoints(printer, Math.max(ms, ownMs), Math.max(ms, sharedMs)) + lead);
 }

@@ -5,10 +5,9 @@ import { clearPlate, connect, reportsOf } from '../domain/testing/connected.ts';
 import { LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { printer, spool } from '../domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '../lib/time.ts';
-import { agenda, forecast } from './forecast.ts';
+import { firstRound, planAgenda, simulate } from './simulation.ts';
 import type { PlanInput } from './model.ts';
 import { orderOutlook } from './order-outlook.ts';
-import { planStarts } from './planner.ts';
 
 const ORDERS = ['A', 'B', 'C', 'D'];
 const PRINTERS = ['P1', 'P2', 'P3', 'P4'];
@@ -42,13 +41,13 @@ const inputOf = (shop: OrderShop): PlanInput => ({
 });
 
 function startAll(shop: OrderShop): string[] {
-  const { starts } = drain(planStarts(inputOf(shop)));
+  const { starts } = drain(firstRound(inputOf(shop)));
   for (const { job, ...start } of starts) shop.do({ type: 'job.dispatch', id: job, ...start });
   return starts.map(({ printer: id }) => id);
 }
 
 function outlooks(shop: OrderShop) {
-  const { jobs } = drain(forecast(inputOf(shop)));
+  const { jobs } = drain(simulate(inputOf(shop)));
   return [...shop.orders.values()].map((one) => orderOutlook(shop, one, { jobs, now: shop.now }));
 }
 const finishes = (shop: OrderShop) => outlooks(shop).map((outlook) => outlook?.finishAt);
@@ -59,7 +58,7 @@ it.each([
   [24, 4],
 ])('gives four orders of %i only %i plates, on the agenda and in one round', (quantity, plates) => {
   const shop = newShop(quantity);
-  expect(drain(agenda(inputOf(shop))).next.size).toBe(plates);
+  expect(drain(planAgenda(inputOf(shop))).next.size).toBe(plates);
   expect(startAll(shop)).toHaveLength(plates);
   expect(startAll(shop)).toEqual([]);
 });

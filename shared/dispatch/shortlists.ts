@@ -1,5 +1,5 @@
 /**
- * Spares the forecast from comparing each print with all of a long queue. Jobs that need the same filament for about as
+ * Spares every round but the first from comparing each print with all of a long queue. Jobs that need the same filament for about as
  * long differ mainly in their merit, so only the best few of each such kind can win. See docs/development/printing.md#dispatch.
  */
 import { getOrAdd } from '../lib/maps.ts';

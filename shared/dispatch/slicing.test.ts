@@ -9,7 +9,7 @@ import { order } from '../domain/testing/orders.ts';
 import { printer, spool } from '../domain/testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../domain/testing/slicing.ts';
 import type { LiveStatus } from './model.ts';
-import { planDispatch } from './planner.ts';
+import { planAgenda } from './simulation.ts';
 
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 const SLICING = { code: 'slicing' };
@@ -22,7 +22,7 @@ const input = (isOnline = true) => ({
   statuses: new Map([...shop.printers.keys()].map((id) => [id, IDLE])),
   isOnline: () => isOnline,
 });
-const plan = (isOnline?: boolean) => drain(planDispatch(input(isOnline)));
+const plan = (isOnline?: boolean) => drain(planAgenda(input(isOnline)));
 const jobId = () => shop.openJobs()[0]?.id ?? '';
 
 /** Carries out the plan, and returns the parts of each print. */

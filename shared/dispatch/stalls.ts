@@ -11,19 +11,28 @@ import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import type { Id } from '../domain/text.ts';
 import { addTo } from '../lib/maps.ts';
 import { isInService } from './availability.ts';
-import { nearestFilament } from './explain.ts';
+import { isQuestion, nearestFilament } from './explain.ts';
 import { leavesRest } from './last-plates.ts';
 import type { Fit, Model, PrinterState } from './model.ts';
-import { blockedJobWait } from './planner.ts';
-import { awakeWait, isPassing, ruleOf, type Wait } from './waits.ts';
+import { blockedJobWait } from './reasons.ts';
+import type { NextJob } from './schedule.ts';
+import { awakeWait, hasPrint, isPassing, type Nearest, nearestOf, ruleOf, type Wait } from './waits.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 
 /** A file's scan usually ends sooner than this after the file was added. */
 const SCAN_MS = 30_000;
 /** The most printers that name the same job on hold. */
 const MAX_HELD_PRINTERS = 3;
 
-/** Why a printer does not start `job`. `isBrief` marks a wait that will probably end by itself, so nobody is told yet. */
-export type Stall = Readonly<{ job: Id; wait: Wait; isBrief: boolean }>;
+/** Why a printer does not start `job`. */
+export type Stall = Readonly<{
+  job: Id;
+  wait: Wait;
+  /** The wait will probably end by itself, so nobody is told yet. */
+  isBrief: boolean;
+  /** What the job would still lack once the printer's own wait is over. */
+  afterwards?: Wait;
+}>;
 
 /** A self-clearing printer gets the first claim to a copy, because it is expected to go on without anybody looking. */
 const selfClearingFirst = (a: PrinterState, b: PrinterState) =>
@@ -44,7 +53,7 @@ export function* findStalls(
   model: Model,
   idle: readonly PrinterState[],
   left: ReadonlyMap<Id, number>,
-  planned: ReadonlyMap<Id, Readonly<{ job: Id }>>,
+  planned: ReadonlyMap<Id, NextJob>,
 ): Generator<undefined, ReadonlyMap<Id, Stall>> {
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
   const waiting = waitingJobs(model, left);
@@ -59,7 +68,8 @@ export function* findStalls(
   for (const { printer } of printers) claim(preparedOn(printer), printer);
 
   const stalls = new Map<Id, Stall>();
-  for (const state of printers.sort(selfClearingFirst)) {
+  const isReady = ({ printer }: PrinterState) => Number(awakeWait(model, printer) === null);
+  for (const state of printers.sort((a, b) => isReady(b) - isReady(a) || selfClearingFirst(a, b))) {
     const { printer } = state;
     const ownWait = awakeWait(model, printer);
     const prepared = preparedOn(printer);
@@ -68,13 +78,38 @@ export function* findStalls(
       waiting.find((one) => (ownWait ?? (unclaimed.get(one.id) ?? 0) > 0) && suits(model, one, state));
     yield;
     if (job === undefined) continue;
-    if (ownWait === null && prepared === undefined) claim(job, printer);
+    const isOwnCopy = prepared === undefined && (unclaimed.get(job.id) ?? 0) > 0;
+    // A printer that is out of service must not take the copy from one that could print it.
+    const isCounted = isOwnCopy && (ownWait === null || (isAutomatic(printer) && state.freeAt < Infinity));
+    if (isCounted) claim(job, printer);
     const wait = ownWait ?? pairWait(model, job, printer);
     const isBrief = isPassing(wait, model.statuses.get(printer.id)) || isBeingScanned(model, job, printer);
-    if (ruleOf(wait).cure !== null) stalls.set(printer.id, { job: job.id, wait, isBrief });
+    const next = planned.get(printer.id);
+    const afterwards =
+      ownWait && !isBrief && (next ? lackOf(printer, next) : isCounted && knownLack(model, job, printer));
+    if (ruleOf(wait).cure !== null)
+      stalls.set(printer.id, { job: job.id, wait, isBrief, ...(afterwards && { afterwards }) });
   }
   return stalls;
 }
+
+const lackOf = ({ id: printer }: Printer, { job, lacks: blockers }: NextJob): Wait | undefined =>
+  blockers.length > 0 ? { code: 'needsSpool', nearest: { job, printer, blockers } } : undefined;
+
+function knownLack(model: Model, job: Job, printer: Printer): Wait | undefined {
+  const wait = pairWait(model, job, printer);
+  return nearestOf(wait) && wait;
+}
+
+/** The questions that will stop a printer after its present print, which a person can answer before leaving. */
+export const questionsAhead = ({ printers }: Model, planned: ReadonlyMap<Id, NextJob>): [Id, Stall][] =>
+  printers.flatMap(({ printer }): [Id, Stall][] => {
+    const next = planned.get(printer.id);
+    const afterwards = next && hasPrint(printer) ? lackOf(printer, next) : undefined;
+    return next && afterwards
+      ? [[printer.id, { job: next.job, wait: { code: 'busy' }, isBrief: false, afterwards }]]
+      : [];
+  });
 
 function isBeingScanned({ facts, now }: Model, job: Job, printer: Printer): boolean {
   const { blockers, requirements } = facts.compatibility(job, printer);
@@ -119,9 +154,28 @@ function waitsElsewhere({ needs, work }: Fit, state: PrinterState): boolean {
   });
 }
 
+/** Filament that the shop lacks has to be bought before it can be loaded, so that cause comes first. */
+function withShortfalls({ facts }: Model, job: Job, printer: Printer, nearest: Nearest | undefined) {
+  if (
+    nearest === undefined ||
+    nearest.blockers.some(isQuestion) ||
+    ruleOf({ code: 'needsSpool', nearest }).cure !== 'changeSpool'
+  )
+    return nearest;
+  const { jobPlate } = facts.compatibility(job, printer).requirements;
+  if (!facts.keepsSpools || facts.allocation.coversNextCopy(job, jobPlate)) return nearest;
+  const shortfalls = facts.allocation
+    .shortfalls(job)
+    .map((shortfall) => ({ code: 'shortfall' as const, ...shortfall }));
+  return {
+    ...nearest,
+    blockers: [...shortfalls, ...nearest.blockers.filter(({ code }) => code !== 'shortfall')],
+  };
+}
+
 /** Why a printer that is ready does not start a job that suits it. */
 function pairWait(model: Model, job: Job, printer: Printer): Wait {
-  const nearest = nearestFilament(model, [[job, printer]]);
+  const nearest = withShortfalls(model, job, printer, nearestFilament(model, [[job, printer]]));
   const isYielding = nearest === undefined && model.jobs.get(job.id)?.isStock;
   return (
     blockedJobWait(job, model.settings) ?? (isYielding ? { code: 'stock' } : { code: 'needsSpool', nearest })
@@ -135,6 +189,7 @@ function pairWait(model: Model, job: Job, printer: Printer): Wait {
  */
 export function* heldForIdle(
   model: Model,
+  idle: readonly PrinterState[],
   next: ReadonlyMap<Id, unknown>,
 ): Generator<undefined, Map<Id, Id>> {
   const isFailing = (job: Job) => Number(failureHold(job, model.settings) !== null);
@@ -142,8 +197,8 @@ export function* heldForIdle(
     .filter((job) => job.held && holdsStock(job))
     .sort((a, b) => isFailing(b) - isFailing(a) || inQueueOrder(a, b));
   const found = new Map<Id, Id>();
-  for (const { printer, busyUntil } of model.printers.toSorted(selfClearingFirst)) {
-    if (busyUntil > model.now || next.has(printer.id) || !isInService(model, printer)) continue;
+  for (const { printer } of idle.toSorted(selfClearingFirst)) {
+    if (next.has(printer.id) || !isInService(model, printer)) continue;
     const job = held.find((one) => compatibilityAmong(model.facts, one, [printer]).compatible.length > 0);
     const named = [...found.values()].filter((id) => id === job?.id).length;
     if (job && named < Math.min(MAX_HELD_PRINTERS, waitingCopies(job))) found.set(printer.id, job.id);

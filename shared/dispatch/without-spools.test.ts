@@ -10,9 +10,8 @@ import { clearPlate, connect, fileJob, reportsOf, tray } from '../domain/testing
 import { dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
-import { agenda, forecast } from './forecast.ts';
+import { planAgenda, simulate } from './simulation.ts';
 import type { LiveStatus } from './model.ts';
-import { planDispatch } from './planner.ts';
 
 const BLACK = { loaded: true, material: 'PLA', colourHex: '#000000' };
 const RED = { ...BLACK, colourHex: '#ff0000' };
@@ -43,7 +42,7 @@ function input(shop: ShopFixture) {
   return { shop, statuses: new Map(machine && [['P1', status]]), now: shop.now };
 }
 
-const starts = (shop: ShopFixture) => drain(planDispatch(input(shop))).starts.map(({ job }) => job);
+const starts = (shop: ShopFixture) => drain(planAgenda(input(shop))).starts.map(({ job }) => job);
 const start = (shop: ShopFixture, more: object = {}) =>
   shop.refusal({ type: 'job.start', id: 'A', printer: 'P1', ...more });
 const colourIn = (shop: ShopFixture) => recordedSlots(shop, shop.printer('P1'))[0]?.content?.colour;
@@ -88,8 +87,8 @@ describe("a person's start", () => {
   it('is planned in a shop without spools, which lacks nothing', () => {
     const shop = manualShop();
     expect(shortagesOf(shop)).toEqual([]);
-    expect(drain(agenda(input(shop))).starts).toEqual([{ printer: 'P1', job: 'A' }]);
-    expect(drain(forecast(input(shop))).jobs.get('A')).toMatchObject({ obstacle: null });
+    expect(drain(planAgenda(input(shop))).byHand).toEqual([{ printer: 'P1', job: 'A' }]);
+    expect(drain(simulate(input(shop))).jobs.get('A')).toMatchObject({ obstacle: null });
   });
 });
 
@@ -129,7 +128,7 @@ describe('automatic dispatch', () => {
   ])('prints any amount of a filament that %s has described', (_, setUp) => {
     const shop = setUp().do(spool('X', {}, { material: 'PETG' }), fileJob('A', { copies: 15 }));
     expect([starts(shop), shortagesOf(shop), slotQuestions(shop, 'P1')]).toEqual([['A'], [], []]);
-    expect(drain(forecast(input(shop))).jobs.get('A')).toMatchObject({ obstacle: null });
+    expect(drain(simulate(input(shop))).jobs.get('A')).toMatchObject({ obstacle: null });
     const print = endAs(shop.do(dispatch(shop, 'A')), 'done').print('P-0001');
     expect([print.usage, usageQuestions(print)]).toMatchObject([[{ spool: null, usedMg: 100_000 }], []]);
   });
@@ -154,7 +153,7 @@ describe('automatic dispatch', () => {
   ])('waits if %s', (_, setUp) => {
     const shop = setUp().do(fileJob('A'));
     expect([starts(shop), shop.try(dispatch(shop, 'A')).ok]).toEqual([[], false]);
-    expect(drain(agenda(input(shop))).stalls.get('P1')).toMatchObject({ job: 'A' });
+    expect(drain(planAgenda(input(shop))).stalls.get('P1')).toMatchObject({ job: 'A' });
   });
 
   it('prefers the wanted colour, and then a spool on record', () => {

@@ -7,8 +7,7 @@ import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { median } from '#electron/test/support/statistics.ts';
 import { until } from '#electron/test/support/until.ts';
 import { Printer } from '#shared/contract/v2.ts';
-import { agenda, forecast } from '#shared/dispatch/forecast.ts';
-import { planDispatch } from '#shared/dispatch/planner.ts';
+import { firstRound, planAgenda, simulate } from '#shared/dispatch/simulation.ts';
 import { planInput } from '../farm/planner.ts';
 import { Farm } from '../farm/farm.ts';
 import { createWorkload, OPENS, type Variation } from '../farm/workload.ts';
@@ -48,7 +47,7 @@ function measure(steps: Generator<undefined, unknown>) {
   return { totalMs, longestMs, cpuMs: (user + system) / 1_000 };
 }
 
-const COMPUTATIONS = Object.entries({ Plan: planDispatch, Agenda: agenda, Forecast: forecast });
+const COMPUTATIONS = Object.entries({ Plan: firstRound, Agenda: planAgenda, Forecast: simulate });
 
 export function planning(): Promise<Record<string, number>> {
   const farm = largeFarm();

@@ -1,5 +1,5 @@
 /** Measures the delivery estimate of a three-part order, with 500 jobs queued on 40 printers. */
-import { forecast } from '#shared/dispatch/forecast.ts';
+import { simulate } from '#shared/dispatch/simulation.ts';
 import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import { drain } from '#shared/domain/steps.ts';
@@ -27,7 +27,7 @@ export function estimate(): Promise<Record<string, number>> {
     return result;
   }
   const input = planInput(farm);
-  const { jobs: baseline } = measure('Forecast when the form opens', () => forecast(input));
+  const { jobs: baseline } = measure('Forecast when the form opens', () => simulate(input));
   for (const [name, colour] of Object.entries({
     Estimate: null,
     'Estimate with filament to buy': 'Magenta',

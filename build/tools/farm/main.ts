@@ -5,7 +5,8 @@ import { countOption } from '#electron/cli/options.ts';
 import type { Policy } from './farm.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
 import type { Result } from './ledger.ts';
-import { planner } from './planner.ts';
+import { Agreement } from './agreement.ts';
+import { followingThePlan, planner } from './planner.ts';
 import { playSeller } from './seller.ts';
 import { playWeek } from './week.ts';
 import { createWorkload, PRINT_LENGTHS } from './workload.ts';
@@ -22,10 +23,13 @@ type Options = {
   orders: boolean;
   models?: 'one' | 'all';
   seller?: number;
+  check?: true;
   json?: true;
 };
 
-const { seed, seeds, workload, policy, selfClearing, orders, models, seller, json } = new Command('sim:farm')
+const { seed, seeds, workload, policy, selfClearing, orders, models, seller, check, json } = new Command(
+  'sim:farm',
+)
   .description('Play a busy week of 20 printers under each dispatch policy.')
   .addOption(countOption('--seed <number>', 'the first seed', 0).default(1))
   .addOption(countOption('--seeds <count>', 'how many weeks to add up').default(1))
@@ -45,6 +49,7 @@ const { seed, seeds, workload, policy, selfClearing, orders, models, seller, jso
   .addOption(
     countOption('--seller <orders>', "play a seller's two weeks instead, with this many orders a day"),
   )
+  .option('--check', 'compare Today, the Timeline and the real starts at every step, which is slow')
   .option('--json', 'print JSON')
   .parse()
   .opts<Options>();
@@ -77,9 +82,17 @@ const rowOf = ({
 
 if (seller === undefined) {
   const names = policy ?? (Object.keys(POLICIES) as (keyof typeof POLICIES)[]);
-  const results = names.map((name) => [name, total(POLICIES[name])] as const);
+  const agreement = new Agreement();
+  const results = names.map(
+    (name) =>
+      [
+        name,
+        total(check && name === 'planner' ? followingThePlan(agreement.check) : POLICIES[name]),
+      ] as const,
+  );
   if (json) console.log(JSON.stringify(Object.fromEntries(results)));
   else console.table(Object.fromEntries(results.map(([name, result]) => [name, rowOf(result)])));
+  if (check && !json) console.table({ agreed: agreement.counts });
 } else {
   const result = sumOver((one) => playSeller(one, SELLER_DAYS, seller));
   if (json) console.log(JSON.stringify(result));

@@ -1,6 +1,6 @@
 /** Plays a seller's days through the real rules and planner. Orders are imported each morning, and due three days later. */
 import { Random } from '#electron/cluster/raft/testing/random.ts';
-import { planStarts } from '#shared/dispatch/planner.ts';
+import { firstRound } from '#shared/dispatch/simulation.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
 import { countOf } from '#shared/domain/parts/stock.ts';
 import { fnv1a } from '#shared/domain/state/fnv.ts';
@@ -78,7 +78,7 @@ class Seller {
   #dispatch(): boolean {
     const { farm } = this;
     const { refusedStarts } = this.result;
-    for (const { job: id, ...start } of drain(planStarts(planInput(farm))).starts) {
+    for (const { job: id, ...start } of drain(firstRound(planInput(farm))).starts) {
       const job = farm.shop.jobs.get(id);
       if (job === undefined || !holdsStock(job)) {
         this.result.refusedStarts += 1;

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { fifo } from './fifo.ts';
-import { planner } from './planner.ts';
+import { Agreement } from './agreement.ts';
+import { followingThePlan, planner } from './planner.ts';
 import { playWeek } from './week.ts';
 import { createWorkload } from './workload.ts';
 
@@ -11,6 +12,23 @@ it('plans a week of starts that the rules accept, and beats first in, first out'
   expect(planned.printHours).toBeGreaterThan(1.1 * baseline.printHours);
   expect(planned.spoolChanges).toBeLessThan(0.8 * baseline.spoolChanges);
 });
+
+it.each([
+  [1, {}],
+  [2, { selfClearing: true }],
+  [3, { multiPart: true, models: 'all' }],
+] as const)(
+  'starts what Today and the Timeline name, at every step of seed %i with %j',
+  (seed, variation) => {
+    const agreement = new Agreement();
+    playWeek(
+      createWorkload(seed, { scale: 0.25, jobs: 40, ...variation }),
+      followingThePlan(agreement.check),
+    );
+    expect(agreement.counts.starts).toBeGreaterThan(30);
+    expect(agreement.counts.nextJobs).toBeGreaterThan(agreement.counts.starts);
+  },
+);
 
 it('finishes orders sooner on printers that clear their own plate', () => {
   const play = (selfClearing: boolean) =>

@@ -26,7 +26,7 @@ import {
 } from '#shared/contract/protocol.ts';
 import type { SERVICE_REQUESTS } from '#shared/contract/requests.ts';
 import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
-import { type PackedForecast, packForecast } from '#shared/dispatch/answers.ts';
+import { packAgenda, type PackedForecast, packForecast } from '#shared/dispatch/answers.ts';
 import { commandBytes } from '#shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
@@ -171,11 +171,20 @@ export function createClientConnection(
     ownWork: () => (workstation) => workstation.ownWork(),
     // Only the reply waits in line, so that a slow forecast holds up no other read.
     forecast: (params) => async (workstation) => {
-      const forecast = await workstation.forecasts.forecast();
+      const forecast = await (params.recent
+        ? workstation.forecasts.recent([])
+        : workstation.forecasts.forecast());
       return enqueueRead(() => {
         workstation.require('shop.view');
         return Promise.resolve(forecast && toReply(forecast, params.known));
       });
+    },
+    agenda: (params) => async (workstation) => {
+      const steps = await workstation.forecasts.agenda();
+      workstation.require('shop.view');
+      if (steps === null) return null;
+      const { id, agenda, stock } = steps;
+      return { id, packed: id === params.known ? null : { agenda: packAgenda(agenda), stock } };
     },
     estimate: ({ command }) =>
       command.type === 'order.create' || command.type === 'order.edit'

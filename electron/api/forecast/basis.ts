@@ -1,23 +1,10 @@
 /** What a plan is made from, and whether that has changed in a way that matters. */
-import type { Records } from '#shared/dispatch/model.ts';
+import { PLANNED_TABLES } from '#shared/dispatch/model.ts';
 import { statusKey } from '#shared/dispatch/status-key.ts';
 import { PUBLIC_TABLES, type PublicTable } from '#shared/domain/entities.ts';
 import type { Change, Table } from '#shared/domain/model.ts';
 import { liveInput, type LiveSource } from '../live-input.ts';
 import type { Surroundings } from './shop-copy.ts';
-
-const PLANNED_TABLES = Object.keys({
-  settings: true,
-  printers: true,
-  jobs: true,
-  prints: true,
-  spools: true,
-  filaments: true,
-  files: true,
-  parts: true,
-  slicings: true,
-  slicers: true,
-} satisfies Record<keyof Records, true>) as readonly (keyof Records)[];
 
 /** Copies that never change. A table keeps its identity from one basis to the next unless one of its records has changed. */
 export type TableCopies = Readonly<Record<PublicTable, Table<object>>>;
@@ -27,7 +14,14 @@ export type Basis = Readonly<{
   around: Surroundings;
   /** What matters of `around`, apart from the time. */
   key: string;
+  /** Bases from which the same simulation follows share this number, and their `around`. */
+  run: number;
+  /** When that run's first basis was taken, by this computer's clock. */
+  takenAt: number;
 }>;
+
+/** The progress of prints and the passing of time renew a plan only after this long. It shows times to the minute. */
+export const MAX_AGE_MS = 30_000;
 
 export function basisOf(source: LiveSource, previous: Basis | undefined): Basis {
   const { shop, statuses, now, halt, isOnline } = liveInput(source);
@@ -40,11 +34,16 @@ export function basisOf(source: LiveSource, previous: Basis | undefined): Basis 
     const status = statuses.get(printer.id);
     return status && [statusKey(printer, status), status.state, status.remainingSeconds === null];
   });
-  return {
+  const basis = {
     tables: Object.fromEntries(copies) as TableCopies,
     around: { statuses: new Map(statuses), now, halt, offline },
     key: JSON.stringify([halt, offline, printers]),
+    run: (previous?.run ?? 0) + 1,
+    takenAt: Date.now(),
   };
+  const isSameRun =
+    previous && isSameBasis(previous, basis) && Math.abs(basis.takenAt - previous.takenAt) < MAX_AGE_MS;
+  return isSameRun ? { ...previous, tables: basis.tables } : basis;
 }
 
 function hasSameRecords(copy: Table<object>, table: Table<object>): boolean {

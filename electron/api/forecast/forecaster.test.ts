@@ -5,7 +5,8 @@ import { type CommandInput, CommandSchema } from '#shared/domain/commands.ts';
 import type { OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
 import { createSolo } from '../../test/support/solo.ts';
-import { Forecaster, MAX_AGE_MS } from './forecaster.ts';
+import { MAX_AGE_MS } from './basis.ts';
+import { Forecaster, PATIENCE_MS } from './forecaster.ts';
 import { planInThisThread } from './testing/in-thread.ts';
 import { startThread } from './thread.ts';
 
@@ -18,7 +19,7 @@ async function setUp(start = planInThisThread) {
   await run(...CONNECTED_SETUP, fileJob('J'));
   solo.printers.set('P1', {});
   const seen = { asked: [] as string[], sent: 0, threads: 0, errors: [] as unknown[] };
-  const hooks = { before: (): unknown => undefined };
+  const hooks = { before: (_ask: string): unknown => undefined };
   const forecaster = new Forecaster(
     solo,
     (cause) => seen.errors.push(cause),
@@ -32,7 +33,7 @@ async function setUp(start = planInThisThread) {
         },
         async answer(question) {
           seen.asked.push(question.ask);
-          await hooks.before();
+          await hooks.before(question.ask);
           return thread.answer(question);
         },
         stop() {
@@ -141,6 +142,54 @@ it('shares the forecast with estimates, and a failed estimate does not spoil the
   expect(seen.asked).toEqual(['forecast', 'estimate', 'forecast', 'estimate', 'estimate']);
 });
 
+const longQueue = () => Array.from({ length: 100 }, (_, n) => fileJob(`K${n}`, { printer: 'P1' }));
+
+it('answers with the first stage while the second hangs, and both come from one run', async () => {
+  useFakeClock();
+  const { run, hooks, forecaster } = await setUp();
+  const held = Promise.withResolvers<undefined>();
+  hooks.before = (ask) => ask === 'forecast' && held.promise;
+  const forecast = forecaster.forecast();
+  await forecaster.agenda();
+  vi.advanceTimersByTime(1_000);
+  await run(fileJob('Rush', { priority: 1 }));
+  const steps = await forecaster.agenda();
+  expect(steps?.agenda.next.get('P1')?.job).toBe('Rush');
+  held.resolve(undefined);
+  await forecast;
+  await forecaster.agenda();
+  vi.advanceTimersByTime(1_000);
+  expect((await forecaster.forecast())?.now).toBe(steps?.agenda.now);
+});
+
+it("renews a long queue's lateness at most every 30 s, and in the background", async () => {
+  useFakeClock();
+  const { run, seen, hooks, forecaster } = await setUp();
+  await run(...longQueue());
+  const first = await forecaster.lateness();
+  await run({ type: 'spool.weigh', id: 'S1', remainingMg: 500_000 });
+  expect(await forecaster.lateness()).toBe(first);
+  expect(seen.asked).toEqual(['forecast']);
+  const held = Promise.withResolvers<undefined>();
+  hooks.before = () => held.promise;
+  vi.advanceTimersByTime(MAX_AGE_MS);
+  expect(await forecaster.lateness()).toBe(first);
+  held.resolve(undefined);
+  expect(await forecaster.recent([])).not.toBe(first);
+  expect(seen.asked).toEqual(['forecast', 'forecast']);
+});
+
+it('lets only the first hurried reader wait for a thread that hangs', async () => {
+  useFakeClock();
+  const { hooks, forecaster } = await setUp();
+  hooks.before = () => new Promise(() => undefined);
+  const first = forecaster.ifPrompt(forecaster.recent([]));
+  await vi.advanceTimersByTimeAsync(PATIENCE_MS);
+  const second = forecaster.ifPrompt(forecaster.recent([]));
+  await vi.advanceTimersByTimeAsync(0);
+  expect([await first, await second]).toEqual([null, null]);
+});
+
 it('keeps nothing once nobody reads', async () => {
   useFakeClock();
   const { seen, forecaster, jobs } = await setUp();
@@ -156,7 +205,7 @@ it('gives the same answers from a real thread, and they survive JSON', { timeout
   const local = await setUp();
   const answers = async ({ forecaster, solo }: typeof real) => ({
     forecast: { ...(await forecaster.forecast()), id: '' },
-    agenda: await forecaster.agenda(),
+    agenda: { ...(await forecaster.agenda()), id: '' },
     estimate: await forecaster.estimate(orderOf([...solo.shop.files.keys()][0]), OWNER),
   });
   expect(await answers(real)).toEqual(await answers(local));

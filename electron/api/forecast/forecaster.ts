@@ -1,6 +1,6 @@
 /**
- * The workstation's one forecast, which every reader shares. Nothing is computed until somebody asks. One computation runs
- * at a time, and those who need a newer one share the next, which starts from the records as they are by then.
+ * The workstation's one simulation, which every reader shares. Nothing is computed until somebody asks. Each stage runs
+ * once at a time, and those who need a newer result share the next, which starts from the records as they are by then.
  */
 import { randomUUID } from 'node:crypto';
 import type { TimedForecast } from '#shared/dispatch/answers.ts';
@@ -11,23 +11,26 @@ import { findByExternalId } from '#shared/domain/orders/lookup.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { Id } from '#shared/domain/text.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import { exclusiveTurn } from '../clients/turn-queue.ts';
-import type { Forecasts, SharedForecast } from '../forecasts-interface.ts';
+import type { Forecasts, SharedForecast, SharedSteps } from '../forecasts-interface.ts';
 import type { LiveSource } from '../live-input.ts';
-import { type Basis, basisOf, changesBetween, isSameBasis, type TableCopies } from './basis.ts';
+import { type Basis, basisOf, changesBetween, isSameBasis, MAX_AGE_MS, type TableCopies } from './basis.ts';
 import type { Answers, Question } from './shop-copy.ts';
 import { type PlanningThread, startThread } from './thread.ts';
 
-/** The progress of prints and the passing of time renew a plan only after this long. It shows times to the minute. */
-export const MAX_AGE_MS = 30_000;
 /** Without a reader for this long, the thread ends and its memory is freed. An open window asks every minute. */
 const IDLE_MS = 90_000;
 /** A failure stands for this long whatever changes, so that readers neither wait for it again nor keep starting threads. */
 const RETRY_MS = 10_000;
 /** Records sent to the thread in one turn of the event loop: a few milliseconds. */
 const SLICE_SIZE = 200;
+/** The second stage of this many open jobs takes a few milliseconds, so every reader gets it fresh. */
+const SHORT_QUEUE = 100;
+/** Enough for a thread to start and plan a usual shop. */
+export const PATIENCE_MS = 2_000;
 
-type Plans = Readonly<{ forecast: SharedForecast; agenda: Answers['agenda'] }>;
+type Plans = Readonly<{ forecast: SharedForecast; agenda: SharedSteps }>;
 type Known<T> = Readonly<{
   basis: Basis;
   result: Promise<T | null>;
@@ -43,7 +46,10 @@ export class Forecaster implements Forecasts {
   readonly #startThread: typeof startThread;
   readonly #slots: { readonly [K in keyof Plans]: Slot<Plans[K]> } = { forecast: {}, agenda: {} };
   readonly #advice = new WeakMap<TimedForecast, Map<Id, Promise<Answers['advice']>>>();
-  #queue: Promise<unknown> = Promise.resolve();
+  /** The first stage has a queue of its own, so that it never waits for the second. `sending` orders the thread's messages. */
+  readonly #queues = { agenda: new Queue(), forecast: new Queue(), sending: new Queue() };
+  /** When the forecast that is under way was asked for, in monotonic milliseconds. */
+  #busySince: number | undefined;
   #basis: Basis | undefined;
   #thread: PlanningThread | undefined;
   /** The records that the thread has. */
@@ -62,10 +68,25 @@ export class Forecaster implements Forecasts {
   forecast = () => this.#shared('forecast');
   agenda = () => this.#shared('agenda');
 
+  recent: Forecasts['recent'] = (jobs) => (this.#hasLongQueue() ? this.forecastOf(jobs) : this.forecast());
+
+  lateness = () => {
+    const renewed = this.recent([]);
+    return this.#latest && this.#hasLongQueue() ? Promise.resolve(this.#latest) : renewed;
+  };
+
+  ifPrompt: Forecasts['ifPrompt'] = async (answer) => {
+    const waitedMs = performance.now() - (this.#busySince ?? Infinity);
+    const late = Promise.withResolvers<null>();
+    const timer = setTimeout(late.resolve, clamp(PATIENCE_MS - waitedMs, 0, PATIENCE_MS), null);
+    return Promise.race([answer, late.promise]).finally(() => clearTimeout(timer));
+  };
+
   forecastOf: Forecasts['forecastOf'] = (jobs) => {
     const { known } = this.#slots.forecast;
     const { shop } = this.#source;
     const hasSeen = (id: Id) => known?.basis.tables.jobs.get(id) === shop.jobs.get(id);
+    this.#keepThread();
     return known && isRecent(known) && jobs.every(hasSeen) ? known.result : this.forecast();
   };
 
@@ -100,24 +121,32 @@ export class Forecaster implements Forecasts {
     this.#release();
   }
 
+  #hasLongQueue(): boolean {
+    const open = this.#source.shop.jobs.values().filter(({ completedAt }) => completedAt === null);
+    return open.drop(SHORT_QUEUE).next().done !== true;
+  }
+
   #shared<K extends keyof Plans>(kind: K): Promise<Plans[K] | null> {
     const slot = this.#slots[kind];
     if (slot.next) return slot.next;
     if (slot.known && stands(slot.known, this.#look())) return slot.known.result;
-    return (slot.next = this.#inTurn(() => {
+    return (slot.next = this.#queues[kind].add(() => {
       slot.next = undefined;
       return this.#renew(kind, this.#look());
     }));
   }
 
-  /** Call it only in a turn. */
+  /** Call it only from the stage's queue. */
   #renew<K extends keyof Plans>(kind: K, basis: Basis): Promise<Plans[K] | null> {
     const slot = this.#slots[kind];
     if (slot.known && stands(slot.known, basis)) return slot.known.result;
-    const result = this.#ask(basis, { ask: kind, around: basis.around }).then((answer) => {
+    if (kind === 'forecast') this.#busySince = performance.now();
+    const result = this.#ask(basis, { ask: kind, run: basis.run, around: basis.around }).then((answer) => {
       slot.known = { basis, result, end: { at: Date.now(), hasFailed: answer === null } };
-      if (kind === 'agenda') return answer;
-      return (this.#latest = answer === null ? null : { ...(answer as TimedForecast), id: randomUUID() });
+      const shared = answer === null ? null : { ...(answer as object), id: randomUUID() };
+      if (kind === 'agenda') return shared;
+      this.#busySince = undefined;
+      return (this.#latest = shared as SharedForecast | null);
     }) as Promise<Plans[K] | null>;
     slot.known = { basis, result };
     return result;
@@ -125,7 +154,7 @@ export class Forecaster implements Forecasts {
 
   /** Asks a question that takes a second forecast, once the first is up to date. */
   #compare<A extends 'advice' | 'estimate'>(question: () => Question & Readonly<{ ask: A }>) {
-    return this.#inTurn(async () => {
+    return this.#queues.forecast.add(async () => {
       const basis = this.#look();
       const asked = question();
       const forecast = await this.#renew('forecast', basis);
@@ -135,31 +164,35 @@ export class Forecaster implements Forecasts {
     });
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(work);
-    this.#queue = done.then(noop, noop);
-    return done;
+  #keepThread(): void {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.#release(), IDLE_MS).unref();
   }
 
   #look(): Basis {
-    clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#release(), IDLE_MS).unref();
+    this.#keepThread();
     return (this.#basis = basisOf(this.#source, this.#basis));
   }
 
   /** Brings the thread's records up to date first. Resolves with null if planning fails. */
   async #ask({ tables }: Basis, question: Question): Promise<unknown> {
+    const used: { thread?: PlanningThread } = {};
     try {
-      const thread = (this.#thread ??= await this.#startThread());
-      if (this.#isStopped) throw new Error('The workstation has stopped.');
-      const changes = [...changesBetween(this.#sent, tables)];
-      for (let start = 0; start < changes.length; start += SLICE_SIZE) {
-        if (start > 0) await exclusiveTurn();
-        thread.update(changes.slice(start, start + SLICE_SIZE));
-      }
-      this.#sent = tables;
-      return await thread.answer(question);
+      const { answer } = await this.#queues.sending.add(async () => {
+        const thread = (used.thread = this.#thread ??= await this.#startThread());
+        if (this.#isStopped) throw new Error('The workstation has stopped.');
+        const changes = [...changesBetween(this.#sent, tables)];
+        for (let start = 0; start < changes.length; start += SLICE_SIZE) {
+          if (start > 0) await exclusiveTurn();
+          thread.update(changes.slice(start, start + SLICE_SIZE));
+        }
+        if (thread === this.#thread) this.#sent = tables;
+        return { answer: thread.answer(question) };
+      });
+      return await answer;
     } catch (cause) {
+      // A thread that ends takes the other stage's question with it.
+      if (used.thread !== this.#thread) return null;
       if (!this.#isStopped) this.#onError(cause);
       this.#endThread();
       return null;
@@ -182,6 +215,17 @@ export class Forecaster implements Forecasts {
 }
 
 const noop = () => undefined;
+
+/** Runs its tasks one after another. */
+class Queue {
+  #last: Promise<unknown> = Promise.resolve();
+
+  add<T>(task: () => Promise<T>): Promise<T> {
+    const done = this.#last.then(task);
+    this.#last = done.then(noop, noop);
+    return done;
+  }
+}
 
 const isRecent = ({ end }: Known<unknown>) =>
   end === undefined || Math.abs(Date.now() - end.at) < (end.hasFailed ? RETRY_MS : MAX_AGE_MS);

@@ -6,8 +6,7 @@ import type { Library } from '../../api/library-interface.ts';
 import { readPlatePicture } from '../../api/plate-picture.ts';
 import { NotificationRules } from './rules.ts';
 import { formatNotification, type NotificationText } from './format.ts';
-import type { LiveSource } from '../../api/live-input.ts';
-import { watchAlarms } from '../attention.ts';
+import { type ItemSource, watchAlarms } from '../attention.ts';
 import type { AppNotification } from './types.ts';
 
 export type NotificationOptions = Readonly<{
@@ -30,7 +29,7 @@ function subjectOf(notification: AppNotification) {
 /** Notifies of future changes, and of trouble. Returns a function that stops watching. */
 export function watchNotifications(
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> &
-    LiveSource &
+    ItemSource &
     Readonly<{ library: Pick<Library, 'openThumbnail'> }>,
   { notify, isFocused, translator, isEnabled }: NotificationOptions,
 ): () => void {

@@ -1,7 +1,7 @@
 /** The rules themselves are tested in shared/attention. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { AttentionList } from '#shared/attention/response.ts';
-import * as planner from '#shared/dispatch/forecast.ts';
+import * as planner from '#shared/dispatch/simulation.ts';
 import { CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { call, serveSolo } from '../../test/support/http.ts';
@@ -25,7 +25,7 @@ it('lists what needs a person, worst first and in words, even without a majority
 it('makes one forecast for many requests, and another once a job has changed', async () => {
   const served = await serveSolo();
   onTestFinished(() => served.http.close());
-  const forecast = vi.spyOn(planner, 'forecast');
+  const forecast = vi.spyOn(planner, 'secondStage');
   onTestFinished(() => forecast.mockRestore());
   for (const command of [...CONNECTED_SETUP, fileJob('J', { dueAt: 1 })])
     expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });

@@ -12,9 +12,10 @@ import { translatorFor } from './errors.ts';
 export async function readAttention(workstation: AuthorizedWorkstation): Promise<AttentionList> {
   workstation.require('shop.view');
   const { forecasts } = workstation;
-  const [lateness, steps] = await Promise.all([
-    hasDueJobs(workstation.shop) ? forecasts.forecast() : nothingLate(liveInput(workstation).now),
+  // The first stage is asked for first, so that the thread starts with it.
+  const [steps, lateness] = await Promise.all([
     forecasts.agenda(),
+    hasDueJobs(workstation.shop) ? forecasts.lateness() : nothingLate(liveInput(workstation).now),
   ]);
   await exclusiveTurn();
   const plan = { ...steps, lateness, hasFailed: lateness === null || steps === null };

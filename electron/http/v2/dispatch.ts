@@ -2,13 +2,11 @@
 import type { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
 import { toReason } from '#shared/contract/preflight.ts';
 import { formatObstacle, formatWait } from '#shared/dispatch/messages.ts';
-import { type Plan, planDispatch } from '#shared/dispatch/planner.ts';
+import type { Agenda } from '#shared/dispatch/agenda.ts';
 import { nearestOf } from '#shared/dispatch/waits.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
-import { runInSlices } from '../../api/clients/time-slices.ts';
-import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { throwNoForecast, translatorFor } from './errors.ts';
 
@@ -38,17 +36,16 @@ export async function readForecast(workstation: AuthorizedWorkstation): Promise<
 }
 
 export async function readDispatch(workstation: Workstation): Promise<DispatchStatus> {
-  const input = liveInput(workstation);
-  const { shop, now } = input;
-  const plan = await runInSlices(planDispatch(input));
+  const { agenda: plan } = (await workstation.forecasts.agenda()) ?? throwNoForecast();
+  const { shop } = workstation;
   const translator = translatorFor(shop);
-  const explain = (waits: Plan['jobs']) =>
+  const explain = (waits: Agenda['jobs']) =>
     [...waits].map(([id, wait]) => {
       const nearest = nearestOf(wait);
       return {
         id,
         code: wait.code,
-        message: formatWait(translator, wait, now),
+        message: formatWait(translator, wait, plan.now),
         ...(nearest && {
           nearest: { ...nearest, blockers: nearest.blockers.map((one) => toReason(translator, one)) },
         }),

@@ -122,6 +122,19 @@ it('reads an order whose job ends while the forecast is awaited', async () => {
   expect(await get('/orders/O-0001')).toMatchObject({ state: 'open', obstacle: null });
 });
 
+it('reads orders from the last forecast while the planning thread hangs', async () => {
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  const { expectedAt } = Order.parse(await get('/orders/O-0001'));
+  await write(served, 'POST', '/orders', { customer: 'Ben', lines: hooks(1) });
+  const { forecasts } = served.solo;
+  vi.spyOn(forecasts, 'forecast').mockReturnValue(new Promise(() => undefined));
+  const unknown = { expectedAt: null, obstacle: { code: 'noForecast' } };
+  expect(await Promise.all(['/orders/O-0001', '/orders/O-0002'].map(get))).toMatchObject([
+    { expectedAt, obstacle: null },
+    unknown,
+  ]);
+});
+
 it('goes on taking and listing orders if the forecast fails, and says so', async () => {
   vi.spyOn(served.solo.forecasts, 'forecast').mockResolvedValue(null);
   vi.spyOn(served.solo.forecasts, 'estimate').mockResolvedValue(null);

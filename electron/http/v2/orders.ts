@@ -14,7 +14,7 @@ import {
   orderOutlook,
 } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
-import type { State } from '#shared/domain/model.ts';
+import type { Job, State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { Costs } from '#shared/domain/costing/costs.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/costing/summary.ts';
@@ -69,7 +69,7 @@ const NO_OUTLOOK = {
   },
 };
 
-/** @param outlook null if the forecast has failed */
+/** @param outlook null if the forecast has failed, or does not know the order yet */
 function toFigures(
   translator: Translator,
   outlook: OrderOutlook | null,
@@ -90,9 +90,23 @@ function toFigures(
   };
 }
 
-/** @param planned at least as new as `shop`, so a job that it lacks has ended since */
-function outlookOf(shop: State, order: Order, planned: JobOutlooks | null): OrderOutlook | null {
-  if (planned === null) return orderOutlook(shop, order, null);
+type Planned = JobOutlooks & Readonly<{ isOld: boolean }>;
+
+/** Never waits for a planning thread that is slow or hangs, but makes do with the last forecast, if there is one. */
+async function promptOutlooks(
+  workstation: AuthorizedWorkstation,
+  jobs: readonly Job[],
+): Promise<Planned | null> {
+  const { forecasts, submitter } = workstation;
+  const asked = submitter === null ? forecasts.recent(jobs.map(({ id }) => id)) : workstation.outlooks();
+  const fresh = await forecasts.ifPrompt<JobOutlooks | null>(asked);
+  const planned = fresh ?? (submitter === null ? forecasts.latest() : null);
+  return planned && { jobs: planned.jobs, now: planned.now, isOld: fresh === null };
+}
+
+/** @param planned unless it `isOld`, a job that it lacks has ended since `shop` was read */
+function outlookOf(shop: State, order: Order, planned: Planned | null): OrderOutlook | null {
+  if (planned === null || planned.isOld) return orderOutlook(shop, order, planned);
   const { now } = planned;
   const ended = { finishAt: now, approximate: false, late: false, lateMs: null, next: null, obstacle: null };
   const jobs = new Map(awaitedJobs(shop, order).map(({ id }) => [id, planned.jobs.get(id) ?? ended]));
@@ -110,9 +124,15 @@ export const readOrder = (workstation: AuthorizedWorkstation, id: string): Promi
     const order = liveOrArchived(shop, 'orders', id);
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
     const isOpen = order.state === 'open';
-    const outlook = outlookOf(shop, order, isOpen ? await workstation.outlooks() : null);
+    const outlook = outlookOf(
+      shop,
+      order,
+      isOpen ? await promptOutlooks(workstation, awaitedJobs(shop, order)) : null,
+    );
     const isWanted = isOpen && workstation.submitter === null && needsAdvice(outlook);
-    const missingPlates = isWanted ? await workstation.forecasts.advice(id) : null;
+    const missingPlates = isWanted
+      ? await workstation.forecasts.ifPrompt(workstation.forecasts.advice(id))
+      : null;
     return JSON.stringify({ ...present(new Costs(shop), order, outlook), missingPlates });
   });
 
@@ -123,13 +143,16 @@ export const readOrders = (workstation: AuthorizedWorkstation, query: ListQuery)
     const read = (toItem: (order: Order) => object) =>
       readPage(shop, index, 'orders', query, (order) => toItem(order as Order));
     const costs = new Costs(shop);
-    const seen = { hasOpen: false };
+    const open: Order[] = [];
     const closed = await read((order) => {
-      seen.hasOpen ||= order.state === 'open';
-      return seen.hasOpen ? {} : present(costs, order, outlookOf(shop, order, null));
+      if (order.state === 'open') open.push(order);
+      return open.length > 0 ? {} : present(costs, order, outlookOf(shop, order, null));
     });
-    if (!seen.hasOpen) return closed;
-    const planned = await workstation.outlooks();
+    if (open.length === 0) return closed;
+    const planned = await promptOutlooks(
+      workstation,
+      open.flatMap((order) => awaitedJobs(shop, order)),
+    );
     return read((order) => present(costs, order, outlookOf(shop, order, planned)));
   });
 

@@ -12,6 +12,8 @@ import { DEFAULT_PAGE_SIZE, type ListQuery, PAGING } from './pagination/list.ts'
 import { queue as order } from './pagination/order.ts';
 import { translatorFor } from './errors.ts';
 import { Shortfall } from './stock.ts';
+import type { Agenda } from '#shared/dispatch/agenda.ts';
+import { plannedPlaces } from '#shared/dispatch/planned-places.ts';
 
 const LIST = 'queue';
 
@@ -78,13 +80,15 @@ export const readQueue = (
   index: number,
   query: PageQuery,
   statuses?: Statuses,
-): Promise<string> => runInSlices(queueSteps(shop, index, query, statuses));
+  agenda?: Agenda,
+): Promise<string> => runInSlices(queueSteps(shop, index, query, statuses, agenda));
 
 function* queueSteps(
   shop: Shop,
   index: number,
   { limit, cursor, printers }: PageQuery,
   statuses?: Statuses,
+  agenda?: Agenda,
 ): Generator<undefined, string> {
   const place = cursor === undefined ? null : decodeCursor(LIST, cursor);
   if (place !== null && (place.in !== 'table' || place.stage !== order.name)) throw badCursor();
@@ -94,7 +98,11 @@ function* queueSteps(
   const translator = translatorFor(shop);
   let lastKey: unknown;
   // The iterator captures its state on the first step, so later changes do not affect it.
-  for (const waiting of waitingJobs(shop, statuses, { includes: follows, isBestOnly: printers === 'best' })) {
+  for (const waiting of waitingJobs(shop, statuses, {
+    includes: follows,
+    isBestOnly: printers === 'best',
+    planned: agenda && plannedPlaces(agenda.next),
+  })) {
     yield;
     const job = jobs.get(waiting.job);
     if (job === undefined) continue;

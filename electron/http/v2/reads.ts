@@ -169,9 +169,12 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       response: pageResponses(WaitingJob),
     },
     handler: ({ workstation, query }, reply) =>
-      sendPage(reply, query, (shop, index) =>
-        readQueue(shop, index, query, new Map(workstation.printers.statuses())),
-      ),
+      sendPage(reply, query, async () => {
+        const { forecasts, printers, submitter } = workstation;
+        const steps = submitter === null ? await forecasts.ifPrompt(forecasts.agenda()) : null;
+        const { shop, appliedIndex } = workstation;
+        return readQueue(shop, appliedIndex, query, new Map(printers.statuses()), steps?.agenda);
+      }),
   });
 
   app.get('/api/v2/jobs/:id/preflight', {

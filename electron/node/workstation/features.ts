@@ -21,6 +21,7 @@ import { NotificationService } from '../../notifications/service.ts';
 import { StoreService } from '../../stores/service.ts';
 import type { Core } from './core.ts';
 import type { WorkstationOptions } from './options.ts';
+import type { Forecasts } from '../../api/forecasts-interface.ts';
 
 export function addFeatures(
   services: ServiceList,
@@ -28,6 +29,7 @@ export function addFeatures(
   { transport, replica, submit, barrier, clock, recovery, membership }: Core,
   outbox: Outbox,
   health: () => Health,
+  agenda: Forecasts['agenda'],
 ) {
   const { node: self, log } = options;
   const loopbackOnly = options.noAuth === true;
@@ -84,6 +86,7 @@ export function addFeatures(
       channel: transport.channel('notifications'),
       leader: () => replica.core.leader,
       health,
+      agenda,
       hasQuit: (id) => membership.hasQuit(id),
       photo: (print) => printers.handlers.printPhoto({ print }),
       picture: (...args) => printers.picture(...args),

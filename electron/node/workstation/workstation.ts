@@ -61,6 +61,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     core,
     outbox,
     health,
+    () => forecasts.agenda(),
   );
   const source = {
     get shop() {
@@ -69,7 +70,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     printers,
     health,
   };
-  const forecasts = services.add(
+  const forecasts: Forecaster = services.add(
     new Forecaster(source, (err) => options.log.error({ err }, 'Could not compute the forecast.')),
   );
   const restart = services.add(createRollingRestart(options.node, core, printers, health));

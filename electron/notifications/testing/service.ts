@@ -5,6 +5,9 @@ import type { CommandResult } from '#shared/domain/results.ts';
 import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
 import { Channel } from '../../cluster/transport/channel.ts';
 import { type NotificationPorts, NotificationService } from '../service.ts';
+import { lowStock } from '#shared/attention/plan.ts';
+import { planAgenda } from '#shared/dispatch/simulation.ts';
+import { drain } from '#shared/domain/steps.ts';
 
 /** A leader's service over an in-memory shop. Secrets are only encoded, and the test calls `tick`. */
 export function createTestService(
@@ -25,6 +28,14 @@ export function createTestService(
       sendBulk: () => Promise.resolve(),
     }),
     health: () => null,
+    agenda() {
+      const input = {
+        shop: overrides.shop?.() ?? shop,
+        statuses: overrides.statuses?.() ?? new Map(),
+        now: Date.now(),
+      };
+      return Promise.resolve({ id: '', agenda: drain(planAgenda(input)), stock: lowStock(input.shop) });
+    },
     hasQuit: () => false,
     picture: () => Promise.resolve(null),
     photo: () => Promise.resolve(null),

@@ -1,6 +1,7 @@
 /** Runs the planner on the leader, and submits the starts and wake-ups that it proposes. */
 import type { PlanInput } from '#shared/dispatch/model.ts';
-import { planStarts, shopWait } from '#shared/dispatch/planner.ts';
+import { shopWait } from '#shared/dispatch/planner.ts';
+import { firstRound } from '#shared/dispatch/simulation.ts';
 import { canWake, printerWait } from '#shared/dispatch/waits.ts';
 import { emptyToolsOf } from '#shared/domain/machines/status.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
@@ -58,7 +59,7 @@ export class Dispatcher {
       // A new leader may not have applied its predecessor's last start.
       await barrier();
       this.#plannedFor = key;
-      const { starts, wakes } = await runInSlices(planStarts(this.#input()));
+      const { starts, wakes } = await runInSlices(firstRound(this.#input()));
       // A refusal means that the records have changed, which leads to a new plan.
       for (const { job, ...start } of starts)
         if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });

@@ -73,7 +73,7 @@ it('is fetched for Today only while a job is due, and its failure does not hold 
   expect([asked, latenessStore.get()?.late]).toEqual([[], []]);
   change(new Map([['J', { id: 'J', dueAt: 1, completedAt: null }]]));
   await pass();
-  expect(latenessStore.get()).toBeNull();
+  expect([asked[0]?.params, latenessStore.get()]).toEqual([{ recent: true }, null]);
   await answer(null);
   expect([useForecastStatus.getState().hasFailed, latenessStore.get()?.late]).toEqual([true, []]);
   stop();

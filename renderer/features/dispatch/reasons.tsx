@@ -7,8 +7,9 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { jobView } from '../../store/replica/names.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
-import { usePlan } from './plan-store.ts';
+import { useAgenda } from './plan-store.ts';
 import { isReadyAfter } from './selectors.ts';
+import { formatBlockers } from '#shared/contract/blocker-messages.ts';
 
 function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: boolean }>) {
   const Icon = urgent ? TriangleAlert : Zap;
@@ -23,7 +24,7 @@ function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: bool
 /** Why a printer that has opted in starts nothing now. */
 export function PrinterWait({ printer, except }: Readonly<{ printer: string; except?: Wait['code'] }>) {
   const translator = useTranslator();
-  const reason = usePlan(({ printers, now }) => {
+  const reason = useAgenda(({ printers, now }) => {
     const wait = printers.get(printer);
     if (wait === undefined || ['manual', 'onTrial', 'fault', except].includes(wait.code)) return null;
     return {
@@ -32,6 +33,13 @@ export function PrinterWait({ printer, except }: Readonly<{ printer: string; exc
     };
   });
   return reason && <Reason {...reason} />;
+}
+
+/** What a printer's next job lacks, apart from the printer and the spools that the plan will load. */
+export function NextLacks({ printer }: Readonly<{ printer: string }>) {
+  const translator = useTranslator();
+  const text = useAgenda(({ next }) => formatBlockers(translator, next.get(printer)?.lacks ?? []));
+  return text && <Reason text={text} urgent />;
 }
 
 /** Why the printer's current print was chosen. Renders nothing after a manual start. */
@@ -46,17 +54,19 @@ export function StartReason({ printer }: Readonly<{ printer: string }>) {
 export function NextStart({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const next = usePlan(({ previews, delay, now }) => ({
-    preview: previews.get(printer),
+  const next = useAgenda(({ next, delay, now }) => ({
+    planned: next.get(printer),
     delay: delay && formatWait(translator, delay, now),
   }));
-  const job = useRecord('jobs', next?.preview?.job);
+  const job = useRecord('jobs', next?.planned?.job);
   const isHeld = useLivePrinter(printer, (live) => live.printer.fault !== null);
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
   if (isHeld) return <p className="muted">{t('schedule.plate.held')}</p>;
   if (next === null) return null;
-  if (!job || !next.preview) return <p className="muted">{t('schedule.plate.nothing')}</p>;
-  const isLater = !isReady || next.delay !== null;
+  if (!job || !next.planned) return <p className="muted">{t('schedule.plate.nothing')}</p>;
+  const { decision, lacks, otherColour } = next.planned;
+  const isLater = !isReady || next.delay !== null || decision === null;
+  const reason = decision ? formatDecision(translator, decision) : formatBlockers(translator, lacks);
   return (
     <p className="dispatch-text">
       <strong>
@@ -66,8 +76,8 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
           })}
         </TextWithIds>
       </strong>{' '}
-      <span className="muted">{next.delay ?? formatDecision(translator, next.preview.decision)}</span>
-      {next.preview.otherColour && <strong> {t('schedule.otherColour')}</strong>}
+      <span className="muted">{next.delay ?? reason}</span>
+      {otherColour && <strong> {t('schedule.otherColour')}</strong>}
     </p>
   );
 }

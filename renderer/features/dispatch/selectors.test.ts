@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
 import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
-import { printerWait } from '#shared/dispatch/waits.ts';
 import { automaticShop } from '#shared/domain/testing/dispatch.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
-import { clearCommand, isReadyAfter, printOnPlate, toPlanInput } from './selectors.ts';
+import { clearCommand, isReadyAfter, printOnPlate } from './selectors.ts';
 
 const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as PrinterStatus]]);
-
-it('trusts a confirmation even if this device has the wrong time', () => {
-  const input = toPlanInput({ tables: automaticShop('P1'), statuses }, 9e12);
-  expect(printerWait(input, input.shop.printers.get('P1')!)).toBeNull();
-});
 
 it('offers to confirm a clear plate again only after the confirmation was voided', () => {
   const shop = automaticShop('P1');
@@ -22,9 +16,9 @@ it('offers to confirm a clear plate again only after the confirmation was voided
   expect(offered()).toBeNull();
 });
 
-it('knows whether clearing the plate or releasing the printer lets a print start', () => {
+it('knows whether clearing the plate lets a print start', () => {
   const shop = automaticShop('P1');
-  const isReady = (step: 'clear' | 'release', id = 'P1') =>
+  const isReady = (step: 'clear', id = 'P1') =>
     isReadyAfter(step, livePrinter({ tables: shop, statuses }, shop.printer(id)), shop);
   expect([isReady('clear'), isReady('clear', 'P2')]).toEqual([true, false]);
   shop.do({
@@ -34,9 +28,7 @@ it('knows whether clearing the plate or releasing the printer lets a print start
     run: null,
     source: 'report',
   });
-  expect([isReady('clear'), isReady('release')]).toEqual([false, true]);
-  shop.do({ type: 'printer.restarted', printer: 'P1' });
-  expect(isReady('release')).toBe(false);
+  expect(isReady('clear')).toBe(false);
 });
 
 it('finds the outside print on the plate, although an earlier one is recorded after it', () => {

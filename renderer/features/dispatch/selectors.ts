@@ -1,4 +1,3 @@
-import type { PlanInput } from '#shared/dispatch/model.ts';
 import { type KeyedStatus, statusKey } from '#shared/dispatch/status-key.ts';
 import { isHeld, printerBlock } from '#shared/domain/preflight/automatic.ts';
 import { isAutomatic, newConfirmation } from '#shared/domain/machines/confirmation.ts';
@@ -27,21 +26,6 @@ const printerKeys = weakMemo((printer: Printer) =>
   weakMemo((status: KeyedStatus) => statusKey(printer, status)),
 );
 
-/** The planner's input, with all the tables. */
-export type ShopInput = PlanInput & Readonly<{ shop: Shop }>;
-
-/** A phone's clock may be wrong, so a confirmation counts until the shop has voided it. */
-export function toPlanInput({ tables, statuses }: LiveShop, now: number): ShopInput {
-  const printers = new Map(tables.printers);
-  for (const printer of tables.printers.values()) {
-    const { id, connection } = printer;
-    if (!connection?.confirmation) continue;
-    const confirmation = { ...connection.confirmation, observedAt: now };
-    printers.set(id, { ...printer, connection: { ...connection, confirmation } });
-  }
-  return { shop: { ...tables, printers }, statuses, now };
-}
-
 /** The ended print that has yet to be taken off the plate, if it is known. */
 export const printOnPlate = ({ prints }: Shop, { id, state }: Printer) =>
   state === NEEDS_CLEARING ? lastPrintOn(prints, id) : undefined;
@@ -62,17 +46,12 @@ export function clearCommand(live: LivePrinter, shop: Shop) {
 }
 
 /** Whether nothing about the printer would keep an automatic start from it after a person's next step. */
-export function isReadyAfter(
-  step: 'clear' | 'release' | 'spool',
-  { printer, status }: LivePrinter,
-  shop: Shop,
-): boolean {
+export function isReadyAfter(step: 'clear' | 'spool', { printer, status }: LivePrinter, shop: Shop): boolean {
   const { connection } = printer;
   if (connection === null) return false;
   const confirmed = { ...connection, failures: 0, confirmation: newConfirmation(0, null) };
   const changed: Printer = {
     ...printer,
-    ...(step === 'release' && { fault: null }),
     ...(step === 'clear' && { state: 'ready', connection: confirmed }),
   };
   return (

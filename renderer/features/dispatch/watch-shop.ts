@@ -3,7 +3,7 @@ import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { availabilityKey } from './selectors.ts';
 
-export const getHalt = () => dispatchHalt(useReplica.getState().health);
+const getHalt = () => dispatchHalt(useReplica.getState().health);
 
 /** Plans show times to the minute. */
 const TICK_MS = 60_000;
@@ -23,8 +23,12 @@ export function watchShop(listener: () => void, tickMs = TICK_MS): () => void {
     halt = getHalt();
     if (hasChanged) listener();
   });
+  const stopLive = useReplica.subscribe(({ live }, old) => {
+    if (live && !old.live) listener();
+  });
   return () => {
     clearInterval(timer);
+    stopLive();
     unsubscribe();
   };
 }

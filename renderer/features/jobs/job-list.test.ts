@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { planAgenda, simulate } from '#shared/dispatch/simulation.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
@@ -27,7 +27,7 @@ const shop = new ShopFixture().do(
 );
 const input = { shop, statuses: new Map(), now: 0 };
 const { spools, filaments, prints } = shop;
-const context = { spools, filaments, prints, forecast: drain(forecast(input)) };
+const context = { spools, filaments, prints, forecast: drain(simulate(input)) };
 const queue = queuedJobs(shop.jobs);
 
 describe('the list', () => {
@@ -120,7 +120,7 @@ it.each([
   ['Short', '100 g short of ASA'],
   ['Held', 'On hold'],
 ])('says what %s waits for', (id, text) => {
-  const isNext = [...drain(agenda(input)).next.values()].some((next) => next.job === id);
+  const isNext = [...drain(planAgenda(input)).next.values()].some((next) => next.job === id);
   const start = isNext ? freeStart(ENGLISH, shop, id, null) : null;
   const outlook = context.forecast.jobs.get(id)!;
   expect(waitingFor(ENGLISH, shop, shop.job(id), outlook, start)).toMatchObject({ text, detail: '' });

@@ -41,12 +41,13 @@ import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useQueueShop } from './queue-store.ts';
+import type { Planned } from '#shared/domain/preflight/suggest.ts';
 
 const ICON_SIZE = 15;
 type Act = ReturnType<typeof useRunCommand>;
 
 /** A job's menu entries, computed when the menu opens. */
-export function useJobMenu(job: Job, planned: readonly string[] | null): () => readonly MenuEntry[] {
+export function useJobMenu(job: Job, planned: Planned | null): () => readonly MenuEntry[] {
   const runCommand = useRunCommand();
   const translator = useTranslator();
   const { t } = translator;
@@ -96,7 +97,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
 function startActions(
   translator: Translator,
   job: Job,
-  planned: readonly string[] | null,
+  planned: Planned | null,
   runCommand: Act,
 ): readonly MenuEntry[] {
   const { id } = job;
@@ -104,7 +105,7 @@ function startActions(
   const { t } = translator;
   const best = bestStart(translator, tables, id, planned);
   if (best === null) return [];
-  const actions = startOptions(translator, tables, id).map((start): MenuAction => {
+  const actions = startOptions(translator, tables, id, planned).map((start): MenuAction => {
     const { blocked, isFree } = start;
     return {
       label: formatPrinterLabel(translator, start),

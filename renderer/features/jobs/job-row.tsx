@@ -10,7 +10,7 @@ import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
 import { WholeNames } from '../../components/whole-names.tsx';
-import { formatPriority } from '../../lib/format-job.ts';
+import { formatPriority, formatSpares } from '../../lib/format-job.ts';
 import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
@@ -124,11 +124,17 @@ export function jobColumns(
 }
 
 function Parts({ job }: JobProps) {
-  const { t, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, number } = translator;
   const { rejectedParts, failed } = job;
+  const good = suppliedParts(job);
+  const wanted = partsOf(job);
   return (
     <>
-      <p>{t('jobs.copies', { done: number(suppliedParts(job)), copies: number(partsOf(job)) })}</p>
+      <p>
+        {formatSpares(translator, good, wanted) ??
+          t('jobs.copies', { done: number(good), copies: number(wanted) })}
+      </p>
       <p className="job-detail">
         {/* A rejected plate also counts as a failed print. */}
         {rejectedParts > 0

@@ -1,5 +1,5 @@
 /** What a waiting job is waiting for, in a few words. */
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { formatBlockers, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatObstacle } from '#shared/dispatch/messages.ts';
 import type { Outlook } from '#shared/dispatch/outlook.ts';
 import { awaitsApproval, isCovered } from '#shared/domain/jobs/schema.ts';
@@ -9,6 +9,8 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { countAutomatic } from '../dispatch/selectors.ts';
 import type { StartOption } from './queue-selectors.ts';
 import { needsLoad } from './start-plan.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 
 /** `detail` may be empty. Trouble is red, and a task is amber. */
 export type Waiting = Readonly<{
@@ -26,6 +28,7 @@ export function coveringPrint({ prints }: Pick<Shop, 'prints'>, { coveredBy }: J
 /**
  * @param outlook null until the forecast knows the job
  * @param start how it would start on a free printer, if the planner gives it one next
+ * @param lacks what would still keep it from starting by itself on the printer that has it next
  */
 export function waitingFor(
   translator: Translator,
@@ -33,6 +36,7 @@ export function waitingFor(
   job: Job,
   outlook: Pick<Outlook, 'obstacle' | 'next'> | null,
   start: StartOption | null,
+  lacks: readonly Blocker[] = [],
 ): Waiting {
   const { t, andList } = translator;
   const { obstacle = null, next = null } = outlook ?? {};
@@ -50,15 +54,21 @@ export function waitingFor(
   if (job.held && obstacle?.code !== 'failedStarts') return say('task', t('jobs.onHold'));
   if (obstacle?.code === (job.held ? 'failedStarts' : 'blocked'))
     return say('trouble', formatObstacle(translator, obstacle));
+  const lacking = formatBlockers(translator, lacks);
   if (start?.printer) {
     const { printer, spools, blocked, clearPlate, substitution } = start;
     if (blocked !== '') return say('task', t('jobs.status.printer', { printer }), blocked);
-    if (clearPlate) return say('task', t('jobs.status.plate', { printer }), substitution);
     const filamentsOn = (mapped: typeof spools) =>
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool)?.filament) ?? []);
     const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
     const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
-    if (filament !== '') return say('task', t('jobs.status.load', { printer, filament }), substitution);
+    const steps = [
+      filament !== '' && t('jobs.status.load', { printer, filament }),
+      clearPlate && t('jobs.status.plate', { printer }),
+    ];
+    const [step = t('jobs.status.printer', { printer }), ...later] = steps.filter((text) => text !== false);
+    if (filament !== '' || clearPlate || lacking !== '')
+      return say('task', step, joinFacts(...later, lacking, substitution));
     const colours = distinct(filamentsOn(spools).map(({ colour }) => formatMaterial(translator, { colour })));
     return say(
       'ready',
@@ -67,6 +77,7 @@ export function waitingFor(
     );
   }
   if (next === null) return say('quiet', t(obstacle ? 'jobs.status.anyPrinter' : 'jobs.filters.Queued'));
+  if (lacking !== '') return say('task', t('jobs.status.printer', { printer: next.printer }), lacking);
   // In a shop without automatic dispatch, every job is started by hand.
   const byHand = next.byHand && countAutomatic(shop.printers) > 0;
   return say(

@@ -1,6 +1,6 @@
 import { ListChecks } from 'lucide-react';
 import { type ComponentType, memo, type ReactNode, useCallback, useMemo, useState } from 'react';
-import type { Job, JobStatus } from '#shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { type Column, DataTable } from '../../components/data-table.tsx';
@@ -168,7 +168,7 @@ function Heading({ title, totals, late }: QueueGroup) {
 }
 
 type FrameProps = Pick<JobListProps, 'jobs' | 'order' | 'placeCell' | 'headings'> &
-  Readonly<{ status: JobStatus; tools?: ReactNode; children?: ReactNode }>;
+  Readonly<{ status: JobSection['status']; tools?: ReactNode; children?: ReactNode }>;
 
 function Frame({ status, tools, children, ...list }: FrameProps) {
   const { t, number } = useTranslator();
@@ -181,7 +181,7 @@ function Frame({ status, tools, children, ...list }: FrameProps) {
         </h2>
         {tools}
       </div>
-      <JobList label={name} hasEnded={!isOpen(status)} {...list} />
+      <JobList label={name} hasEnded={status !== 'ToClear' && !isOpen(status)} {...list} />
       {children}
     </section>
   );

@@ -80,7 +80,7 @@ function JobList({ jobs, context }: Readonly<{ jobs: Shop['jobs']; context: List
   const dateRange = useMemo(() => (isOpenOnly ? ANY_TIME : toTimeRange(from, to)), [isOpenOnly, from, to]);
   const sections = useMemo(() => {
     const found = findJobs(jobs, status, search, dateRange, { ...context, printerName });
-    return jobSections(matchingJobs(found, view, context));
+    return jobSections(matchingJobs(found, view, context), context.prints);
   }, [jobs, status, search, dateRange, view, context, printerName]);
   const counts = jobCounts(jobs);
   // The archive cannot be filtered by subset, so it is left out. It takes the other filters as search terms.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { agenda } from '#shared/dispatch/forecast.ts';
+import { planAgenda } from '#shared/dispatch/simulation.ts';
 import { drain } from '#shared/domain/steps.ts';
 import type { Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
@@ -30,7 +30,7 @@ function shopOf(
 const loaded = { loaded: ['S-0001'] };
 const any = { printer: null, spool: null, material: 'PLA' };
 
-const nextJobs = (shop: Shop) => drain(agenda({ shop, statuses: new Map(), now: 0 })).next;
+const nextJobs = (shop: Shop) => drain(planAgenda({ shop, statuses: new Map(), now: 0 })).next;
 const nextOn = (shop: Shop, printer: string) =>
   queue.nextOn(ENGLISH, shop, printer, nextJobs(shop).get(printer));
 
@@ -119,7 +119,7 @@ describe('nextOn', () => {
     for (const { id } of printers) {
       const job = nextJobs(shop).get(id)?.job ?? '';
       expect([nextOn(shop, id)?.job, queue.jobsFor(shop, id, job)[0]]).toEqual([job, job]);
-      expect(queue.bestStart(ENGLISH, shop, job, [id])?.printer).toBe(id);
+      expect(queue.bestStart(ENGLISH, shop, job, [{ printer: id, chosen: [] }])?.printer).toBe(id);
     }
     expect(printers.map(({ id }) => nextOn(shop, id)?.job).sort()).toEqual(['J-1', 'J-2']);
   });

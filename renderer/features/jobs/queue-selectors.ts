@@ -1,6 +1,6 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
 import { formatBlocker, formatMaterial } from '#shared/contract/blocker-messages.ts';
-import type { NextJob } from '#shared/dispatch/forecast.ts';
+import type { NextJob } from '#shared/dispatch/schedule.ts';
 import { jobPlateFor } from '#shared/domain/preflight/facts.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
@@ -17,6 +17,7 @@ import {
   type JobSuggestions,
   Matcher,
   placementOf,
+  type Planned,
 } from '#shared/domain/preflight/suggest.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
@@ -52,17 +53,18 @@ const isWaiting = (job: Job | undefined): job is Job => job?.completedAt === nul
 
 /** Looks up the suggestions for a job with waiting copies. Each is computed on demand, since a queue can be long. */
 function suggester(only?: (printer: Printer) => boolean) {
-  const cached = weakMemo((shop: QueueShop) => weakMemo((job: Job) => matcherOf(shop).suggest(job, only)));
-  return (shop: QueueShop, id: string): JobSuggestions | undefined => {
+  const cached = weakMemo((shop: QueueShop) =>
+    weakMemo((job: Job) => weakMemo((planned: Planned) => matcherOf(shop).suggest(job, planned, only))),
+  );
+  return (shop: QueueShop, id: string, planned: Planned | null = null): JobSuggestions | undefined => {
     const job = shop.jobs.get(id);
-    return isWaiting(job) ? cached(shop)(job) : undefined;
+    return isWaiting(job) ? cached(shop)(job)(planned ?? UNPLANNED) : undefined;
   };
 }
 
+const UNPLANNED: Planned = [];
+
 const suggestionsFor = suggester();
-const onFreePrinters = suggester((printer) =>
-  recordBlockers(printer).every(({ code }) => code === NEEDS_CLEARING),
-);
 const onClearPrinters = suggester((printer) => recordBlockers(printer).length === 0);
 
 const isPassing = (obstacle: Blocker) => isUnavailability(obstacle) || needsLoading(obstacle);
@@ -97,6 +99,8 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
   const hasChoice = factsOf(shop).keepsSpools || shop.printers.get(printer)?.slots !== 1;
   const isUncertain =
     mustLoad ||
+    // The form says which printer loses its spool.
+    spools.some(({ spool }) => (shop.spools.get(spool)?.printer ?? printer) !== printer) ||
     spools.some(({ byHand }) => byHand) ||
     manual.some(({ code }) => code === 'sharedSpool' || (code === 'unlinked' && hasChoice)) ||
     (spools.length > 1 && (changes > 0 || otherColours > 0));
@@ -188,17 +192,17 @@ export function jobsFor(shop: QueueShop, printer: string, next?: string): readon
 
 /**
  * Returns the best start option, or null if the job is held or has no waiting copies.
- * @param planned the printers on which the job is next. One of them wins unless it takes more work.
+ * @param planned the printers on which the job is next.
  */
 export function bestStart(
   translator: Translator,
   shop: QueueShop,
   job: string,
-  planned: readonly string[] | null = null,
+  planned: Planned | null = null,
 ): StartOption | null {
-  const found = suggestionsFor(shop, job);
+  const found = suggestionsFor(shop, job, planned);
   if (found === undefined || found.held) return null;
-  const best = bestPlace(found, planned);
+  const [best] = found.places;
   return best === undefined
     ? unplacedStart(translator, job, shop.jobs.get(job)?.printer ?? null, found.reasons)
     : startAt(translator, shop, job, best);
@@ -212,24 +216,16 @@ export function freeStart(
   translator: Translator,
   shop: QueueShop,
   job: string,
-  planned: readonly string[] | null,
+  planned: Planned | null,
 ): StartOption | null {
-  const found = (planned === null ? onClearPrinters : onFreePrinters)(shop, job);
-  const best = isReleased(found) ? bestPlace(found, planned) : undefined;
+  const found = onClearPrinters(shop, job, planned);
+  const best = isReleased(found) ? found.places[0] : undefined;
   const start = best && startAt(translator, shop, job, best);
   if (!start?.isFree) return null;
-  return planned?.some((id) => id === start.printer) || (!start.clearPlate && start.blocked === '')
+  return planned?.some(({ printer }) => printer === start.printer) ||
+    (!start.clearPlate && start.blocked === '')
     ? start
     : null;
-}
-
-function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null): Placement | undefined {
-  const work = ({ changes, otherColours, obstacles }: Placement) =>
-    [changes, otherColours, ...obstacles.map(({ code }) => code)].join();
-  const [first] = places;
-  return (
-    places.find((place) => first && planned?.includes(place.printer) && work(place) === work(first)) ?? first
-  );
 }
 
 /** The printer that a blocked job comes nearest to printing on, or an empty string if there is none. */
@@ -240,8 +236,13 @@ export function nearestPrinter(shop: QueueShop, job: Job): string {
 }
 
 /** Returns all start options, best first. */
-export function startOptions(translator: Translator, shop: QueueShop, job: string): readonly StartOption[] {
-  const found = suggestionsFor(shop, job);
+export function startOptions(
+  translator: Translator,
+  shop: QueueShop,
+  job: string,
+  planned: Planned | null = null,
+): readonly StartOption[] {
+  const found = suggestionsFor(shop, job, planned);
   if (found === undefined || found.held) return [];
   return found.places.map((place) => startAt(translator, shop, job, place));
 }

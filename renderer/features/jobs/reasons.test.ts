@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { formatBlocker } from '#shared/contract/blocker-messages.ts';
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
-import { forecast } from '#shared/dispatch/forecast.ts';
+import { simulate } from '#shared/dispatch/simulation.ts';
 import { fixesFor } from '#shared/dispatch/waits.ts';
 import type { TrayFacts } from '#shared/domain/machines/schema.ts';
 import { Blocker } from '#shared/domain/preflight/schema.ts';
@@ -43,7 +43,7 @@ function answers(shop: ShopFixture) {
     stale: false,
   } as const;
   const { obstacle } =
-    drain(forecast({ shop, statuses: new Map([['P', status]]), now: shop.now })).jobs.get('A') ?? {};
+    drain(simulate({ shop, statuses: new Map([['P', status]]), now: shop.now })).jobs.get('A') ?? {};
   const { blockers = [], warnings = [] } = planStart(shop, shop.job('A'), { printer: 'P' })?.shown ?? {};
   const codes = (all: readonly Blocker[]) => all.map(({ code }) => code);
   return {

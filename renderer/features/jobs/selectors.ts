@@ -9,7 +9,7 @@ import {
   normaliseQuery,
   splitTerms,
 } from '#shared/domain/jobs/search.ts';
-import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isCovered, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { jobView } from '../../store/replica/names.ts';
 import { addTo } from '#shared/lib/maps.ts';
@@ -103,18 +103,29 @@ export function isOpen(status: JobStatus): boolean {
   return status === 'Queued' || status === 'Running';
 }
 
-export type JobSection = Readonly<{ status: JobStatus; jobs: readonly Job[] }>;
+/** Jobs that have nothing left to print are not in the queue, although their status is `Queued`. */
+const SECTIONS = ['ToClear', ...JOB_STATUSES] as const;
+
+export type JobSection = Readonly<{ status: (typeof SECTIONS)[number]; jobs: readonly Job[] }>;
 
 /** In queue order. */
 export const queuedJobs = weakMemo((jobs: Shop['jobs']): readonly Job[] =>
-  [...jobs.values()].filter(({ status }) => status === 'Queued').sort(inQueueOrder),
+  [...jobs.values()].filter((job) => job.status === 'Queued' && !isCovered(job)).sort(inQueueOrder),
 );
 
-/** Groups jobs by status, omitting empty groups. Queued jobs are in queue order. */
-export function jobSections(newestFirst: readonly Job[]): readonly JobSection[] {
-  return JOB_STATUSES.flatMap((status) => {
-    const jobs = newestFirst.filter((job) => job.status === status);
-    if (jobs.length === 0) return [];
-    return [{ status, jobs: status === 'Queued' ? jobs.sort(inQueueOrder) : jobs }];
+function sectionOf(job: Job, prints: Shop['prints']): JobSection['status'] {
+  if (job.status !== 'Queued' || !isCovered(job)) return job.status;
+  return job.coveredBy.some((id) => prints.get(id)?.outcome === 'running') ? 'Running' : 'ToClear';
+}
+
+/** Groups jobs by how far they are, omitting empty groups. Queued jobs are in queue order. */
+export function jobSections(
+  newestFirst: readonly Job[],
+  prints: Shop['prints'] = new Map(),
+): readonly JobSection[] {
+  const groups = Map.groupBy(newestFirst, (job) => sectionOf(job, prints));
+  return SECTIONS.flatMap((status) => {
+    const jobs = groups.get(status);
+    return jobs ? [{ status, jobs: status === 'Queued' ? jobs.sort(inQueueOrder) : jobs }] : [];
   });
 }

@@ -1,5 +1,5 @@
 /** What the start form shows and sends: a slot and spool for each tool, and the reasons against starting. */
-import type { NextJob } from '#shared/dispatch/forecast.ts';
+import type { NextJob } from '#shared/dispatch/schedule.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Job, Printer, Shop, Table } from '#shared/domain/model.ts';
 import {

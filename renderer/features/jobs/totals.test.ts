@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { forecast } from '#shared/dispatch/forecast.ts';
+import { simulate } from '#shared/dispatch/simulation.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { part } from '#shared/domain/testing/parts.ts';
 import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
@@ -17,7 +17,7 @@ const create = (fields: object) =>
   );
 
 function totals(shop: ShopFixture) {
-  const { plates } = drain(forecast({ shop, statuses: new Map(), now: shop.now }));
+  const { plates } = drain(simulate({ shop, statuses: new Map(), now: shop.now }));
   return totalsOf(shop.job('J'), new Map(shop.prints), plates);
 }
 

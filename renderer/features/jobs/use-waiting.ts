@@ -12,12 +12,7 @@ export function useWaiting(job: Job): Waiting {
   const planned = usePlannedPrinters(job.id);
   return useQueue((shop) => {
     const start = planned && freeStart(translator, shop, job.id, planned);
-    return waitingFor(
-      translator,
-      shop,
-      job,
-      outlook,
-      planned?.some((id) => id === start?.printer) ? start : null,
-    );
+    const place = planned?.find(({ printer }) => printer === start?.printer);
+    return waitingFor(translator, shop, job, outlook, place ? start : null, (place ?? planned?.[0])?.lacks);
   });
 }

@@ -1,4 +1,5 @@
 /** When an order is ready, and how that compares with its due date. */
+import { useSyncExternalStore } from 'react';
 import { formatNoFinish, formatOrderObstacle } from '#shared/dispatch/messages.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
@@ -6,7 +7,7 @@ import { Timestamp, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
-import { useForecast } from '../dispatch/plan-store.ts';
+import { forecastStore, recentForecastStore } from '../dispatch/forecast-store.ts';
 import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
 import { QuoteValidity } from '../quotes/quote-validity.tsx';
 import { formatBriefObstacle } from './format-order.ts';
@@ -15,16 +16,19 @@ import { formatBriefObstacle } from './format-order.ts';
  * The expected finish of an open order or what is in its way, or else the time at which it became ready.
  * @param brief names only the kind of obstacle, for a narrow column
  * @param label stands before an expected finish
+ * @param recent makes do with a forecast that may lack the last minute's changes
  */
 export function OrderFinish({
   order,
   brief = false,
   label,
-}: Readonly<{ order: Order; brief?: boolean; label?: string }>) {
+  recent = false,
+}: Readonly<{ order: Order; brief?: boolean; label?: string; recent?: boolean }>) {
   const translator = useTranslator();
   const now = useNow();
   const jobs = useTable('jobs');
-  const outlook = orderOutlook({ ...useLibrary(), jobs }, order, useForecast());
+  const { subscribe, get } = recent ? recentForecastStore : forecastStore;
+  const outlook = orderOutlook({ ...useLibrary(), jobs }, order, useSyncExternalStore(subscribe, get));
   if (order.state === 'quote') return <QuoteValidity quote={order} />;
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;

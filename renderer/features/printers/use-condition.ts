@@ -7,7 +7,7 @@ import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
-import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
+import { useAgenda } from '../dispatch/plan-store.ts';
 import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
 import { type Condition, conditionOf, formatCondition, type Ranked, rankPrinters } from './condition.ts';
 import { findPrinters, type PrinterScope } from './group-selectors.ts';
@@ -76,7 +76,7 @@ const EVIDENT: ReadonlySet<Wait['code']> = new Set([
 /** Why a printer with automatic dispatch starts nothing now. Empty if that is already evident. */
 export function useDelay(printer: string): string {
   const translator = useTranslator();
-  const text = usePlan(({ printers, now }) => {
+  const text = useAgenda(({ printers, now }) => {
     const wait = printers.get(printer);
     return wait === undefined || EVIDENT.has(wait.code) ? '' : formatWait(translator, wait, now);
   });

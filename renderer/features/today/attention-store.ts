@@ -2,29 +2,21 @@
 import { useSyncExternalStore } from 'react';
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { attentionItems } from '#shared/attention/items.ts';
-import { lowStock } from '#shared/attention/plan.ts';
 import { countRows } from '#shared/attention/rows.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { allowsFor } from '#shared/contract/requirements.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { weakMemo } from '../../lib/collections.ts';
-import type { SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useAuth } from '../../store/access/auth-store.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useForecastStatus } from '../dispatch/forecast-store.ts';
-import { storeOf, agendaStore } from '../dispatch/plan-store.ts';
+import { stepsStore, useForecastStatus } from '../dispatch/forecast-store.ts';
 import { latenessStore } from './lateness-store.ts';
 
 type Items = readonly AttentionItem[];
 
 const NONE: Items = [];
-
-const stockStore = storeOf(function* ({ shop }) {
-  yield;
-  return lowStock(shop);
-});
 
 /** Leaves out progress and temperatures, which change every second. */
 const statusKey = weakMemo((status: PrinterStatus) => {
@@ -44,11 +36,13 @@ function update(): void {
   const { tables: shop, statuses } = getLiveShop();
   const { health: lastHealth, connection } = useReplica.getState();
   const health = connection === 'connected' ? lastHealth : null;
+  const steps = stepsStore.get();
+  const { hasFailed, lacksSteps } = useForecastStatus.getState();
   const plan = {
-    agenda: agendaStore.get(),
+    agenda: steps?.agenda,
+    stock: steps?.stock,
     lateness: latenessStore.get(),
-    stock: stockStore.get(),
-    hasFailed: useForecastStatus.getState().hasFailed,
+    hasFailed: hasFailed || (lacksSteps && steps === null),
   };
   const identity = useAuth.getState().session?.identity ?? null;
   const now = Date.now();
@@ -60,7 +54,7 @@ function update(): void {
   const known = new Map(items.map((item) => [item.id, item]));
   const found = attentionItems({ shop, statuses, health, now, plan, allows: allowsFor(identity) })
     // Without the agenda, a plate would be offered before the spool change that has to come first.
-    .filter(({ severity }) => plan.agenda !== null || severity === 'trouble')
+    .filter(({ severity }) => steps !== null || lacksSteps || severity === 'trouble')
     .map((item) => shareStructure(known.get(item.id), item));
   if (isSame(items, found)) return;
   items = found;
@@ -84,13 +78,15 @@ function invalidate(): void {
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   if (stop === undefined) {
-    // The plan's stores report every tick of the clock.
     const sources = [
       subscribeToLiveShop,
       useAuth.subscribe,
-      agendaStore.subscribe,
+      stepsStore.subscribe,
       latenessStore.subscribe,
-      stockStore.subscribe,
+      (listener: () => void) => {
+        const timer = setInterval(listener, TICK_MS);
+        return () => clearInterval(timer);
+      },
     ];
     const subscriptions = sources.map((watch) => watch(invalidate));
     stop = () => subscriptions.forEach((unsubscribe) => unsubscribe());
@@ -109,12 +105,11 @@ export const attentionStore = { subscribe, get: () => items };
 /** Everything that needs a person, worst first. Trouble is known at once, and the rest a moment later. */
 export const useAttention = (): Items => useSyncExternalStore(subscribe, attentionStore.get);
 
-const useIsComputed = (store: SlicedStore<unknown>) =>
-  useSyncExternalStore(store.subscribe, () => store.get() !== null);
-
-/** Whether every item is known. Until then, only trouble can be counted. */
-export const useIsAttentionComplete = (): boolean =>
-  [useIsComputed(agendaStore), useIsComputed(latenessStore), useIsComputed(stockStore)].every(Boolean);
+/** Whether the items can be shown. Until then, only trouble can be counted. Those about lateness may follow later. */
+export function useIsAttentionComplete(): boolean {
+  const hasSteps = useSyncExternalStore(stepsStore.subscribe, () => stepsStore.get() !== null);
+  return useForecastStatus(({ lacksSteps }) => lacksSteps) || hasSteps;
+}
 
 /** The number of Today's rows of each severity. */
 export function useRowCounts() {

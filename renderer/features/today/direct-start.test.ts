@@ -12,7 +12,8 @@ function plateWithButton() {
     job: 'shown',
     decision: 'waited',
     otherColour: false,
-    instead: false,
+    chosen: [],
+    lacks: [],
   });
   const after = printer.connection?.lastPrint;
   return { shop, click: allOf({ type: 'printer.clear', id: 'P1', after }, start?.command) };

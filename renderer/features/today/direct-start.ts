@@ -1,6 +1,6 @@
 /** The starts that a button makes. Each names its job, so a change of plan cannot start another in its place. */
 import { useMemo } from 'react';
-import type { Preview } from '#shared/dispatch/preview.ts';
+import type { NextJob } from '#shared/dispatch/schedule.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import { shutdownOf } from '#shared/domain/machines/power.ts';
@@ -10,7 +10,8 @@ import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
-import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
+import { useForecastStatus } from '../dispatch/forecast-store.ts';
+import { useAgenda } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
 import { useQueueShop } from '../jobs/queue-store.ts';
 import { planStart, type QueueShop } from '../jobs/start-plan.ts';
@@ -18,8 +19,6 @@ import { planStart, type QueueShop } from '../jobs/start-plan.ts';
 export type Start = Readonly<{
   name: string;
   command: Extract<SingleInput, { type: 'job.start' }>;
-  /** See `Preview`. */
-  instead?: boolean;
 }>;
 
 /** One command that does all of these or nothing. */
@@ -51,15 +50,13 @@ export function useDirectStart(printer: string, job: string | null | undefined):
   return useMemo(() => shop && directStart(shop, printer, job), [shop, job, printer]);
 }
 
-/** The start that dispatch would make. A printer that is switched off is left to dispatch, which wakes it first. */
-export function plannedStart(shop: Shop, printer: Printer, preview: Preview | undefined): Start | null {
-  const job = shop.jobs.get(preview?.job);
-  if (!preview || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
-  const { decision, instead } = preview;
+/** The start that the plan has ready for a printer. One that is switched off is left to auto-start, which wakes it first. */
+export function plannedStart(shop: Shop, printer: Printer, next: NextJob | undefined): Start | null {
+  const job = shop.jobs.get(next?.job);
+  if (!next?.decision || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
   return {
     name: viewJob(shop, job).name,
-    instead,
-    command: { type: 'job.start', id: job.id, printer: printer.id, decision },
+    command: { type: 'job.start', id: job.id, printer: printer.id, decision: next.decision },
   };
 }
 
@@ -69,14 +66,18 @@ export type Loaded = Readonly<{ slot: number; spool: string | undefined }>;
 export const isWholeChange = (planned: readonly Loaded[], { slot, spool }: Loaded): boolean =>
   planned.every((one) => one.slot === slot && one.spool === spool);
 
-/** What an automatic printer starts at once after a person's step. Undefined until the plan has caught up with it. */
-export function usePlannedStart(printer: string, step: 'clear' | 'release'): Start | null | undefined {
-  const plan = usePlan(({ previews, printers, delay }) =>
-    printers.get(printer)?.code === 'busy' ? null : { preview: delay ? undefined : previews.get(printer) },
+/**
+ * What an automatic printer starts as soon as its plate is confirmed, or null if that is not certain. Undefined until
+ * the plan has caught up with the end of its print.
+ */
+export function usePlannedStart(printer: string): Start | null | undefined {
+  const plan = useAgenda(({ next, printers, delay }) =>
+    printers.get(printer)?.code === 'busy' ? null : { next: delay ? undefined : next.get(printer) },
   );
+  const lacksSteps = useForecastStatus((status) => status.lacksSteps);
   return useLivePrinter(printer, (live, tables) => {
-    if (!isReadyAfter(step, live, tables)) return null;
-    return plan === null ? undefined : plannedStart(tables, live.printer, plan.preview);
+    if (lacksSteps || !isReadyAfter('clear', live, tables)) return null;
+    return plan === null ? undefined : plannedStart(tables, live.printer, plan.next);
   });
 }
 

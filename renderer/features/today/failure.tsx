@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { isOnHold, waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isOnHold } from '#shared/domain/jobs/schema.ts';
 import type { Print, Printer } from '#shared/domain/model.ts';
 import { failureHold } from '#shared/domain/preflight/automatic.ts';
 import { isUnresolved } from '#shared/domain/prints/resolution.ts';
@@ -26,9 +26,9 @@ import { clearCommand, printOnPlate } from '../dispatch/selectors.ts';
 import { UsageFields, useEndingUsage } from '../jobs/forms/print-forms.tsx';
 import { usageCheck } from '../jobs/forms/usage-checked.ts';
 import { mayBeWhole } from '../prints/extent.ts';
-import { useStartsAfterFailure } from './after-failure.ts';
+import { useStartAgain } from './after-failure.ts';
 import { AlreadyDone } from './already-done.tsx';
-import { allOf, usePlannedStart } from './direct-start.ts';
+import { allOf } from './direct-start.ts';
 import { FaultSteps, formatFault, releaseCommand, useNeedsRestart } from './fault-steps.tsx';
 import { PrintSummary } from './print-summary.tsx';
 
@@ -81,17 +81,16 @@ function Release({ printer }: Readonly<{ printer: Printer }>) {
   const translator = useTranslator();
   const { t } = translator;
   const [seen] = useState(printer);
-  const start = usePlannedStart(seen.id, 'release');
   const needsRestart = useNeedsRestart(seen.id);
   return (
     <CommandForm
       title={t('tasks.release.title', { printer: seen.id })}
       description={formatFault(translator, seen)}
-      submit={start ? t('tasks.release.submitStart', { name: start.name }) : t('tasks.release.submit')}
-      isBlocked={() => needsRestart || start === undefined}
+      submit={t('tasks.release.submit')}
+      isBlocked={() => needsRestart}
       schema={z.object({})}
       defaults={{}}
-      command={() => allOf(releaseCommand(seen), start?.command)}
+      command={() => releaseCommand(seen)}
     >
       <FaultSteps printer={seen.id} />
     </CommandForm>
@@ -129,29 +128,25 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const otherPrints = (job?.running ?? 0) - Number(print.outcome === 'running');
   const usage = useEndingUsage(job, false);
   const estimates = stage === 'byHand' ? usage.values(print) : {};
-  const { again, other } = useStartsAfterFailure(print, releases);
+  const again = useStartAgain(print, releases);
   const scope = `print:${id}`;
 
   /** What the answer does besides recording why. */
   const planOf = (values: Partial<Values>) => {
-    const isGood = values.reason === GOOD;
     const endsJob = values.reason === NOT_NEEDED && job?.completedAt === null;
     const retry = canRetry && mayRetry(values.reason) && values.retry === 'yes';
     const cleared = Boolean(plate) && values.cleared === 'yes';
-    const repeats = isGood ? job && waitingCopies(job) > 1 && other !== null : retry;
-    return { retry, endsJob, cleared, start: cleared ? (repeats && again) || other : null };
+    // Any other answer changes the queue, so the next job is left to auto-start and not named.
+    return { retry, endsJob, cleared, start: cleared && retry ? again : null };
   };
 
   const labelOf = (values: Partial<Values>) => {
     const { retry, endsJob, cleared, start } = planOf(values);
-    if (endsJob && !start) return t(cleared ? 'tasks.failure.clearCancelJob' : 'jobs.cancel');
+    if (endsJob) return t(cleared ? 'tasks.failure.clearCancelJob' : 'jobs.cancel');
     if (stage === 'running') return t('live.actions.cancel');
     if (releases)
       return start ? t('tasks.release.submitStart', { name: start.name }) : t('tasks.release.submit');
-    if (start)
-      return start === again
-        ? t('tasks.failure.clearStart')
-        : t('schedule.plate.start', { name: start.name });
+    if (start) return t('tasks.failure.clearStart');
     if (cleared) return t(retry ? 'tasks.failure.clearQueue' : 'printers.actions.clear');
     return t(retry ? 'tasks.failure.queue' : 'tasks.failure.save');
   };
@@ -171,7 +166,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
       {...(stage === 'byHand' && { description: t('tasks.failure.stopFirst') })}
       {...(releases && { description: formatFault(translator, seen) })}
       submit={<Label of={labelOf} />}
-      isBlocked={(values) => (releases && needsRestart) || planOf(values).start === undefined}
+      isBlocked={() => releases && needsRestart}
       danger={stage === 'running'}
       schema={Answer.and(jobFail(stage === 'byHand' ? print.materials : []))}
       defaults={{

@@ -7,14 +7,14 @@ import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useForecast } from '../dispatch/plan-store.ts';
+import { useRecentForecast } from '../dispatch/plan-store.ts';
 
 const SHOWN = 5;
 
 /** The running prints that end first, which is when someone is needed again. */
 export function FinishingNext() {
   const { t, duration, printerName } = useTranslator();
-  const forecast = useForecast();
+  const forecast = useRecentForecast();
   const prints = useLiveShop(({ tables, statuses }) =>
     [...(forecast?.timelines ?? [])]
       .flatMap(([id, [entry]]) => {

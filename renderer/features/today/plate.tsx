@@ -28,8 +28,7 @@ import { PrintSummary } from './print-summary.tsx';
 
 /** Says everything that confirming the plate does. */
 function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | undefined): string {
-  if (start)
-    return t(start.instead ? 'schedule.plate.startInstead' : 'schedule.plate.start', { name: start.name });
+  if (start) return t('schedule.plate.start', { name: start.name });
   return t(resumes ? 'schedule.plate.resume' : 'printers.actions.clear');
 }
 
@@ -53,7 +52,7 @@ export function ClearPlate({ printer, roomy = false }: ClearProps) {
     const print = printOnPlate(tables, live.printer);
     return print && (partsToCheck(tables, print) > 0 ? 'badParts' : 'details');
   });
-  const planned = usePlannedStart(printer, 'clear');
+  const planned = usePlannedStart(printer);
   const byHand = useStartByHand(roomy ? printer : '');
   const start = planned ?? byHand;
   if (!command) return null;
@@ -99,7 +98,7 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const [print] = useState(() => printOnPlate(useReplica.getState().tables, printer));
   const current = useLivePrinter(id, clearCommand);
   const parts = useReplica(({ tables }) => (print ? partsToCheck(tables, print) : 0));
-  const planned = usePlannedStart(id, 'clear');
+  const planned = usePlannedStart(id);
   const byHand = useStartByHand(id);
   const startOf = ({ start }: Partial<Values>) => planned ?? (start === 'yes' ? byHand : null);
   const resume = current?.resume ?? false;

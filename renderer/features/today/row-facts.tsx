@@ -51,7 +51,7 @@ export function LateOrder({ id }: Readonly<{ id: string }>) {
               {translator.t('orderScreens.columns.due')} <Deadline at={order.dueAt} short />{' '}
             </span>
           )}
-          <OrderFinish order={order} label={translator.t('jobs.columns.finish')} />
+          <OrderFinish order={order} recent label={translator.t('jobs.columns.finish')} />
         </p>
       </>
     )

@@ -27,7 +27,7 @@ import { controlTargetOf, type LivePrinter, livePrinter } from '../../store/live
 import { getLiveShop, useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
+import { useAgenda } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { formatReported } from '../printers/slot-selectors.ts';
@@ -94,7 +94,7 @@ function useWaitsForSpool(printer: string): boolean {
  */
 function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
   const change = useAgenda(({ spoolChanges }) => spoolChanges.find((one) => one.printer === printer));
-  const isDelayed = usePlan(({ delay }) => delay !== null);
+  const isDelayed = useAgenda(({ delay }) => delay !== null);
   const waits = useWaitsForSpool(printer);
   const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
     const reports = Boolean(connection?.machine.trays.length) || (status && emptyToolsOf(status).length > 0);

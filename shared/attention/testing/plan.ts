@@ -1,13 +1,14 @@
-import { agenda, forecast } from '../../dispatch/forecast.ts';
+import { firstStage, secondStage } from '../../dispatch/simulation.ts';
 import type { PlanInput } from '../../dispatch/model.ts';
 import { type AttentionPlan, hasDueJobs, lowStock, nothingLate } from '../plan.ts';
 
 /** Computes the whole plan in one place. */
 export function* attentionPlan(input: PlanInput): Generator<undefined, AttentionPlan> {
   const { shop, now } = input;
+  const { agenda, schedule } = yield* firstStage(input);
   return {
-    lateness: hasDueJobs(shop) ? { ...(yield* forecast(input)), now } : nothingLate(now),
-    agenda: yield* agenda(input),
+    lateness: hasDueJobs(shop) ? { ...(yield* secondStage(schedule)), now } : nothingLate(now),
+    agenda,
     stock: lowStock(shop),
   };
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { forecast } from '../../dispatch/forecast.ts';
+import { planAgenda, simulate } from '../../dispatch/simulation.ts';
 import type { LiveStatus, PlanInput } from '../../dispatch/model.ts';
-import { planDispatch } from '../../dispatch/planner.ts';
 import { OFFLINE_REPORT } from '../../contract/printer-status.ts';
 import { drain } from '../steps.ts';
 import { connect } from '../testing/connected.ts';
@@ -95,16 +94,16 @@ describe('a plug', () => {
 
 describe('printers on standby', () => {
   it('stay off while another printer is free', () => {
-    const plan = drain(planDispatch(inputOf(switchOff(shopWith(), 'idle', 'P1'))));
+    const plan = drain(planAgenda(inputOf(switchOff(shopWith(), 'idle', 'P1'))));
     expect([plan.starts.map(({ printer }) => printer), plan.wakes]).toEqual([['P2'], []]);
   });
 
   it.each([1, 2])('are switched on one for each of %i copies', (copies) => {
     const shop = switchOff(shopWith(copies), 'idle', 'P1', 'P2');
-    const { wakes } = drain(planDispatch(inputOf(shop)));
+    const { wakes } = drain(planAgenda(inputOf(shop)));
     expect(wakes).toHaveLength(copies);
     shop.do(...wakes.map((wake) => ({ type: 'printer.wake', ...wake }) as const));
-    const plan = drain(planDispatch(inputOf(shop)));
+    const plan = drain(planAgenda(inputOf(shop)));
     expect([plan.wakes, plan.jobs.get('J')]).toEqual([[], { code: 'switchingOn' }]);
   });
 
@@ -114,6 +113,6 @@ describe('printers on standby', () => {
     ['askedOff', false, false],
   ])('after %s, with the plug reading %s, count in the forecast: %s', (event, on, counts) => {
     const shop = switchOff(shopWith(), event, 'P1', 'P2');
-    expect(drain(forecast(inputOf(shop, on))).jobs.get('J')?.finishAt !== null).toBe(counts);
+    expect(drain(simulate(inputOf(shop, on))).jobs.get('J')?.finishAt !== null).toBe(counts);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * Suggests printers for each queued job, best first, and lists what blocks it. Printers are ranked by current
- * obstacles, then fewest filament changes, then preferred colours, then longest idle time to spread wear.
- * Suggestions are advisory: `job.start` checks again.
+ * Lists the printers that a person could choose for a queued job, and what blocks it on each. It chooses nothing: the
+ * plan's printers come first unless they are printing, and the others follow by how little work they take. `job.start`
+ * checks again.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Shortfall } from '../jobs/allocation.ts';
@@ -16,6 +16,7 @@ import { ShopFacts, type Statuses } from './facts.ts';
 import type { Choice, MappedMaterial } from './mapping.ts';
 import { preflight } from './preflight.ts';
 import type { Id } from '../text.ts';
+import { NEEDS_CLEARING } from '../machines/schema.ts';
 
 /** A printer that a job would fit. */
 export type Placement = Readonly<{
@@ -43,7 +44,12 @@ export type JobSuggestions = Readonly<{
   shortfalls: readonly Shortfall[];
 }>;
 
+/** Where the plan has a job next, and the spools that it loads for it. */
+export type Planned = readonly Readonly<{ printer: Id; chosen: readonly Choice[] }>[];
+
 type Selection = Readonly<{
+  /** By job id. */
+  planned?: ReadonlyMap<Id, Planned> | undefined;
   includes?: (job: Job) => boolean;
   /** Leaves out all places but the first, which is much faster among many printers. */
   isBestOnly?: boolean;
@@ -56,12 +62,14 @@ type Selection = Readonly<{
 export function* waitingJobs(
   shop: Shop,
   statuses?: Statuses,
-  { includes = () => true, isBestOnly = false }: Selection = {},
+  { includes = () => true, isBestOnly = false, planned }: Selection = {},
 ): Generator<JobSuggestions> {
   const matcher = new Matcher(shop, statuses);
   const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
   for (const job of jobs.filter(includes).sort(inQueueOrder))
-    yield isBestOnly ? matcher.suggestBest(job) : matcher.suggest(job);
+    yield isBestOnly
+      ? matcher.suggestBest(job, planned?.get(job.id))
+      : matcher.suggest(job, planned?.get(job.id));
 }
 
 /** Returns the suggestions for one job. */
@@ -144,8 +152,8 @@ export class Matcher {
   }
 
   /** @param only the printers to find placements on */
-  suggest(job: Job, only: (printer: Printer) => boolean = () => true): JobSuggestions {
-    return this.#suggest(job, (compatible) =>
+  suggest(job: Job, planned: Planned = [], only: (printer: Printer) => boolean = () => true): JobSuggestions {
+    return this.#suggest(job, planned, (compatible) =>
       compatible
         .filter(only)
         .map((candidate) => this.#score(job, candidate))
@@ -154,10 +162,10 @@ export class Matcher {
   }
 
   /** Like `suggest`, with only the first place. It stops at the printers that cannot be better. */
-  suggestBest(job: Job): JobSuggestions {
+  suggestBest(job: Job, planned: Planned = []): JobSuggestions {
     this.#bounds ??= this.#printers.map((printer) => this.#boundOf(printer)).sort(compareByScore);
     const bounds = this.#bounds;
-    return this.#suggest(job, (compatible) => {
+    const found = this.#suggest(job, planned, (compatible) => {
       const fitting = new Set(compatible);
       let best: ScoredPlacement | undefined;
       for (const bound of bounds) {
@@ -167,6 +175,7 @@ export class Matcher {
       }
       return best ? [best] : [];
     });
+    return { ...found, places: found.places.slice(0, 1) };
   }
 
   #boundOf(printer: Printer) {
@@ -178,11 +187,20 @@ export class Matcher {
     };
   }
 
-  #suggest(job: Job, rank: (compatible: readonly Printer[]) => readonly ScoredPlacement[]): JobSuggestions {
+  #suggest(
+    job: Job,
+    planned: Planned,
+    rank: (compatible: readonly Printer[]) => readonly ScoredPlacement[],
+  ): JobSuggestions {
     if (awaitsApproval(job))
       return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
     const { compatible, nearest } = compatibilityAmong(this.#facts, job, this.#printers);
-    const places = rank(compatible).map(({ placement }) => placement);
+    const first = planned.flatMap(({ printer: id, chosen }) => {
+      const printer = compatible.find((candidate) => candidate.id === id);
+      return printer && isFree(printer) ? placementOf(this.#facts, job, printer, chosen) : [];
+    });
+    const others = compatible.filter(({ id }) => !first.some(({ printer }) => printer === id));
+    const places = [...first, ...rank(others).map(({ placement }) => placement)];
     const { allocation } = this.#facts;
     const shortfalls = allocation.shortfalls(job);
     const reasons = places[0]?.obstacles ?? [
@@ -213,6 +231,10 @@ export class Matcher {
     };
   }
 }
+
+/** Whether the records let a printer take a print once its plate is clear. */
+export const isFree = (printer: Printer): boolean =>
+  recordBlockers(printer).every(({ code }) => code === NEEDS_CLEARING);
 
 function compareByScore(candidate: Score, other: Score): number {
   return (

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { formatBlockers } from '../../contract/blocker-messages.ts';
 import { OFFLINE_REPORT } from '../../contract/printer-status.ts';
-import { planDispatch } from '../../dispatch/planner.ts';
+import { planAgenda } from '../../dispatch/simulation.ts';
 import { ENGLISH } from '../../i18n/translator.ts';
 import type { Plate } from '../files/schema.ts';
 import { ShopFacts, jobPlateFor } from '../preflight/facts.ts';
@@ -29,7 +29,7 @@ const queue = (fields: object = {}) => shop.do(fileJob('J', { fileId: ID, ...fie
 const start = (anyway = false) => shop.try({ type: 'job.start', id: 'J', printer: 'P1', anyway }).ok;
 function waitOfJob() {
   const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as const]]);
-  return drain(planDispatch({ shop, statuses, now: shop.now })).jobs.get('J');
+  return drain(planAgenda({ shop, statuses, now: shop.now })).jobs.get('J');
 }
 
 beforeEach(() => {

@@ -33,6 +33,7 @@ export const jobs: Translation<typeof english> = {
   },
 
   sections: {
+    ToClear: { title: 'Zu räumen', name: 'Aufträge, deren Platten zu räumen sind' },
     Queued: { title: 'Wartend', name: 'Wartende Aufträge' },
     Running: { title: 'In Arbeit', name: 'Aufträge in Arbeit' },
     Done: { title: 'Fertig', name: 'Fertige Aufträge' },
@@ -130,6 +131,7 @@ export const jobs: Translation<typeof english> = {
   onHold: 'Angehalten',
   copies: '{{done}} von {{copies}}',
   failed: '{{failed}} fehlgeschlagen',
+  andSpare: '{{wanted}}, und {{spare}} übrig',
   copiesAndFailed: '{{done}} von {{copies}}, {{failed}} fehlgeschlagen',
   priority: {
     urgent: 'Dringend',

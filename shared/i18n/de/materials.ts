@@ -27,6 +27,7 @@ export const materials: Translation<typeof english> = {
   emptySlot: 'Leer',
   unknown: 'Unbekanntes Filament',
   loadAtPause: 'Einlegen, wenn der Druck pausiert',
+  takeFrom: 'Aus {{printer}} nehmen.',
   loadFirst: 'Zuerst einlegen',
   runsOut: '{{spool}} ist nach {{weight}} leer; der Druck geht mit {{next}} weiter.',
   unknownSpool: 'unbekannter Spule',

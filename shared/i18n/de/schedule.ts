@@ -11,9 +11,8 @@ export const schedule: Translation<typeof english> = {
     starts: 'Danach: {{file}}.',
     startsLater: 'Danach, aber noch nicht: {{file}}.',
     nothing:
-      'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
+      'Hier ist noch kein Auftrag geplant. Nach der Bestätigung startet der erste passende von selbst.',
     start: 'Geräumt, {{name}} starten',
-    startInstead: 'Geräumt, {{name}} stattdessen hier starten',
     held: 'Bis jemand den Drucker geprüft hat, startet nichts.',
     resume: 'Geräumt, fortsetzen',
   },

@@ -26,6 +26,7 @@ export const jobs = {
 
   /** Headings and labels of the lists by status. */
   sections: {
+    ToClear: { title: 'To clear', name: 'Jobs whose plates are to be cleared' },
     Queued: { title: 'Queued', name: 'Queued jobs' },
     Running: { title: 'In progress', name: 'Jobs in progress' },
     Done: { title: 'Done', name: 'Done jobs' },
@@ -121,6 +122,7 @@ export const jobs = {
   onHold: 'On hold',
   copies: '{{done}} of {{copies}}',
   failed: '{{failed}} failed',
+  andSpare: '{{wanted}}, and {{spare}} spare',
   copiesAndFailed: '{{done}} of {{copies}}, {{failed}} failed',
   priority: { urgent: 'Urgent', high: 'High', normal: 'Normal', low: 'Low', other: 'Priority {{priority}}' },
   substitution: 'Prints in {{has}} instead of {{wants}}',

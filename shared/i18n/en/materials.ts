@@ -25,6 +25,7 @@ export const materials = {
   emptySlot: 'Empty',
   unknown: 'Unknown filament',
   loadAtPause: 'Load it when the print pauses',
+  takeFrom: 'Take it out of {{printer}}.',
   loadFirst: 'Load it first',
   runsOut: '{{spool}} runs out after {{weight}}; the print continues on {{next}}.',
   unknownSpool: 'an unknown spool',

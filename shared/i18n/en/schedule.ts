@@ -8,9 +8,9 @@ export const schedule = {
   plate: {
     starts: 'Next: {{file}}.',
     startsLater: 'Next, but not yet: {{file}}.',
-    nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
+    nothing:
+      'No job is planned here yet. After you confirm, the first suitable job will start automatically.',
     start: 'Plate is clear, start {{name}}',
-    startInstead: 'Plate is clear, start {{name}} here instead',
     held: 'Nothing starts until someone has checked the printer.',
     resume: 'Plate is clear, resume',
   },

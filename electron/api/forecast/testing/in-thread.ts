@@ -1,4 +1,3 @@
-import { runInSlices } from '../../clients/time-slices.ts';
 import { ShopCopy } from '../shop-copy.ts';
 import type { PlanningThread } from '../thread.ts';
 
@@ -7,7 +6,7 @@ export function planInThisThread(): Promise<PlanningThread> {
   const copy = new ShopCopy();
   return Promise.resolve({
     update: (changes) => copy.update(changes),
-    answer: async (question) => structuredClone(await runInSlices(copy.answer(structuredClone(question)))),
+    answer: async (question) => structuredClone(await copy.answer(structuredClone(question))),
     stop: () => undefined,
   });
 }

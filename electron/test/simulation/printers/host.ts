@@ -11,7 +11,7 @@ import {
   type PrinterReport,
   type PrinterStatus,
 } from '#shared/contract/printer-status.ts';
-import { agenda } from '#shared/dispatch/forecast.ts';
+import { planAgenda } from '#shared/dispatch/simulation.ts';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { needsIdentifying } from '#shared/domain/printers/identity.ts';
 import { drain } from '#shared/domain/steps.ts';
@@ -193,7 +193,7 @@ export class PrinterHost {
     const input = { shop: this.#access.shop(), statuses: this.#statuses, now: this.clock.now() };
     const warnings = this.clock.warnings(this.#process.replica.core.leader, String);
     const halt = warnings.some((one) => one.code === 'clockImplausible' && one.leader) ? 'clock' : null;
-    const plan = { agenda: drain(agenda({ ...input, halt })) };
+    const plan = { agenda: drain(planAgenda({ ...input, halt })) };
     return attentionItems({ ...input, health: null, plan });
   }
 

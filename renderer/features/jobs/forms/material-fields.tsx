@@ -14,7 +14,7 @@ import { materialValues, parseTools, toolField } from '../../../components/forms
 import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
-import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
+import { coloursOf, freeMg, fullMaterialsOf } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { SpoolPicker } from '../../today/spool-picker.tsx';
@@ -22,6 +22,7 @@ import { rankedIds } from '../../today/spool-ranking.ts';
 import { MaterialChips } from '../material-chips.tsx';
 import { useFormPlate } from './part-fields.tsx';
 import type { Filament } from '#shared/domain/filaments/schema.ts';
+import { waitsForStock } from './will-wait.ts';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 
@@ -104,7 +105,9 @@ function MaterialRow({ tool, fixed }: Readonly<{ tool: number; fixed: JobMateria
   const material = useValue(name('material')).trim();
   const colour = useValue(name('colour')).trim();
   const requiredColour = useValue(name('colourRequired')) === 'yes' && colour !== '' ? colour : null;
-  const isMissing = spool === '' && material !== '' && !isStocked(filaments, material, requiredColour);
+  const isMissing = useReplica(
+    ({ tables }) => spool === '' && material !== '' && waitsForStock(tables, material, requiredColour),
+  );
   const isRare = useRareMaterialFields().includes(name('weightMg'));
   return (
     <>

@@ -95,7 +95,16 @@ type MappedFilamentProps = Readonly<{ mapped: MappedMaterial; slots: readonly Sl
 /** The spool that a tool gets, or else what the printer says about its slot. */
 export function MappedFilament({ mapped: { spool, slot, byHand }, slots }: MappedFilamentProps) {
   const translator = useTranslator();
-  if (spool !== null) return <SpoolLabel id={spool} />;
+  const holder = useReplica(({ tables }) => tables.spools.get(spool)?.printer ?? null);
+  if (spool !== null)
+    return (
+      <>
+        <SpoolLabel id={spool} />
+        {holder !== null && slot === null && (
+          <strong>{translator.t('materials.takeFrom', { printer: holder })}</strong>
+        )}
+      </>
+    );
   const state = byHand ? undefined : slots[(slot ?? 0) - 1];
   if (state === undefined) return <span className="muted">{translator.t('materials.noSpool')}</span>;
   return (

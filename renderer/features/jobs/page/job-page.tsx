@@ -1,7 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
-import type { Wait } from '#shared/dispatch/waits.ts';
 import { isCovered, suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { jobPlatesOf } from '#shared/domain/jobs/plates.ts';
 import { findPart } from '#shared/domain/parts/plates.ts';
@@ -19,7 +18,7 @@ import { routeHref } from '../../../shell/route.ts';
 import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
-import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
+import { useOutlook, useAgenda, useTotals } from '../../dispatch/plan-store.ts';
 import { jobView } from '../../../store/replica/names.ts';
 import { bedSurfaceOf } from '#shared/domain/machines/bed-surfaces.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
@@ -158,16 +157,6 @@ function Covered({ job }: JobProps) {
   );
 }
 
-/** The waits that the job's status already explains. */
-const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
-  'held',
-  'unapproved',
-  'failedStarts',
-  'shortfall',
-  'noFreePrinter',
-  'noPrinter',
-]);
-
 /** Why the job's next copy has not started, and what would change that. */
 function Waits({ job }: JobProps) {
   const translator = useTranslator();
@@ -176,10 +165,9 @@ function Waits({ job }: JobProps) {
   const { text, detail, tone } = useWaiting(job);
   const { obstacle, next } = useOutlook(job.id) ?? {};
   const blockers = obstacle?.code === 'blocked' && !job.held ? obstacle.blockers : [];
-  const dispatch = usePlan((plan) => {
+  const dispatch = useAgenda((plan) => {
     const wait = plan.jobs.get(job.id);
-    const isStalled = wait?.code === 'noFreePrinter' && wait.nearest !== undefined;
-    return wait && (isStalled || !PLAIN_WAITS.has(wait.code)) ? formatWait(translator, wait, plan.now) : '';
+    return wait ? formatWait(translator, wait, plan.now) : '';
   });
   const runOut = useQueue((shop) =>
     formatRunOut(translator, bestStart(translator, shop, job.id)?.spools ?? []),

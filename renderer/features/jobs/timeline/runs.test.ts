@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { TimelineEntry } from '#shared/dispatch/forecast.ts';
+import type { TimelineEntry } from '#shared/dispatch/schedule.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { runsOf } from './runs.ts';

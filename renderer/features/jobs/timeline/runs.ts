@@ -1,5 +1,5 @@
 /** Turns a printer's prints into the bars of its row. */
-import type { TimelineEntry } from '#shared/dispatch/forecast.ts';
+import type { TimelineEntry } from '#shared/dispatch/schedule.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { colourOfPrint, colourOfStart } from '../../files/printed-colour.ts';
 

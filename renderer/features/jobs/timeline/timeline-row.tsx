@@ -1,7 +1,7 @@
 import { RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import type { TimelineEntry } from '#shared/dispatch/forecast.ts';
+import type { TimelineEntry } from '#shared/dispatch/schedule.ts';
 import type { Period } from '#shared/dispatch/hours.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -12,7 +12,7 @@ import { ifShort } from '../../../lib/if-short.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { jobView } from '../../../store/replica/names.ts';
-import { PrinterWait } from '../../dispatch/reasons.tsx';
+import { NextLacks, PrinterWait } from '../../dispatch/reasons.tsx';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { formatOwner } from '../../orders/job-owner.tsx';
 import { labelFor } from './labels.ts';
@@ -58,6 +58,7 @@ export const TimelineRow = memo(function TimelineRow({
             <FileName file={ifShort(nameOf(translator, shop.jobs.get(running.job)), MAX_NAME)} />
           </p>
         )}
+        <NextLacks printer={printer} />
       </div>
       <div className="timeline-track">
         {runs.map((run, n) => {

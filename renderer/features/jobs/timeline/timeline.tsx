@@ -1,7 +1,8 @@
 import { ChartGantt, ChevronLeft, ChevronRight, RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo, useDeferredValue, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type Forecast, HORIZON_MS } from '#shared/dispatch/forecast.ts';
+import type { Forecast } from '#shared/dispatch/forecast.ts';
+import { HORIZON_MS } from '#shared/dispatch/schedule.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

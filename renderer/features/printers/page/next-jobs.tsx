@@ -85,7 +85,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
   const runCommand = useRunCommand();
   const state = useLivePrinter(printer, liveStateOf);
   const isConnected = useLivePrinter(printer, (live) => live.printer.connection !== null);
-  const [elsewhere] = usePlannedPrinters(job.id) ?? [];
+  const elsewhere = usePlannedPrinters(job.id)?.[0]?.printer;
   const starting = usePendingCommands((all) => pendingFor(all, 'job', job.id)?.type === 'job.start');
   // Confirming its plate starts this job.
   const startsItself = useLivePrinter(

@@ -1,0 +1,116 @@
+/** What the simulation's first stage answers, and its round for the printers that wait for a person. */
+import { isAutomatic } from '../domain/machines/confirmation.ts';
+import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
+import type { Id } from '../domain/text.ts';
+import { sumBy } from '../lib/arrays.ts';
+import { lastingWaits, UPLOAD_MS } from './availability.ts';
+import { copiesOn, type PrinterState } from './model.ts';
+import type { FirstRound } from './planner.ts';
+import type { Reasons } from './reasons.ts';
+import { Round } from './round.ts';
+import type { Booked, NextJob, Schedule } from './schedule.ts';
+import { Shortlists } from './shortlists.ts';
+import type { Stall } from './stalls.ts';
+import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } from './supply.ts';
+import { awakeWait, type Wait } from './waits.ts';
+
+/** `job` would print next. The change unblocks `jobs` jobs on this printer, whose copies take `workMs`. */
+export type SpoolChange = Readonly<{
+  printer: Id;
+  job: Id;
+  loads: readonly Load[];
+  otherColour: boolean;
+  jobs: number;
+  workMs: number;
+}>;
+
+export type Tasks = Readonly<{
+  /**
+   * The suggested changes, those that unblock the most work first. A change has to be made before that printer's plate
+   * is confirmed, or another job may start.
+   */
+  spoolChanges: readonly SpoolChange[];
+  /** Jobs that only need a person to start them. */
+  byHand: readonly Readonly<{ printer: Id; job: Id }>[];
+}>;
+
+/** What starts where, what people have to do first, and why everything else waits. Every screen shows this one answer. */
+export type Agenda = FirstRound &
+  Reasons &
+  Tasks &
+  Readonly<{
+    /** By printer id. */
+    next: ReadonlyMap<Id, NextJob>;
+    /** Why automatic printers stand still, or will, although a job waits for them, by printer id. */
+    stalls: ReadonlyMap<Id, Stall>;
+    /** The waiting jobs that fit no printer, and that no stall explains. */
+    unfit: readonly Id[];
+    /** The job on hold that leaves a printer idle, by printer id. */
+    held: ReadonlyMap<Id, Id>;
+    /** Why no printer may start by itself at `now`, which is in epoch milliseconds. */
+    delay: Wait | null;
+    now: number;
+  }>;
+
+const needsManualStart = ({ printer: { printer }, fit }: Match) =>
+  printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
+
+/**
+ * Gives a job to each printer that has no print, and got none in the first round. It chooses for now even at night,
+ * because whoever reads the answer may act on it at once, but expects the start only when people are in.
+ */
+export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
+  const { model } = schedule;
+  const { now } = model;
+  // These are busy only for a moment, and then go on with the spools that they hold.
+  const following = schedule.waiting.filter(
+    ({ printer }) => awakeWait(model, printer) !== null && lastingWaits(model, printer).length === 0,
+  );
+  const unaided = new Round(model, 'start', now);
+  yield* unaided.assign(following, (match) =>
+    schedule.place(schedule.book(unaided, match), now + UPLOAD_MS, true),
+  );
+
+  const round = new Round(model, 'prepare', now, new Shortlists());
+  const spoolChanges: SpoolChange[] = [];
+  const byHand: Tasks['byHand'][number][] = [];
+  // A clear plate wins a tie. Next come the printers that may hold a spool that the records have on the shelf.
+  const waiting = schedule.waiting.sort(
+    (a, b) =>
+      Number(a.printer.state === NEEDS_CLEARING) - Number(b.printer.state === NEEDS_CLEARING) ||
+      Number(hasUnlinkedSlot(b)) - Number(hasUnlinkedSlot(a)),
+  );
+  const all: Booked[] = [];
+  yield* round.assign(waiting, (match) => {
+    const printer = match.printer.printer.id;
+    const job = match.fit.work.job.id;
+    const unblocked = match.supplies.every(({ isLoaded }) => isLoaded) ? null : unblockedBy(match);
+    const decision = unblocked === null && match.fit.automatic ? round.explain(match) : null;
+    const booked = schedule.book(round, match, decision);
+    all.push(booked);
+    if (unblocked !== null)
+      spoolChanges.push({
+        printer,
+        job,
+        loads: booked.loads,
+        otherColour: hasOtherColour(match),
+        ...unblocked,
+      });
+    else if (needsManualStart(match)) byHand.push({ printer, job });
+  });
+  for (const booked of all) schedule.place(booked, schedule.readyAt(booked.state), false);
+  for (const state of schedule.waiting) schedule.pass(state, now);
+  return { spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs), byHand };
+}
+
+function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
+  const changed: PrinterState = { ...printer, slots: [] };
+  for (const { need, spool } of supplies) {
+    const slot = need.slots?.find((one) => !changed.slots[one - 1]) ?? changed.slots.length + 1;
+    changed.slots[slot - 1] = spool;
+  }
+  const fits = [...printer.group.fits.values()].filter(
+    (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
+  );
+  return { jobs: fits.length, workMs: sumBy(fits, (fit) => fit.ms * copiesOn(fit)) };
+}
