@@ -3,8 +3,8 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import { expectText, goTo, toastOf } from '../support/pages.ts';
 
 const fixture = setupE2e([
-  { type: 'product.create', sku: 'CARD', name: 'Card', priceCents: 1_234, parts: [] },
-  { type: 'order.create', id: 'O-1', customer: 'Hal', lines: [{ sku: 'CARD', quantity: 1 }] },
+  { type: 'part.import', id: 'hook', name: 'Hook', plates: [], stock: [{ material: 'PLA', colours: [], quantity: 1 }], createdAt: 0 },
+  { type: 'order.create', id: 'O-1', customer: 'Hal', lines: [{ part: 'hook', quantity: 1, priceCents: 1_234 }] },
 ]);
 
 it('takes a sale out of the profit as soon as its shipment is undone', async () => {
