@@ -10,10 +10,15 @@ const DEBOUNCE_MS = 150;
 
 export type EstimateState = Readonly<{ result: TimedEstimate | null; isStale: boolean; hasFailed: boolean }>;
 
-/** Leaves out the customer and the note, which may still be blank and do not change the estimate. */
+/** Leaves out what does not change the estimate. The customer may still be blank, and the planner knows no attachments. */
 function toChange(command: CommandInput | null) {
   if (command?.type !== 'order.create' && command?.type !== 'order.edit') return null;
-  const change = { ...command, customer: command.type === 'order.create' ? '?' : undefined, note: undefined };
+  const change = {
+    ...command,
+    customer: command.type === 'order.create' ? '?' : undefined,
+    note: undefined,
+    attachments: undefined,
+  };
   return CommandSchema.safeParse(change).success ? change : null;
 }
 

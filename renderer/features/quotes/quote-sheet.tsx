@@ -95,7 +95,7 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
           {charges.map(({ name, priceCents }, position) => (
             <tr key={`charge${position}`}>
               <th scope="row" colSpan={3}>
-                <strong>{name}</strong>
+                {name}
               </th>
               <td>{money(priceCents)}</td>
             </tr>

@@ -44,7 +44,7 @@ it('orders a dropped model, lists it as to slice, and gives it the sliced file t
   await goTo(page, 'Jobs');
   await dropFiles(page, await writeModel('wall_hook.stl', 40, 20, 10));
   const form = dialogOf(page, 'New order');
-  await expectText(form, 'wall hook', '40 × 20 × 10', 'No quote yet');
+  await expectText(form, 'wall hook', '40 × 20 × 10', 'No estimate');
   await fill(form, { Customer: 'Ada', Quantity: '8' });
   await submit(form, 'Create order');
   await expectText(page.getByRole('main'), 'To slice: wall hook', 'The cost leaves out');

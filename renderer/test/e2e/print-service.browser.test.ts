@@ -48,7 +48,7 @@ it('sends a quote for a ZIP of models and drawings, and keeps it through a new v
   await dropFiles(page, await saved('request.zip', request), await saved('notes.txt', 'M4 holes'));
   const form = dialogOf(page, 'New order');
   const line = (name: string) => page.getByRole('dialog').getByRole('group', { name, exact: true });
-  await expectText(form, 'drawing.svg', 'notes.txt');
+  await expectText(form, 'drawing.svg', 'notes.txt', 'Expected finish');
   expect(await fieldOf(line('leg'), 'Quantity').inputValue()).toBe('4');
   await fill(line('leg'), { 'Unit price': '5' });
   await fill(line('top'), { 'Unit price': '30' });

@@ -67,3 +67,23 @@ it("turns a customer's ZIP into a printed quote, an order and a profit", async (
   ]);
   expect(await readFile(await download.path(), 'utf8')).toContain('bracket,1,1,20.00,');
 });
+
+it('keeps the suggested price and lead time of a quote that is accepted without being printed', async () => {
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/orders'));
+  await button(page, 'New order').waitFor();
+  await dropFiles(page, samplePath('corner-bracket.gcode'));
+  const form = dialogOf(page, 'New order');
+  await expectText(form, 'Expected finish');
+  await fill(form, { Customer: 'Lindner Cycles' });
+  await button(form, 'Save as quote').click();
+  const preview = dialogOf(page, 'Print quote');
+  await expectText(preview, '3 days from your order', /Subtotal\s*€/);
+  const [, price = ''] = /Subtotal\s*(€[\d.]+)/.exec(await preview.innerText()) ?? [];
+  await page.keyboard.press('Escape');
+
+  const main = page.getByRole('main');
+  await expectText(main, /Lead time \(days\)\s*3/);
+  await button(main, 'Accept quote').click();
+  await expectText(main, new RegExp(`Income\\s*${price}`), /Due\s*\w/);
+});

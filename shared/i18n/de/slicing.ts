@@ -29,7 +29,7 @@ export const slicing: Translation<typeof english> = {
   openIn: 'In {{slicer}} öffnen',
   setUp: 'Slicen einrichten',
   noQuote:
-    'Noch kein Angebot, weil es dafür kein Profil gibt. Nach dem Speichern wartet die Bestellung unter „Heute“.',
+    'Keine Schätzung, weil es dafür kein Profil gibt. Speichern und später slicen ist trotzdem möglich.',
   warnings: {
     inches: 'Das ist winzig. Vermutlich wurde es in Zoll gezeichnet.',
     metres: 'Das ist winzig. Vermutlich wurde es in Metern gezeichnet.',

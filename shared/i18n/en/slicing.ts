@@ -26,7 +26,8 @@ export const slicing = {
   open: 'Open in slicer',
   openIn: 'Open in {{slicer}}',
   setUp: 'Set up slicing',
-  noQuote: 'No quote yet, because the shop has no slicing profile for it. The order can wait on Today.',
+  noQuote:
+    'No estimate, because the shop has no slicing profile for it. You can still save it, and slice it later.',
   warnings: {
     inches: 'This is tiny. It was probably drawn in inches.',
     metres: 'This is tiny. It was probably drawn in metres.',

@@ -33,7 +33,7 @@ export function OrderLines({ order, progress }: Readonly<{ order: Order; progres
           {order.work.map(({ name, priceCents }, position) => (
             <tr key={`work${position}`} role="row">
               <th role="rowheader" scope="row" colSpan={4} className="file">
-                <strong>{name}</strong>
+                {name}
               </th>
               <td role="cell" data-label={t('orderScreens.total')}>
                 <Money amount={{ cents: priceCents, complete: true }} currency={order.currency} />
