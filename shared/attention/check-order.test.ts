@@ -19,7 +19,7 @@ function reopenedShop() {
   return shop;
 }
 
-const checks = (shop: OrderShop) => orderItems(shop, {}).filter(({ kind }) => kind === 'checkOrder');
+const checks = (shop: OrderShop) => orderItems(shop).filter(({ kind }) => kind === 'checkOrder');
 
 it('asks to check a reopened order until a person says that it is right', () => {
   const shop = reopenedShop();

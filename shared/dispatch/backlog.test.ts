@@ -8,7 +8,18 @@ function slackOf(...jobs: readonly (readonly [order: string, ms: number, supplyM
   const backlog = new Backlog(0);
   const claims = jobs.map(([name, ms, supplyMs]): Claim => {
     const order = orders.get(name) ?? expect.unreachable();
-    return { order, priority: 0, ms, supplyMs, startBy: 0, dueAt: 0, isLate: false, ownMs: 0, sharedMs: 0 };
+    return {
+      order,
+      priority: 0,
+      ms,
+      supplyMs,
+      startBy: 0,
+      dueAt: 0,
+      isLate: false,
+      isMissed: false,
+      ownMs: 0,
+      sharedMs: 0,
+    };
   });
   for (const claim of claims) backlog.add(claim);
   backlog.shareSlack();

@@ -16,7 +16,7 @@ import type { Booked, Schedule } from './schedule.ts';
 const SPOOL_WAIT_MS = 0.75 * HOUR_MS;
 
 /** `after` is the print that the plate's confirmation follows. */
-export type Start = Readonly<{ job: Id; printer: Id; after: Id | null; decision: Decision }>;
+type Start = Readonly<{ job: Id; printer: Id; after: Id | null; decision: Decision }>;
 
 export type FirstRound = Readonly<{
   starts: readonly Start[];

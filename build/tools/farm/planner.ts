@@ -23,32 +23,19 @@ export const planInput = (farm: Farm): PlanInput => ({
   ),
 });
 
-/**
- * The operator does what Today asks: first the spool changes, and then the button of each plate, which starts the job
- * that it names. After each step, the leader starts what else it can.
- * @param check is called before each of these steps, and what it returns after it
- */
-export function followingThePlan(check?: (farm: Farm) => (started: readonly Id[]) => void): Policy {
-  function step(farm: Farm, act: () => readonly Id[]): void {
-    const verify = check?.(farm);
-    const started = act();
-    verify?.(started);
-  }
-  const dispatch = (farm: Farm) =>
-    step(farm, () =>
-      drain(firstRound(planInput(farm))).starts.map(({ job, ...start }) => {
-        farm.do({ type: 'job.dispatch', id: job, ...start });
-        return start.printer;
-      }),
-    );
-  const clear = (farm: Farm, printer: Id) =>
-    step(farm, () => {
-      const next = drain(planAgenda(planInput(farm))).next.get(printer);
-      farm.do({ ...clearPlate(farm.shop, printer), resume: true });
-      if (!next?.decision) return [];
-      farm.do({ type: 'job.start', id: next.job, printer, decision: next.decision });
-      return [printer];
-    });
+/** Returns the printers that have started. */
+const dispatch = (farm: Farm): Id[] =>
+  drain(firstRound(planInput(farm))).starts.map(({ job, ...start }) => {
+    farm.do({ type: 'job.dispatch', id: job, ...start });
+    return start.printer;
+  });
+
+function confirm(farm: Farm, printer: Id): void {
+  farm.do({ ...clearPlate(farm.shop, printer), resume: true });
+}
+
+/** The operator makes the spool changes that Today asks for. Each plate that they then confirm is dispatched at once. */
+function policyOf(clear: (farm: Farm, printer: Id) => void, start: (farm: Farm) => void): Policy {
   return {
     visit(farm) {
       for (const { printer, loads } of drain(planAgenda(planInput(farm))).spoolChanges)
@@ -56,17 +43,34 @@ export function followingThePlan(check?: (farm: Farm) => (started: readonly Id[]
       for (const { id } of farm.idle()) {
         // One that has just cleared its own plate may have started along with another.
         if (farm.shop.printers.get(id)?.print !== null) continue;
-        if (isConfirmed(farm, id)) farm.do({ ...clearPlate(farm.shop, id), resume: true });
-        else clear(farm, id);
-        dispatch(farm);
+        clear(farm, id);
+        start(farm);
       }
     },
-    dispatch,
+    dispatch: start,
     forecast: (farm) => drain(simulate(planInput(farm))).jobs,
   };
 }
 
-/** A plate that is recorded as clear has no button that names a job. */
-const isConfirmed = ({ shop }: Farm, id: Id) => shop.printers.get(id)?.state === 'ready';
+export const planner = policyOf(confirm, dispatch);
 
-export const planner = followingThePlan();
+/**
+ * The operator presses each plate's button, which starts the job that it names.
+ * @param check is called before each step that may start something, and what it returns with the printers that did
+ */
+export function followingThePlan(check: (farm: Farm) => (started: readonly Id[]) => void): Policy {
+  function press(farm: Farm, printer: Id): void {
+    // A plate that is recorded as clear has no such button.
+    if (farm.shop.printers.get(printer)?.state === 'ready') return confirm(farm, printer);
+    const verify = check(farm);
+    const next = drain(planAgenda(planInput(farm))).next.get(printer);
+    confirm(farm, printer);
+    if (!next?.decision) return;
+    farm.do({ type: 'job.start', id: next.job, printer, decision: next.decision });
+    verify([printer]);
+  }
+  return policyOf(press, (farm) => {
+    const verify = check(farm);
+    verify(dispatch(farm));
+  });
+}

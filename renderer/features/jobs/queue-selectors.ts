@@ -165,7 +165,7 @@ export function nextOn(
   translator: Translator,
   shop: QueueShop,
   printerId: string,
-  planned: NextJob | null | undefined,
+  planned: Pick<NextJob, 'job' | 'chosen'> | null | undefined,
 ): StartOption | null {
   const isNext = (one: string) => isReleased(suggestionsFor(shop, one));
   const id = planned && isNext(planned.job) ? planned.job : jobsFor(shop, printerId).find(isNext);

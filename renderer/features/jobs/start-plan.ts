@@ -72,7 +72,7 @@ export function planStart(
   shop: QueueShop,
   job: Job,
   values: Partial<Record<string, string>>,
-  next?: ReadonlyMap<string, NextJob> | null,
+  next?: ReadonlyMap<string, Pick<NextJob, 'job' | 'chosen'>> | null,
 ): StartPlan | null {
   const printer = shop.printers.get(values.printer);
   if (!printer) return null;

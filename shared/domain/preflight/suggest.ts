@@ -233,7 +233,7 @@ export class Matcher {
 }
 
 /** Whether the records let a printer take a print once its plate is clear. */
-export const isFree = (printer: Printer): boolean =>
+const isFree = (printer: Printer): boolean =>
   recordBlockers(printer).every(({ code }) => code === NEEDS_CLEARING);
 
 function compareByScore(candidate: Score, other: Score): number {

@@ -236,7 +236,7 @@ describe('a refund of one of three named tags', () => {
   const split: CommandInput = { type: 'order.edit', id, lines: [{ id: 1, quantity: 3, texts: 'oneEach' }] };
   const tags = () => sold(3, 3_000, { values: [{ option: 'Personalization', value: NAMES.join(', ') }] });
   const asked = ({ shop }: ReturnType<typeof tags>) =>
-    orderItems(shop, {}).filter((item) => item.kind === 'whichRefunded');
+    orderItems(shop).filter((item) => item.kind === 'whichRefunded');
 
   /** Emma's and Liam's are printed, and Noah's is queued. */
   function printed() {

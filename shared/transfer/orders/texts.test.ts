@@ -18,9 +18,7 @@ function imported(options: readonly object[], csv: string) {
   shop.do({ type: 'batch', commands });
   const values = () => shop.orders.get('O-0001')?.lines[0]?.values.map(({ value }) => value);
   const today = () =>
-    [...orderItems(shop, {}), ...personalisedItems(shop, null)].map(
-      (item) => formatItem(ENGLISH, item).detail,
-    );
+    [...orderItems(shop), ...personalisedItems(shop, null)].map((item) => formatItem(ENGLISH, item).detail);
   return { shop, values, today, log: JSON.stringify(commands) };
 }
 
