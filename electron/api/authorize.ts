@@ -219,6 +219,10 @@ export function authorize(
         demand('files.download');
         return library().openGeometry(id, placement, { principal });
       },
+      async openPlate(placed, slicer) {
+        demand('files.download');
+        return library().openPlate(placed, slicer, { principal });
+      },
       async openThumbnail(id, plateIndex) {
         demand('own.view');
         return library().openThumbnail(id, plateIndex);

@@ -4,12 +4,13 @@ import { formatLibraryError, type LibraryErrorCode, type ZipContents } from '#sh
 import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
-import type { FileMetadata, Plate, Thumbnail } from '#shared/domain/files/schema.ts';
+import type { FileMetadata, Plate, ProjectSlicer, Thumbnail } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { SliceSettings } from '#shared/domain/parts/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { UsageProfile } from './usage-profile.ts';
+import type { PlacedFile } from '#shared/domain/slicing/packing.ts';
 
 /** A file could not be added or read. Clients translate `code`; the message is in English. */
 export class LibraryError extends Error {
@@ -99,6 +100,12 @@ export interface Library {
     placement?: Pick<SliceSettings, 'scalePercent' | 'down'>,
     author?: Author,
   ): Promise<Readonly<{ file: LibraryFile; sizeBytes: number; stream: Readable }>>;
+  /** Like `openContent`, for a 3MF project with copies of several models. */
+  openPlate(
+    placed: readonly PlacedFile[],
+    slicer: ProjectSlicer,
+    author?: Author,
+  ): Promise<Readonly<{ sizeBytes: number; stream: Readable }>>;
   /**
    * Like `openContent`, for a plate's picture.
    * @param plateIndex defaults to the first plate that has one

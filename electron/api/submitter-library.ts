@@ -40,6 +40,10 @@ export function submitterLibrary(
       const file = await find(id);
       return { ...(await workstation.library.openGeometry(id, placement, author)), file };
     },
+    async openPlate(placed, slicer, author) {
+      for (const { id } of placed) await find(id);
+      return workstation.library.openPlate(placed, slicer, author);
+    },
     async openThumbnail(id, plateIndex) {
       await find(id);
       return workstation.library.openThumbnail(id, plateIndex);

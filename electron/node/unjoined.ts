@@ -149,6 +149,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
       openAttachment: refuse,
       openContent: refuse,
       openGeometry: refuse,
+      openPlate: refuse,
       openThumbnail: refuse,
     },
     printers: { statuses: () => new Map(), watch: () => () => undefined },

@@ -57,6 +57,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
       attach: (...args) => inner.library.attach(...args),
       openAttachment: (...args) => inner.library.openAttachment(...args),
       openContent: (id) => inner.library.openContent(id),
+      openPlate: (...args) => inner.library.openPlate(...args),
       openGeometry: (...args) => inner.library.openGeometry(...args),
       openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),
     },

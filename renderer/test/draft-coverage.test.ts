@@ -57,6 +57,7 @@ const PERSISTED = {
   'features/jobs/forms/start-form.tsx': /useFormContext/,
   'features/ejection/ejection-forms.tsx': /<CommandForm/,
   'features/products/product-forms.tsx': /<CommandForm/,
+  'features/mixed/bad-objects.tsx': /useFormContext/,
   'features/products/options/part-ticks.tsx': /useController/,
   'features/orders/answers/question-rows.tsx': /useController/,
   'features/orders/form/value-fields.tsx': /useController/,

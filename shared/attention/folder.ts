@@ -6,6 +6,7 @@ import { findPlate } from '../domain/parts/plates.ts';
 import { plateName } from '../domain/jobs/figures.ts';
 import type { LibraryFile, Shop } from '../domain/model.ts';
 import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
+import { returnedPlates } from '../domain/parts/returned-plates.ts';
 
 /** Why nothing is taken from a folder, or null. A workstation that is only switched off has an item of its own. */
 export function folderProblem(
@@ -16,7 +17,7 @@ export function folderProblem(
   return members.length > 0 && !members.some(({ id }) => id === folder.id) ? 'abandoned' : folder.problem;
 }
 
-export function folderItems({ watchedFolders, files }: Shop, health: Health | null): AttentionItem[] {
+export function folderItems({ watchedFolders, files, parts }: Shop, health: Health | null): AttentionItem[] {
   // Two workstations that watch one share report the same files.
   const items = new Map<string, AttentionItem>();
   const add = (item: AttentionItem) => items.set(item.id, item);
@@ -40,14 +41,16 @@ export function folderItems({ watchedFolders, files }: Shop, health: Health | nu
         reason,
       });
   }
-  for (const file of files.values()) if (file.unqueuedPlates.length > 0) add(unqueuedItem(file));
+  for (const file of files.values()) if (file.unqueuedPlates.length > 0) add(unqueuedItem(file, parts));
   return [...items.values()];
 }
 
 /** Returns the item for a file's first unqueued plate, so that a person deals with one plate at a time. */
-function unqueuedItem(file: LibraryFile): AttentionItem {
+function unqueuedItem(file: LibraryFile, parts: Shop['parts']): AttentionItem {
   const [plateIndex = 1] = file.unqueuedPlates;
   const plate = findPlate(file, plateIndex);
+  const { isQueued, objects } =
+    returnedPlates({ parts }, file).find(({ index }) => index === plateIndex) ?? {};
   return {
     ...about('notQueued', 'task', SHOP),
     id: `notQueued/${file.id}`,
@@ -55,5 +58,11 @@ function unqueuedItem(file: LibraryFile): AttentionItem {
     source: { id: file.id, name: plateName(file, plateIndex) },
     plateIndex,
     missing: plate ? missingFromPlate(plate) : [],
+    ...(objects && {
+      returned: {
+        isQueued: isQueued === true,
+        objects: objects.map(({ name, problem }) => ({ name, problem })),
+      },
+    }),
   };
 }

@@ -15,6 +15,7 @@ import { NoticeReason } from '../domain/stores/schema.ts';
 import { FillState } from '../domain/templates/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 import { Submission } from './submission.ts';
+import { OBJECT_PROBLEMS } from '../domain/parts/object-names.ts';
 
 /**
  * The severities, worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a
@@ -271,6 +272,13 @@ export const ITEM_SCHEMAS = [
     source: Named,
     plateIndex: z.int(),
     missing: z.array(z.enum(['material', 'weightMg'])),
+    returned: z
+      .object({
+        isQueued: z.boolean(),
+        objects: z.array(z.object({ name: z.string(), problem: z.enum(OBJECT_PROBLEMS).nullable() })),
+      })
+      .optional()
+      .meta({ description: 'For a downloaded plate that has come back with strays, or too late.' }),
   }),
   item('store', ['openSettings'], 'An online store cannot be read or written.', { failure: DeliveryProblem }),
   item('storeOrders', ['dismiss'], "A person should look at some of a store's orders.", {

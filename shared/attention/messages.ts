@@ -10,6 +10,7 @@ import { formatNames, namesOf } from './names.ts';
 import { formatOrderItem } from './order-messages.ts';
 import { formatPrinterItem, formatProblem } from './printer-messages.ts';
 import { isOrderItem, isPrinterItem } from './topics.ts';
+import { formatProblems } from '../contract/mixed-messages.ts';
 
 /** An item in words. No field repeats the name of the item's subject. */
 export type ItemText = Readonly<{
@@ -106,6 +107,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'notImported':
       return [t('folder.items.notImported'), t(`folder.reasons.${item.reason}`)];
     case 'notQueued': {
+      if (item.returned) {
+        const title = t(item.returned.isQueued ? 'mixed.returned.strays' : 'folder.items.notQueued');
+        return [title, formatProblems(translator, item.returned).join(' ')];
+      }
       const [first, second] = item.missing;
       return [t('folder.items.notQueued'), first && t(`folder.missing.${second ? 'both' : first}`)];
     }

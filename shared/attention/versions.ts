@@ -86,7 +86,8 @@ export function oldVersionItem(
   const job = shop.jobs.get(print?.job);
   if (!summary || !print || !job || print.resolution !== null || print.attempt?.cancelRequested) return null;
   const part = partOnPlate(shop, print, job);
-  if (part === undefined || !isCondemned(part)) return null;
+  // Other orders need the rest of a mixed plate.
+  if (part === undefined || print.members.length > 1 || !isCondemned(part)) return null;
   return {
     ...about('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
     action: print.attempt === null ? 'cancel' : 'stop',

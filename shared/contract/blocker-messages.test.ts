@@ -15,6 +15,7 @@ const WITH_VALUES: readonly Blocker[] = [
   { code: 'model', wants: ['MK4IS'], has: 'P1S' },
   { code: 'format', wants: ['3mf'], has: 'gcode' },
   { code: 'mayBeCut', fileId: 'abc' },
+  { code: 'mixedPlate', job: 'J-0001' },
   { code: 'slicedMaterial', wants: 'PETG', has: 'PLA' },
   { code: 'unknownPart', part: 'changer' },
   { code: 'changer', wants: 'MMU3' },

@@ -62,6 +62,10 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t(`blockers.fault.${blocker.fault.kind === 'temperature' ? 'temperature' : 'other'}`);
     case 'heaters':
       return t(`blockers.heaters.${blocker.heater}`, { target: number(blocker.target) });
+    case 'mixedPlate':
+      return blocker.job === null
+        ? t('mixed.blockers.waits')
+        : t('mixed.blockers.held', { job: blocker.job });
     case 'unknownPart':
       return t(`blockers.unknownPart.${blocker.part}`);
     case 'otherPrinter':
@@ -232,6 +236,10 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'unscanned':
     case 'hotendsUnread':
       return t('blockers.fixes.wait');
+    case 'mixedPlate':
+      return blocker.job === null
+        ? t('blockers.fixes.wait')
+        : t('mixed.blockers.release', { job: blocker.job });
     default:
       return t(`blockers.fixes.${blocker.code}`);
   }

@@ -10,6 +10,7 @@ import { Placement } from '../domain/parts/schema.ts';
 import { Id } from '../domain/text.ts';
 import { ProfitScope } from './profit.ts';
 import { ReportScope } from './reports.ts';
+import { PlateDownload } from './library.ts';
 
 /** CSV tables. */
 export const SHEET_NAMES = ['filament', 'printers', 'spools', 'jobs', 'products'] as const;
@@ -212,6 +213,7 @@ export const SaveParams = z.discriminatedUnion('kind', [
   /** A sliced file from the library. */
   z.object({ kind: z.literal('file'), id: Sha256, placement: Placement.optional() }),
   z.object({ kind: z.literal('attachment'), order: Id, id: Sha256 }),
+  PlateDownload.extend({ kind: z.literal('plate'), part: Id }),
   z.object({ kind: z.literal('recording'), printer: Id }),
 ]);
 

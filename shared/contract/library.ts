@@ -3,6 +3,8 @@ import { z } from 'zod';
 import { Attachment } from '../domain/files/attachment-schema.ts';
 import { libraryErrors } from '../i18n/en/library-errors.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { PROJECT_SLICERS } from '../domain/files/schema.ts';
+import { Id } from '../domain/text.ts';
 
 /** Maximum size of a sliced file. The `fileTooLarge` message states it. */
 export const MAX_LIBRARY_FILE_BYTES = 2_000_000_000;
@@ -37,3 +39,14 @@ export const ZipContents = z.object({
   ),
 });
 export type ZipContents = z.output<typeof ZipContents>;
+
+export const PlateDownload = z.object({
+  order: Id.optional().meta({ description: 'Whose colours count, if several orders wait for the part.' }),
+  slicer: z.enum(PROJECT_SLICERS).default('prusa').meta({
+    description: 'Matters for two colours. `bambu` is for Bambu Studio and OrcaSlicer.',
+  }),
+});
+export type PlateDownload = Readonly<z.output<typeof PlateDownload> & { part: string }>;
+
+/** A slicer names its G-code after the project, so this has nobody's text. */
+export const PLATE_FILE_NAME = 'Mixed plate.3mf';

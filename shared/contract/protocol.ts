@@ -79,7 +79,7 @@ export const OperatorParams = z.object({ operator: line(80).optional() });
 
 function permissionToSave({ kind }: z.output<typeof SaveParams>): Permission {
   if (kind === 'recording') return 'settings.manage';
-  return kind === 'file' || kind === 'attachment' ? 'files.download' : 'data.export';
+  return ['file', 'attachment', 'plate'].includes(kind) ? 'files.download' : 'data.export';
 }
 
 /** The requests that `electron/api/clients/connection.ts` answers itself. It passes the others on to the services. */

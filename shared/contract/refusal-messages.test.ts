@@ -123,6 +123,8 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notShared: { code: 'notShared', params: { name: 'Lid' } },
   noTemplate: { code: 'noTemplate', params: { name: 'Lid' } },
   notPersonalised: { code: 'notPersonalised', params: { name: 'Lid' } },
+  mixedPlate: { code: 'mixedPlate', params: { name: 'Lid' } },
+  whichParts: { code: 'whichParts', params: { print: 'P-0001' } },
   severalPlates: { code: 'severalPlates', params: { name: 'Lid' } },
   orderedIn: { code: 'orderedIn', params: { name: 'Lid', material: 'PLA' } },
   noModel: { code: 'noModel', params: { name: 'Lid' } },

@@ -178,6 +178,8 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notShared: ({ t }, params) => t('personalised.refusals.notShared', params),
   noTemplate: ({ t }, params) => t('personalised.refusals.noTemplate', params),
   notPersonalised: ({ t }, params) => t('personalised.refusals.notPersonalised', params),
+  mixedPlate: ({ t }, params) => t('mixed.refusals.mixedPlate', params),
+  whichParts: ({ t }, params) => t('mixed.refusals.whichParts', params),
   severalPlates: ({ t }, params) => t('personalised.refusals.severalPlates', params),
   orderedIn: ({ t }, params) => t('personalised.refusals.orderedIn', params),
   twoModels: ({ t }, params) => t('slicing.refusals.twoModels', params),

@@ -20,6 +20,7 @@ export function formatSlicingState(
     case 'failed':
       return formatSliceProblem(translator, state.problem);
     case 'noProfile':
+      if (state.colours) return t('mixed.noProfile');
       return material === null
         ? t('slicing.states.noProfile')
         : t('slicing.states.noProfileFor', { material });

@@ -38,6 +38,7 @@ import {
 import { hasPrint } from './waits.ts';
 import { getOrAdd } from '../lib/maps.ts';
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
+import { NO_MIX } from './mixing.ts';
 
 /** The days of staffed hours to compute: enough for the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
@@ -236,6 +237,7 @@ function groupPrinters(
         servedOldest: last?.decision === 'waited',
         again: askedAgain(last, printer.state === NEEDS_CLEARING),
         sharedWith: [],
+        mix: NO_MIX,
         lastJob: last && around.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
       };
       for (const spool of state.slots) if (spool) spool.holder = state;

@@ -10,6 +10,7 @@ import type { Id } from '../domain/text.ts';
 import { type Availability, DEFAULT_PRINT_MS } from './availability.ts';
 import type { Period } from './hours.ts';
 import type { LiveStatus, WaitInput } from './waits.ts';
+import type { Mix } from './mixing.ts';
 
 export type { LiveStatus };
 
@@ -188,6 +189,8 @@ export type PrinterState = Availability & {
   lastJob: Id | null;
   /** The other jobs that get parts from the print that was booked last. */
   sharedWith: readonly Id[];
+  /** What else is on the plate of that print. */
+  mix: Mix;
 };
 
 export type Model = PlanInput &

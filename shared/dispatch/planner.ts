@@ -11,6 +11,7 @@ import { Round } from './round.ts';
 import { canWake, printerWait, type Wait } from './waits.ts';
 import { UPLOAD_MS } from './availability.ts';
 import type { Booked, Schedule } from './schedule.ts';
+import type { WantedMix } from './mixing.ts';
 
 /** How long a printer that has cleared its own plate waits for a spool change. */
 const SPOOL_WAIT_MS = 0.75 * HOUR_MS;
@@ -22,6 +23,10 @@ export type FirstRound = Readonly<{
   starts: readonly Start[];
   /** The printers to switch on, each with the job that it would start. */
   wakes: readonly Pick<Start, 'job' | 'printer'>[];
+  /** The mixed plates to have sliced. */
+  mixes: readonly WantedMix[];
+  /** Whether a printer waits for a plate. That may end with time alone. */
+  awaitsPlate: boolean;
 }>;
 
 /** What delays the starts that the first round has chosen, by printer id and by job id. */
@@ -134,7 +139,8 @@ export function* startNow(schedule: Schedule): Generator<undefined, FirstRound &
     if (settings.staggerSeconds > 0)
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
-  return { starts, wakes, printers, jobs };
+  const awaitsPlate = chosen.some(({ booked }) => booked.isSlicing);
+  return { starts, wakes, mixes: [...schedule.mixes], awaitsPlate, printers, jobs };
 }
 
 /**

@@ -12,7 +12,7 @@ import { afterPrint } from './availability.ts';
 import { hasLongQueue, measureSlack } from './deadlines.ts';
 import { isQuestion, sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
-import { type Fit, type Model, type PrinterState, type SpoolState } from './model.ts';
+import { type Fit, type Model, type PrinterState, type SpoolState, takeParts } from './model.ts';
 import { betterForRest, leavesRest } from './last-plates.ts';
 import { followingWork } from './night.ts';
 import { sharePlate } from './sharing.ts';
@@ -29,6 +29,8 @@ import {
   type Match,
   type Supply,
 } from './supply.ts';
+import { mixOf } from './mixing.ts';
+import { sumBy } from '../lib/arrays.ts';
 
 /**
  * - `start`: only what `job.dispatch` accepts now.
@@ -108,17 +110,22 @@ export class Round {
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
     printer.again = null;
     printer.lastJob = fit.work.job.id;
-    printer.busyUntil = this.#at + fit.ms;
+    const mix = mixOf(this.#model, match, this.#at);
+    printer.mix = mix;
+    printer.busyUntil = this.#at + fit.ms + mix.ms;
     Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
     this.#isWanted.clear();
     this.#spares.clear();
     fit.work.waitingSince = this.#at;
     fit.work.order.isStarted = fit.work.job.order !== null;
     const isLast = fit.jobPlate.partsPerPlate >= fit.work.waiting;
-    printer.sharedWith = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
+    const served = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
+    for (const { work, parts } of mix.others) takeParts(this.#model, work, parts, work.job);
+    printer.sharedWith = [...served, ...mix.others.map(({ work }) => work.job.id)];
+    const growth = mix.mg > 0 ? 1 + mix.mg / sumBy(fit.jobPlate.materials, 'weightMg') : 1;
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
     for (const { need, spool } of supplies) {
-      let { mg } = need;
+      let mg = need.mg * growth;
       for (const source of [spool, ...feeding(printer, need)]) {
         if (source?.filament !== spool.filament) continue;
         const takenMg = Math.min(mg, source.leftMg);

@@ -25,6 +25,7 @@ import { Round } from './round.ts';
 import { Shortlists } from './shortlists.ts';
 import { hasOtherColour, type Load, type Match } from './supply.ts';
 import { hasPrint } from './waits.ts';
+import { AHEAD_MS, type WantedMix } from './mixing.ts';
 
 export const HORIZON_MS = 14 * DAY_MS;
 /** A printer that gets no job tries again after this long, since another may be using the spool that it needs. */
@@ -82,6 +83,8 @@ export class Schedule {
   readonly extras = new Map<TimelineEntry, Extra>();
   /** The plate of each planned print, by job id. */
   readonly plates = new Map<Id, JobPlate[]>();
+  /** The mixed plates that have to be sliced for the prints that start soon. */
+  readonly mixes: WantedMix[] = [];
   /** By printer id. A printer that finds no job at its first turn has none, whatever it gets later. */
   readonly next = new Map<Id, NextJob>();
   /** The printers that the plan counts on. */
@@ -140,16 +143,20 @@ export class Schedule {
   /** Takes a match's parts and filament. `place` then gives it its time. */
   book(round: Round, match: Match, decision: Decision | null = null): Booked {
     const { printer: state, fit, supplies } = match;
-    const { automatic, jobPlate, ms, ejects } = fit;
+    const { automatic, jobPlate, ms: ownMs, ejects } = fit;
     const { job, waiting } = fit.work;
     const { shop, isOnline = () => true } = this.model;
     const { left, printer } = state;
     const isNext = this.#undecided.delete(state);
     const lacks = isNext ? round.lacks(match) : [];
     // An order for one must not start the last order's plate of a hundred.
-    const isSlicing =
-      decision !== null && isPlateComing(shop, shop.jobs.get(job.id) ?? job, waiting, printer, isOnline);
+    const isResliced =
+      decision !== null &&
+      !jobPlate.member &&
+      isPlateComing(shop, shop.jobs.get(job.id) ?? job, waiting, printer, isOnline);
     const loads = round.book(match);
+    const isSlicing = isResliced || (decision !== null && state.mix.isComing);
+    const ms = ownMs + state.mix.ms;
     if (isNext)
       this.next.set(printer.id, {
         job: job.id,
@@ -193,7 +200,12 @@ export class Schedule {
     };
     this.timelines.get(state.printer.id)?.push(entry);
     this.extras.set(entry, { collectAt, sharedWith: state.sharedWith });
-    getOrAdd(this.plates, job.id, () => []).push(jobPlate);
+    // A job's own figures are its share of a mixed plate.
+    getOrAdd(this.plates, job.id, () => []).push(jobPlate.member ? model.facts.view(job) : jobPlate);
+    for (const { work } of state.mix.others)
+      getOrAdd(this.plates, work.job.id, () => []).push(model.facts.view(work.job));
+    // Whoever clears a plate in staffed hours may be quicker than the forecast.
+    if (state.mix.wanted && at - TURNAROUND_MS <= model.now + AHEAD_MS) this.mixes.push(state.mix.wanted);
     this.#free(state, state.freeAt);
     this.idle.delete(state);
     this.#prints += 1;

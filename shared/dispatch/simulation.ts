@@ -25,8 +25,8 @@ function* begin(input: PlanInput | Model) {
 
 /** What starts now. The leader runs it itself, so that printers go on when the planning thread does not. */
 export function* firstRound(input: PlanInput): Generator<undefined, FirstRound> {
-  const { starts, wakes } = (yield* begin(input)).round;
-  return { starts, wakes };
+  const { starts, wakes, mixes, awaitsPlate } = (yield* begin(input)).round;
+  return { starts, wakes, mixes, awaitsPlate };
 }
 
 /** Runs until every printer has a next job. `secondStage` goes on with its schedule. */
@@ -49,6 +49,7 @@ export function* firstStage(
   const agenda = {
     ...round,
     ...reasons,
+    mixes: [...schedule.mixes],
     spoolChanges: [...prepared.spoolChanges, ...(aside?.spoolChanges ?? [])],
     byHand: [...prepared.byHand, ...(aside?.byHand ?? [])],
     next,

@@ -145,6 +145,7 @@ const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
  * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is there to
  *   refill, and filament that other jobs were promised.
  * - `failures`, `failedStarts`: filament and the queue, from a printer or a file that keeps failing.
+ * - `mixedPlate`: a held order's parts, and the other orders on a plate from being printed twice.
  * - `onTrial`, `unknownPart`: an unattended print, from a driver that has never worked on this machine.
  * - `spoolChange`: urgent work and the night, from a printer that never stands still.
  * - Approval, holds, pauses, quiet hours and staggering: what the shop has chosen.
@@ -207,6 +208,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
 
   unknownModel: BY_HAND,
   unscanned: BY_HAND,
+  mixedPlate: JOB,
   mayBeCut: { cure: 'acceptFile' },
   recordOnly: BY_HAND,
   noFile: BY_HAND,

@@ -44,6 +44,9 @@ import { withdrawSpareUploads } from './prints/correction.ts';
 import { reviewFailures } from './prints/trouble.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
 import { followPrinterControl } from './dispatch/handlers.ts';
+import { asShop } from './inventory/add-job.ts';
+import { reviewMixedPlates } from './inventory/mixed-plates.ts';
+import { recogniseUpload } from './slicing/returned.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
 export type Applied = Readonly<{
@@ -120,9 +123,11 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
   },
   adoptUpload: {
     watches: 'any',
-    writes: ['parts', 'files', 'counters'],
+    writes: ['parts', 'files', 'counters', 'jobs', 'spools'],
     run: (draft, { command }) => {
-      if (command.type === 'file.add') adoptUpload(draft, command);
+      if (command.type !== 'file.add') return;
+      recogniseUpload(draft, command, command.isFromFolder === true && draft.settings.approvalRequired);
+      adoptUpload(draft, command);
     },
   },
   adoptPlates: { watches: ['files'], writes: ['parts', 'counters'], run: adoptPlates },
@@ -231,13 +236,29 @@ function* runCommand(
   draft.beginCommand(submitterOf(draft.access, meta.actor.principal));
   const answer = yield* dispatch(draft, command, meta);
   if (!answer.ok) return answer;
-  const context = { command, meta, isUndo: command.type === 'activity.undo' };
-  for (const { watches, run } of Object.values(HOOKS)) {
+  yield* runHooks(draft, Object.values(HOOKS), { command, meta, isUndo: command.type === 'activity.undo' });
+  // Only the hooks show what is still wanted of a mixed plate, and its jobs then follow the plate in turn.
+  for (let round = 0; round < MAX_REVIEWS; round += 1) {
+    const changes = reviewMixedPlates(draft);
+    if (changes.length === 0) break;
+    draft.beginCommand();
+    draft.event = 'unlogged';
+    for (const change of changes) change();
+    yield* runHooks(draft, FOLLOWING_HOOKS, { command, meta: asShop(meta), isUndo: false });
+  }
+  return answer;
+}
+
+/** An upload is called off, its plate withdrawn, and another plate of the same parts reviewed. */
+const MAX_REVIEWS = 4;
+const FOLLOWING_HOOKS = Object.entries(HOOKS).flatMap(([name, hook]) => (name === 'adoptUpload' ? [] : hook));
+
+function* runHooks(draft: Draft, hooks: readonly Hook[], context: Context): Steps {
+  for (const { watches, run } of hooks) {
     if (watches !== 'any' && !draft.hasTouched(watches)) continue;
     const steps = run(draft, context);
     if (steps) yield* steps;
   }
-  return answer;
 }
 
 /** Stops at the first refusal, which fails the whole batch. */

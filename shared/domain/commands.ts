@@ -116,6 +116,7 @@ import { refundOrder } from './orders/refunds.ts';
 import { rejectOrderParts } from './orders/rejects.ts';
 import { returnOrderParts } from './orders/returns.ts';
 import { deliverOrder, setPostage, shipOrder } from './orders/shipping.ts';
+import * as mixing from './slicing/mix-handlers.ts';
 
 /** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
@@ -207,6 +208,7 @@ export const COMMANDS = {
   'part.import': importPart,
   'dispatch.pause': pauseDispatch,
   'file.edit': editFile,
+  'file.mix': mixing.mixFile,
   'file.delete': deleteFile,
   'folder.stop': folder.stopWatching,
   'folder.include': folder.includeExisting,
@@ -305,6 +307,8 @@ const INTERNAL_COMMANDS = {
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
   'slicer.report': slicing.reportProgram('slicers'),
+  'mix.request': mixing.requestMix,
+  'mix.finish': mixing.finishMix,
   'slice.claim': slicing.claimSlice,
   'slice.fail': slicing.failSlice,
   'slice.finish': slicing.finishSlice,

@@ -173,6 +173,8 @@ export type Refusal =
   | RefusalOf<'notShared', { name: string }>
   | RefusalOf<'noTemplate', { name: string }>
   | RefusalOf<'notPersonalised', { name: string }>
+  | RefusalOf<'mixedPlate', { name: string }>
+  | RefusalOf<'whichParts', { print: string }>
   | RefusalOf<'severalPlates', { name: string }>
   | RefusalOf<'orderedIn', { name: string; material: string }>
   | RefusalOf<'twoModels', { name: string }>

@@ -292,6 +292,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { settings: { supports: true } },
     'Rejected: only a part with a model can be sliced.',
   ),
+  step('file.mix', FILE, { parts: [{ part: PART, quantity: 1 }] }, 'Rejected: only models share a plate.'),
   step('part.cancelSlicing', PART, {}, 'Rejected: for the same reason, nothing is being sliced.'),
   step('part.approve', PART, {}, 'Rejected: no slice waits for approval either.'),
   step('part.count', PART, { stock: 6, material: 'PETG' }, 'Count six in stock.'),

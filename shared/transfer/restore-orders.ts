@@ -70,7 +70,8 @@ export function* partRecords(file: State, shop: State, lots: DealtLots): Generat
       id: ownId(part, part.id, shop),
       supersededBy: part.supersededBy && partId(part.supersededBy, file, shop),
       ...(part.mergedInto !== null && { mergedInto: null }),
-      plates: part.plates.filter(leadsToCurrent),
+      // Parts that list one plate would be merged, so the members of a mixed plate are sliced again.
+      plates: part.plates.filter(({ member }) => !member).filter(leadsToCurrent),
       lots: [...(lots.get(part) ?? [])],
       personal: part.personal && {
         ...part.personal,

@@ -10,6 +10,7 @@ import { followingThePlan, planner } from './planner.ts';
 import { playSeller } from './seller.ts';
 import { playWeek } from './week.ts';
 import { createWorkload, PRINT_LENGTHS } from './workload.ts';
+import { playNames } from './names.ts';
 
 const POLICIES = { planner, fifo, fifoLoaded };
 const SELLER_DAYS = 14;
@@ -23,13 +24,26 @@ type Options = {
   orders: boolean;
   models?: 'one' | 'all';
   seller?: number;
+  names?: number;
+  visits: number;
   check?: true;
   json?: true;
 };
 
-const { seed, seeds, workload, policy, selfClearing, orders, models, seller, check, json } = new Command(
-  'sim:farm',
-)
+const {
+  seed,
+  seeds,
+  workload,
+  policy,
+  selfClearing,
+  orders,
+  models,
+  seller,
+  names: namesPerDay,
+  visits,
+  check,
+  json,
+} = new Command('sim:farm')
   .description('Play a busy week of 20 printers under each dispatch policy.')
   .addOption(countOption('--seed <number>', 'the first seed', 0).default(1))
   .addOption(countOption('--seeds <count>', 'how many weeks to add up').default(1))
@@ -49,6 +63,8 @@ const { seed, seeds, workload, policy, selfClearing, orders, models, seller, che
   .addOption(
     countOption('--seller <orders>', "play a seller's two weeks instead, with this many orders a day"),
   )
+  .addOption(countOption('--names <count>', 'play five days of this many name tags a day, alone and mixed'))
+  .addOption(countOption('--visits <minutes>', 'how often the plates of name tags are cleared').default(30))
   .option('--check', 'compare Today, the Timeline and the real starts at every step, which is slow')
   .option('--json', 'print JSON')
   .parse()
@@ -80,7 +96,13 @@ const rowOf = ({
   ...(forecastOrders > 0 && { accuratePercent: Math.round((100 * accurateOrders) / forecastOrders) }),
 });
 
-if (seller === undefined) {
+if (namesPerDay !== undefined) {
+  const play = (mixes: boolean) =>
+    sumOver((fresh) => playNames(fresh, { namesPerDay, visitMinutes: visits, mixes }));
+  const results = { alone: play(false), mixed: play(true) };
+  if (json) console.log(JSON.stringify(results));
+  else console.table(results);
+} else if (seller === undefined) {
   const names = policy ?? (Object.keys(POLICIES) as (keyof typeof POLICIES)[]);
   const agreement = new Agreement();
   const results = names.map(

@@ -19,6 +19,7 @@ import { setUpPower } from './power-shop.ts';
 import { setUpDispatch } from './scenes/schedule.ts';
 import { withPastOrders } from '#electron/cli/demo/past-orders.ts';
 import { sampleHistory } from '#electron/cli/demo/sample-history.ts';
+import { addMixedPlate } from './scenes/mixed.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',
@@ -55,6 +56,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
     const shop = await startLibraryShop(NAMES);
     await addModel(shop.urls[0] ?? '');
     await addPersonalised(shop.urls[0] ?? '');
+    await addMixedPlate(shop.urls[0] ?? '');
     return shop;
   }
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);

@@ -29,6 +29,9 @@ import { profitFileName } from '#shared/contract/profit.ts';
 import { reportFileName } from '#shared/contract/reports.ts';
 import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { exportProfit, exportReport } from './reports.ts';
+import { PLATE_FILE_NAME, type PlateDownload } from '#shared/contract/library.ts';
+import { plateToDownload } from '#shared/domain/slicing/downloads.ts';
+import type { PlacedFile } from '#shared/domain/slicing/packing.ts';
 
 /** A default file name and the file's content: text, or bytes that are opened when they are first read. */
 export type FileToSave = Readonly<{ name: string; parts: Iterable<string> | AsyncIterable<Uint8Array> }>;
@@ -97,6 +100,10 @@ export function fileToSave(
     if (attachment === undefined) throw new LibraryError('attachmentNotFound');
     return { name: safeName(attachment.name), parts: readAttachment(library, order, id) };
   }
+  if (params.kind === 'plate') {
+    const placed = requirePlate(shop, params);
+    return { name: PLATE_FILE_NAME, parts: readPlate(library, placed, params.slicer) };
+  }
   if (params.kind === 'profit')
     return { name: profitFileName(params.scope), parts: exportProfit({ shop }, params.scope) };
   if (params.kind === 'report')
@@ -114,6 +121,20 @@ export async function recordingToSave(
   const text = await workstation.request('readRecording', { printer });
   if (text === null) throw new Unavailable('No workstation has a finished recording of this printer.');
   return { name: RECORDING_FILE_NAME, parts: [text] };
+}
+
+/** @throws LibraryError if the part waits for no plate */
+export function requirePlate(shop: Workstation['shop'], { part, order }: PlateDownload): PlacedFile[] {
+  const placed = plateToDownload(shop, part, order);
+  if (placed.length === 0) throw new LibraryError('fileNotFound');
+  return placed;
+}
+
+async function* readPlate(
+  library: Library,
+  ...args: Parameters<Library['openPlate']>
+): AsyncGenerator<Uint8Array> {
+  yield* (await library.openPlate(...args)).stream;
 }
 
 async function* readContent(library: Library, id: string, placement?: Placement): AsyncGenerator<Uint8Array> {

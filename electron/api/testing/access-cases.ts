@@ -52,6 +52,12 @@ const CASES: Cases = {
   'order.fill': ['submitter', { id, line: 1, fileId: id }],
   'part.addTemplate': ['admin', { name: id, source: 'cube(1);' }],
   'part.setTemplate': ['admin', { id, source: 'cube(1);' }],
+  'mix.request': [
+    'nobody',
+    { profile: fileId(id), members: ['a', 'b'].map((job) => ({ job, quantity: 1 })) },
+  ],
+  'mix.finish': ['nobody', { ...aboutSlice, file: file('a.gcode') }],
+  'file.mix': ['operator', { id: fileId(id), parts: [{ part: id, quantity: 1 }] }],
   'slice.claim': ['nobody', { ...aboutSlice, percent: 0, replaces: null }],
   'slice.fail': ['nobody', { ...aboutSlice, problem: { code: 'failed', detail: '' } }],
   'slice.finish': [

@@ -78,6 +78,7 @@ export async function importEntry(
   try {
     const { file } = await ports.library.add(entry.name, readEntry(entry, signal), {
       sizeBytes: entry.sizeBytes,
+      register: (added) => ({ type: 'file.add', ...added, isFromFolder: true }),
       check: (copy) => checkCopy(candidate, copy),
     });
     // Plates are compared by their scans, and `add` does not wait for that of a large file.

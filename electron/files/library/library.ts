@@ -38,7 +38,7 @@ import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { ModelRequest, PlacedModel, ProjectRequest } from '../models/read.ts';
+import type { ModelRequest, ProjectRequest } from '../models/read.ts';
 import { readModelInWorker } from '../models/run-worker.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
@@ -57,6 +57,8 @@ import { addZip } from './zip.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import { type Author, principalId } from '#shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
+import type { ProjectOptions } from '../models/write-project.ts';
+import type { PlacedFile } from '#shared/domain/slicing/packing.ts';
 
 /** How long an upload's answer waits for the scan. That is enough for a few hundred megabytes. */
 const SCAN_WAIT_MS = 3_000;
@@ -257,32 +259,46 @@ export class FileLibrary implements Library {
     await this.#readModel({ bodies, to }, signal, SHOP).catch(rethrow);
   }
 
-  /** Like `writeGeometry`, for a 3MF with copies of several models, each of which is named by the id of its mesh. */
+  /** Like `writeGeometry`, for a 3MF with copies of several models. */
   async writePlate(
-    placed: readonly (PlacedModel & Readonly<{ id: string }>)[],
-    slicer: ProjectSlicer,
+    placed: readonly PlacedFile[],
+    options: ProjectOptions,
     to: string,
     signal: AbortSignal,
     person = SHOP,
   ): Promise<void> {
     await this.#tryToCatchUp();
-    const models = await Array.fromAsync(placed, async ({ id, ...model }) => {
-      const file = await this.#find(id);
-      if (file.mesh === null) throw new LibraryError('notModel');
-      await this.#withBlob(file, contentBlob(file), () => Promise.resolve());
-      return { ...model, path: this.#store.path(id), format: file.format };
-    });
-    await this.#readModel({ models, slicer, to }, signal, person).catch(rethrow);
+    const models = await Promise.all(
+      placed.map(async ({ id, ...model }) => {
+        const file = await this.#find(id);
+        if (file.mesh === null) throw new LibraryError('notModel');
+        await this.#withBlob(file, contentBlob(file), () => Promise.resolve());
+        return { ...model, path: this.#store.path(id), format: file.format };
+      }),
+    );
+    await this.#readModel({ ...options, models, to }, signal, person).catch(rethrow);
   }
 
   async openGeometry(id: string, placement: Placement = AS_DRAWN, author: Author = {}) {
     const file = await this.#find(id);
     await this.#store.requireSpace(file.mesh ? file.mesh.triangles * STL.facetBytes : 0);
-    // The temporary file stays readable through its handle after it has been deleted.
+    const write = (path: string) => this.writeGeometry(id, path, placement, this.#signal, personOf(author));
+    return { file, ...(await this.#openWritten(write)) };
+  }
+
+  async openPlate(placed: readonly PlacedFile[], slicer: ProjectSlicer, author: Author = {}) {
+    await this.#store.requireSpace(0).catch(rethrow);
+    return this.#openWritten((path) =>
+      this.writePlate(placed, { slicer }, path, this.#signal, personOf(author)),
+    );
+  }
+
+  /** The temporary file stays readable through its handle after it has been deleted. */
+  #openWritten(write: (path: string) => Promise<unknown>) {
     return this.#store.withUpload([], async ({ path }) => {
-      await this.writeGeometry(id, path, placement, this.#signal, personOf(author));
+      await write(path);
       const { size } = await stat(path);
-      return { file, sizeBytes: size, stream: (await open(path)).createReadStream() };
+      return { sizeBytes: size, stream: (await open(path)).createReadStream() };
     });
   }
 

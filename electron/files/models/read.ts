@@ -1,7 +1,7 @@
 /** What the worker does with a model. See docs/development/orders-and-parts.md#slicing. */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import type { FileMetadata, Mesh, ProjectSlicer } from '#shared/domain/files/schema.ts';
+import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
 import { type ReadAt, readerOf } from '../slicer/bgcode.ts';
@@ -16,21 +16,16 @@ import { copyStep } from './step.ts';
 import { encodeStl, place, readStl } from './stl.ts';
 import { read3mfModel } from './three-mf.ts';
 import { type Geometry, measure, outlineOf } from './triangles.ts';
-import { type Copy, type ProjectModel, writeProject } from './write-project.ts';
+import { type ProjectModel, type ProjectOptions, writeProject } from './write-project.ts';
+import type { PlacedModel } from '#shared/domain/slicing/packing.ts';
 
 type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
 /** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
 export type ModelRequest = ModelFile & Readonly<{ copy?: Placement & Readonly<{ path: string }> }>;
-/** A model on a plate. Its bodies get the `tools` in turn. */
-export type PlacedModel = Readonly<{
-  placement: Placement;
-  tools: readonly number[];
-  copies: readonly Copy[];
-}>;
 /** Writes a 3MF to `to`: a plate of models, or one model with a body from each of these STL files. */
 export type ProjectRequest = Readonly<{ to: string }> &
   (
-    | Readonly<{ models: readonly (ModelFile & PlacedModel)[]; slicer: ProjectSlicer }>
+    | (Readonly<{ models: readonly (ModelFile & PlacedModel)[] }> & ProjectOptions)
     | Readonly<{ bodies: readonly string[] }>
   );
 /** A copy has only its outline from above. Empty for a STEP file. */
@@ -81,13 +76,15 @@ async function toProjectModel(model: ModelFile & PlacedModel): Promise<ProjectMo
 
 async function makeProject(request: ProjectRequest): Promise<void> {
   if ('models' in request)
-    return writeProject(request.to, await Array.fromAsync(request.models, toProjectModel), request.slicer);
-  const bodies = await Array.fromAsync(request.bodies, async (path, tool) => ({
-    triangles: (await openGeometry({ path, format: 'stl' })).triangles,
-    tool,
-  }));
+    return writeProject(request.to, await Promise.all(request.models.map(toProjectModel)), request);
+  const bodies = await Promise.all(
+    request.bodies.map(async (path, tool) => ({
+      triangles: (await openGeometry({ path, format: 'stl' })).triangles,
+      tool,
+    })),
+  );
   const copies = [{ name: 'model', x: 0, y: 0, isTurned: false }];
-  return writeProject(request.to, [{ bodies, copies }], 'prusa');
+  return writeProject(request.to, [{ bodies, copies }], { slicer: 'prusa' });
 }
 
 /**

@@ -11,7 +11,9 @@ import { binaryStlOf, box } from './testing/models.ts';
 /** A base of 40 × 20 × 2 mm with a post that reaches 5 mm. */
 async function twoColours() {
   const folder = await createTempDir();
-  const [base, post, path] = [join(folder, 'base.stl'), join(folder, 'post.stl'), join(folder, 'tag.3mf')];
+  const base = join(folder, 'base.stl');
+  const post = join(folder, 'post.stl');
+  const path = join(folder, 'tag.3mf');
   await writeFile(base, binaryStlOf(box(40, 20, 2)));
   await writeFile(post, binaryStlOf(box(4, 4, 5)));
   await readModel({ bodies: [base, post], to: path });

@@ -5,12 +5,15 @@ import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import type { ProjectSlicer } from '#shared/domain/files/schema.ts';
 import type { Triangles } from './triangles.ts';
+import type { Copy } from '#shared/domain/slicing/packing.ts';
 
-/** Where a copy's origin lies, in mm. It may be turned anticlockwise by a right angle. */
-export type Copy = Readonly<{ name: string; x: number; y: number; isTurned: boolean }>;
 /** One colour of a model. `tool` counts from 0. */
 type Body = Readonly<{ triangles: Triangles; tool: number }>;
+/** A turned copy is turned anticlockwise about its origin. */
 export type ProjectModel = Readonly<{ bodies: readonly Body[]; copies: readonly Copy[] }>;
+
+/** `tower` is the front left corner of PrusaSlicer's wipe tower, in mm. */
+export type ProjectOptions = Readonly<{ slicer: ProjectSlicer; tower?: Readonly<{ x: number; y: number }> }>;
 
 /** Begins the `partnumber` of an object with several bodies, which goes on with the number of triangles in each. */
 export const BODIES = 'bodies';
@@ -44,7 +47,9 @@ function weld({ triangles, tool }: Body): Mesh {
   }
   const corners: number[] = [];
   for (let at = 0; at < triangles.length; at += 9) {
-    const [a, b, c] = [positionOf(at), positionOf(at + 3), positionOf(at + 6)];
+    const a = positionOf(at);
+    const b = positionOf(at + 3);
+    const c = positionOf(at + 6);
     if (a !== b && b !== c && a !== c) corners.push(a, b, c);
   }
   return { vertices: [...positions.keys()], corners, tool };
@@ -163,7 +168,7 @@ function* inChunks(lines: Iterable<string>): Generator<Buffer> {
 export async function writeProject(
   path: string,
   models: readonly ProjectModel[],
-  slicer: ProjectSlicer,
+  { slicer, tower }: ProjectOptions,
 ): Promise<void> {
   let lastId = 0;
   const copies = models.flatMap((model): Placed[] => {
@@ -179,6 +184,11 @@ export async function writeProject(
     '_rels/.rels': [RELATIONSHIPS],
     '3D/3dmodel.model': modelXml(dialect, copies),
     [dialect.configPath]: [`${XML}<config>`, ...dialect.config(copies), '</config>'],
+    ...(tower && {
+      'Metadata/Prusa_Slicer_wipe_tower_information.xml': [
+        `${XML}<wipe_tower_information bed_idx="0" position_x="${tower.x.toFixed(3)}" position_y="${tower.y.toFixed(3)}" rotation_deg="0"/>`,
+      ],
+    }),
   };
   const zip = new ZipFile();
   for (const [name, lines] of Object.entries(entries))

@@ -3,8 +3,9 @@
  *
  * Objects with the same name count as copies, even if one was scaled or mirrored.
  */
-import type { Plate } from '#shared/domain/files/schema.ts';
+import { LabelledObject, MAX_OBJECTS, type Plate } from '#shared/domain/files/schema.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
+import { objectNameIn } from '#shared/domain/parts/object-names.ts';
 
 /** The ways to label an object. Each match is unique to one copy, and captures its name. */
 const LABELS = [
@@ -29,6 +30,16 @@ export function objectNames(gcode: string): string[] {
   return fullest.map(([, name = '']) => name.trim());
 }
 
+/** Lists a plate's objects if PrintRaft has named any of them, and otherwise nothing. */
+export function labelledIn(objects: readonly LabelledObject[]): Pick<Plate, 'labelled'> {
+  if (!objects.some(({ name }) => objectNameIn(name))) return {};
+  const labelled = objects.slice(0, MAX_OBJECTS).map((object) => {
+    const name = objectNameIn(object.name) ?? object.name.slice(0, 80).toWellFormed();
+    return LabelledObject.safeParse({ ...object, name }).data ?? { name: '?' };
+  });
+  return { labelled };
+}
+
 /** Collects the lines that label objects in a program of any length. */
 export class LabelLines {
   readonly #lines = new Set<string>();
@@ -39,6 +50,14 @@ export class LabelLines {
     const label = line.startsWith('M486 A') ? `${this.#previous}\n${line}` : line;
     if (this.#lines.size < MAX_LABEL_LINES) this.#lines.add(label);
     this.#previous = line;
+  }
+
+  /** The names of the objects that a printer skips by number. */
+  numbered(): Map<string, string> {
+    const pairs = this.#lines
+      .values()
+      .flatMap((line) => line.matchAll(/^M486 S(\d+)(?:\nM486)? A"?([^"\n]*)/g));
+    return new Map(pairs.map(([, number = '', name = '']) => [number, name]));
   }
 
   /** Empty if there are too many to keep. */

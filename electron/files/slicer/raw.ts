@@ -11,7 +11,7 @@ import {
 } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { Density, Diameter } from '#shared/domain/quantities.ts';
-import { countSets } from './objects.ts';
+import { countSets, labelledIn } from './objects.ts';
 import type { Thumbnail } from './thumbnails.ts';
 import { type Box, volumes } from './volume.ts';
 
@@ -61,6 +61,8 @@ export interface RawPrint {
   objectCount?: number;
   /** The name of each copy of each object, as far as it is known. */
   objectNames?: string[];
+  /** For each of those, the number that a printer skips it by, if the summary says. */
+  objectIds?: (string | undefined)[];
   plateType?: string;
   changer?: string;
   mayBeCut?: boolean;
@@ -166,6 +168,12 @@ function toPlate(plate: RawPlate, fileNozzleUm: number | null): Plate {
     filaments: usedFilaments(plate).map((raw) => toFilament(raw, plate, fileNozzleUm)),
     objectCount,
     ...(objectCount && countSets(plate.objectNames ?? [], objectCount)),
+    ...labelledIn(
+      (plate.objectNames ?? []).map((label, position) => {
+        const id = plate.objectIds?.[position];
+        return { name: label, ...(id && { label: id }) };
+      }),
+    ),
     thumbnail: plate.thumbnail !== undefined,
     ...(plateType && { plateType }),
     ...volumes(plate.bed, plate.extent),

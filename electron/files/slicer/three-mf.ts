@@ -173,6 +173,7 @@ async function readPlate(
     filaments: await withFlushing({ ...print, filaments }, () => archive.chunks(plateEntry(index))),
     objectCount: objects.length || print.objectCount,
     objectNames: objects.length > 0 ? objects.map(({ name = '' }) => name) : print.objectNames,
+    objectIds: objects.map(({ identify_id: id }) => id),
     extent: await readExtent(archive, index, print.extent),
     thumbnail: (await bestThumbnail([picture])) ?? (await bestThumbnail(embeddedImages(excerpt.head))),
   };

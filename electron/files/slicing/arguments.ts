@@ -31,11 +31,12 @@ function settingArguments(
 ): string[] {
   const [plate] = profile.plates;
   const extruder = (plate?.filaments[0]?.tool ?? 0) + 1;
+  const lastExtruder = (plate?.filaments.at(-1)?.tool ?? 0) + 1;
   const options = {
     'perimeter-extruder': extruder,
     'infill-extruder': extruder,
     'solid-infill-extruder': extruder,
-    'filament-colour': Array.from({ length: extruder }, () => NO_COLOUR).join(';'),
+    'filament-colour': Array.from({ length: lastExtruder }, () => NO_COLOUR).join(';'),
     'extruder-colour': '""',
     // Copies are counted by their labels, and these are only comments.
     'gcode-label-objects': copies > 1 && plate?.objectCount === null ? 'octoprint' : null,
@@ -98,7 +99,10 @@ export function warningsIn(stdout: string): string[] {
 }
 
 /** Why the slicer wrote no file. Its exit code says nothing, since that is often 0. */
-export const problemIn = (stderr: string): SliceProblem =>
-  /outside of the print volume|exceeds the maximum build volume/.test(stderr)
-    ? { code: 'tooLarge', detail: '' }
-    : { code: 'failed', detail: oneLine(stderr) };
+export function problemIn(stderr: string): SliceProblem {
+  if (/outside of the print volume|exceeds the maximum build volume/.test(stderr))
+    return { code: 'tooLarge', detail: '' };
+  // Another computer may have room.
+  const isDiskFull = /disk full|no space left|not enough space/i.test(stderr);
+  return { code: isDiskFull ? 'unavailable' : 'failed', detail: oneLine(stderr) };
+}

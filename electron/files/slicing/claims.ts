@@ -2,6 +2,7 @@
  * Claims a program's tasks through the log, and carries them out on this workstation if it has that program.
  * See docs/development/orders-and-parts.md#slicing.
  */
+import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isSameValue } from '#shared/domain/canonical.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
@@ -69,6 +70,8 @@ export type Trade<T> = Readonly<{
 }>;
 
 const MAX_LANES = 2;
+/** The library leaves 512 MiB free, so a disk with less than this has been filled by something else. */
+const FULL_BYTES = 64 * 1024 * 1024;
 
 type Running<T> = Readonly<{ task: T; abort: AbortController; ended: Promise<void> }>;
 
@@ -245,7 +248,7 @@ export class ClaimService<T> {
       clearInterval(renewals);
       if (isShopBusy(error)) throw error;
       if (signal.aborted) return false;
-      const problem = problemOf(error);
+      const problem = problemOf((await isFull(cwd)) ? new LibraryError('diskFull') : error);
       if (problem.code === 'unavailable') this.#forgetProgram();
       await submit({ type: 'slice.fail', ...claim, problem });
       return problem.code !== 'unavailable';
@@ -255,6 +258,13 @@ export class ClaimService<T> {
     }
   }
 }
+
+/** A program that runs out of room may leave half a file, or none, without saying why. */
+const isFull = (directory: string): Promise<boolean> =>
+  statfs(directory).then(
+    ({ bavail, bsize }) => bavail * bsize < FULL_BYTES,
+    () => false,
+  );
 
 const isShopBusy = (error: unknown) => error instanceof Unavailable || error instanceof UnknownOutcome;
 

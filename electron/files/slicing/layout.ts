@@ -62,7 +62,7 @@ export const isWithin = (points: Outline, room: Room): boolean =>
   room.every(({ normal, limit }) => reachOf(points, normal) <= limit + 10 * ROUNDING_MM);
 
 /** The corners of a room. None if it is empty. */
-function cornersOf(room: Room): Outline {
+export function cornersOf(room: Room): Outline {
   const cut = (polygon: Outline, { normal, limit }: Side) =>
     edgesOf(polygon).flatMap(([a, b]): Vector[] => {
       const from = dot(a, normal) - limit;

@@ -13,6 +13,10 @@ export type PlateSettings = Readonly<{
   hasSupports: boolean;
   /** Above this, the printer would hit a finished copy while it prints the next. */
   maxHeightOfSeveralMm: number;
+  /** It prints one object after another, or a vase. */
+  standsAlone: boolean;
+  hasTower: boolean;
+  towerWidthMm: number;
 }>;
 
 /** Copies that are closer than this may fuse. */
@@ -48,6 +52,9 @@ export function readSettings(ini: string): PlateSettings | null {
     leastDistanceMm: needsDistance ? distanceMm : MIN_DISTANCE_MM,
     rimMm: skirtMm + brimMm,
     hasSupports,
+    standsAlone: isSequential || number('spiral_vase') === 1,
+    hasTower: number('wipe_tower') === 1,
+    towerWidthMm: number('wipe_tower_width'),
     maxHeightOfSeveralMm: isSequential ? number('extruder_clearance_height') : Infinity,
   };
 }

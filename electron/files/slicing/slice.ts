@@ -5,46 +5,32 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { LibraryFile, Mesh, Plate } from '#shared/domain/files/schema.ts';
-import { weightOf } from '#shared/domain/files/weight.ts';
 import { setupOf } from '#shared/domain/parts/files.ts';
-import { isInMaterial, mainMaterial } from '#shared/domain/parts/plates.ts';
+import { mainMaterial } from '#shared/domain/parts/plates.ts';
 import { AS_DRAWN, isOutdated } from '#shared/domain/parts/schema.ts';
 import { printedSize } from '#shared/domain/slicing/models.ts';
 import { isCircumstantial, type SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { keepsTo, type Task } from '#shared/domain/slicing/tasks.ts';
-import { LibraryError } from '../../api/library-interface.ts';
-import { pathExists, removeFile } from '../../platform/files.ts';
-import { SlicedFileError } from '../slicer/errors.ts';
-import {
-  CONVERT_ARGUMENTS,
-  FILES,
-  prepareArguments,
-  problemIn,
-  profileName,
-  reportsConflict,
-  sliceArguments,
-  warningsIn,
-} from './arguments.ts';
-import type { Claimed } from './claims.ts';
+import { CONVERT_ARGUMENTS, FILES, prepareArguments, profileName } from './arguments.ts';
 import { writeCopies } from './copies.ts';
 import { fitPlate } from './fit.ts';
 import { around, type Layout, rectangle, type Room, roomIn } from './layout.ts';
-import { runProgram, SliceError, sliceError } from './program.ts';
+import { SliceError, sliceError } from './program.ts';
 import { readSettings } from './settings.ts';
+import { objectNamesOf } from '#shared/domain/parts/object-names.ts';
+import type { Mixable } from '#shared/domain/slicing/mixing.ts';
+import { sliceArranged } from './arranged.ts';
+import { blameSlicer, produceWhole, sliceProject, type Work } from './run.ts';
 
 type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
-type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem'> &
+type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem' | 'standsAlone'> &
   Readonly<{ path: string; name: string; plates: Plate[] }>;
-
-export type Work = Claimed<Task> &
-  Readonly<{
-    /** Null for a STEP file that has not been converted. */
-    mesh: Mesh | null;
-  }>;
 
 /** Rejects with SliceError or LibraryError, with the signal's reason, or as a command does. `cwd` must be empty. */
 export async function carryOut(work: Work): Promise<void> {
-  const { task, claim, mesh, library } = work;
+  const { task, claim, library } = work;
+  if (task.profile && task.members) return sliceMix(work, task.profile, task.members);
+  const mesh = work.meshOf(task.part);
   const { path, name, plates, ...result } = await (task.profile && mesh
     ? slice(work, task.profile, mesh)
     : convert(work));
@@ -54,29 +40,28 @@ export async function carryOut(work: Work): Promise<void> {
       ...claim,
       ...result,
       area: task.area,
-      file: { ...file, metadata: { ...file.metadata, plates } },
+      file: withPlates(file, plates),
     }),
   });
 }
 
+/** They have been scanned already. */
+const withPlates = (file: Finish['file'], plates: Plate[]) => ({
+  ...file,
+  metadata: { ...file.metadata, plates },
+});
+
+const nameOf = (subject: string, quantity: number, profile: LibraryFile) =>
+  fileName(
+    [subject, `x${quantity}`, mainMaterial(setupOf(profile).filaments), profile.printerModel],
+    profile.format,
+  );
+
+const clearedRooms = ({ area }: Task): Room[] =>
+  area === null ? [] : [roomIn(rectangle(area.minX, area.minY, area.maxX, area.maxY))];
+
 export const fileName = (words: readonly unknown[], extension: string) =>
   `${words.filter(Boolean).join('_').replace(/[/\\]/g, ' ').slice(-200).toWellFormed()}.${extension}`;
-
-/** Resolves with the path of the file that the slicer was to write, which it may have written before it crashed. */
-async function produce(work: Work, args: readonly string[], name: string) {
-  const path = join(work.cwd, name);
-  await removeFile(path);
-  const { stdout, stderr, hasFailed } = await runProgram(work.program, args, work);
-  if (!(await pathExists(path))) throw new SliceError(problemIn(stderr));
-  return { path, warnings: warningsIn(stdout), hasFailed, hasConflict: reportsConflict(stdout + stderr) };
-}
-
-/** Like `produce`, for a file whose damage we could not see. */
-async function produceWhole(work: Work, args: readonly string[], name: string) {
-  const { path, warnings, hasFailed } = await produce(work, args, name);
-  if (hasFailed) throw sliceError('failed');
-  return { path, warnings };
-}
 
 async function convert(work: Work): Promise<Result> {
   const {
@@ -114,18 +99,23 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
   const [, , heightMm = 0] = printedSize(mesh, part.model.settings);
   if (heightMm > settings.maxHeightMm) throw sliceError('tooLarge');
 
+  const copiesOf = (count: number) => [
+    { part, mesh, names: Array.from({ length: count }, (_, copy) => `copy${copy + 1}`) },
+  ];
   const fitIn = (room: Room, count: number) =>
-    fitPlate({
-      outline,
-      settings,
-      room,
-      copies: count,
-      slice: (layout) => sliceLayout(work, profile, layout),
-    });
+    mesh.bodies
+      ? sliceArranged(work, profile, settings, room, copiesOf(count))
+      : fitPlate({
+          outline,
+          settings,
+          room,
+          copies: count,
+          slice: (layout) => sliceLayout(work, profile, layout),
+        });
   const bed = roomIn(settings.bed);
   /** A part that is larger than the cleared area stands alone, if possible on its middle. It may then need a person. */
   async function fit(count: number) {
-    const rooms = area === null ? [] : [roomIn(rectangle(area.minX, area.minY, area.maxX, area.maxY))];
+    const rooms = clearedRooms(work.task);
     for (const [n, room] of [...rooms, ...rooms.map((one) => around(one, settings.bed))].entries()) {
       const plate = await fitIn([...bed, ...room], n === 0 ? count : 1).catch((error: unknown) => {
         if (!hasCode(error, 'tooLarge', 'offBed')) throw error;
@@ -138,9 +128,9 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
   }
   async function sliceCopies(count: number): Promise<Result> {
     const { path, warnings, plate, quantity } = await fit(count);
-    const words = [part.name, `x${quantity}`, mainMaterial(setupOf(profile).filaments), profile.printerModel];
-    const name = fileName(words, profile.format);
-    return { path, warnings, plates: [plate], quantity, name, isFull: quantity < copies };
+    const name = nameOf(part.name, quantity, profile);
+    const alone = settings.standsAlone && ({ standsAlone: true } as const);
+    return { path, warnings, plates: [plate], quantity, name, isFull: quantity < copies, ...alone };
   }
   const most = heightMm > settings.maxHeightOfSeveralMm ? 1 : copies;
   // Some profiles take only one object, as in vase mode, and a plate of many may exceed a limit.
@@ -161,23 +151,26 @@ const ownSlices = ({ part, profile, area }: Task) =>
 
 /** The slicer leaves out a copy without a word, so only what our own scan reads counts. */
 async function sliceLayout(work: Work, profile: LibraryFile, layout: Layout) {
-  const { task, library, cwd } = work;
+  const { cwd } = work;
   const quantity = layout.places.length;
-  const blameSlicer = (error: unknown): never => {
-    const isDamaged =
-      error instanceof SlicedFileError || (error instanceof LibraryError && error.code !== 'diskFull');
-    throw isDamaged ? sliceError('badOutput', error) : error;
-  };
   await writeCopies(join(cwd, FILES.single), join(cwd, FILES.copies), layout).catch(blameSlicer);
-  const args = sliceArguments(profile, task.part.model.settings, quantity);
-  const { hasFailed, hasConflict, ...output } = await produce(work, args, FILES.plate);
-  const { plate, outlines } = (await library.examine(output.path).catch(blameSlicer)) ?? {};
-  const isPrintable =
-    plate !== undefined &&
-    !plate.mayBeCut &&
-    (plate.partCount ?? 1) === quantity &&
-    plate.filaments.some((filament) => weightOf(filament, filament.material)) &&
-    isInMaterial(setupOf(profile), mainMaterial(plate.filaments));
-  if (!isPrintable || !outlines?.bodies.length) throw sliceError('badOutput');
-  return { ...output, plate, quantity, outlines, hasConflict: hasConflict || hasFailed };
+  const result = await sliceProject(work, profile, quantity);
+  if ((result.plate.partCount ?? 1) !== quantity) throw sliceError('badOutput');
+  return { ...result, quantity };
+}
+
+/** Its file has nobody's name, and its settings are those of the first member, which the others share. */
+async function sliceMix(work: Work, profile: LibraryFile, members: readonly Mixable[]): Promise<void> {
+  const { task, claim, library, meshOf } = work;
+  const { settings } = await prepare(work, profile);
+  const wanted = members.flatMap(({ part, quantity }) => {
+    const mesh = meshOf(part);
+    return mesh ? { part, mesh, names: objectNamesOf(part.id, part.model, quantity) } : [];
+  });
+  const room = [...roomIn(settings.bed), ...clearedRooms(task).flat()];
+  const { path, plate, quantity } = await sliceArranged(work, profile, settings, room, wanted);
+  if (settings.standsAlone || quantity <= task.copies) throw sliceError('tooLarge');
+  await library.add(nameOf('Mixed', quantity, profile), createReadStream(path), {
+    register: (file) => ({ type: 'mix.finish', ...claim, file: withPlates(file, [plate]) }),
+  });
 }

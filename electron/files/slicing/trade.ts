@@ -13,7 +13,11 @@ export const SLICING: Trade<Task> = {
   locate: locateSlicer,
   tasksOf,
   keyOf,
-  detailsOf: ({ copies, area }) => [copies, area],
+  detailsOf: ({ copies, area, members = [] }) => [
+    copies,
+    area,
+    members.map(({ part, quantity }) => [part.id, part.model, quantity]),
+  ],
   canDo: (version, { profile }) => canUse(version, profile),
-  carryOut: (claimed, shop) => carryOut({ ...claimed, mesh: meshOf(shop, claimed.task.part) }),
+  carryOut: (claimed, shop) => carryOut({ ...claimed, meshOf: (part) => meshOf(shop, part) }),
 };

@@ -16,6 +16,7 @@ import { countSets } from '../slicer/objects.ts';
 import { hasDamagedMove } from './build.ts';
 import { MAX_PRIMING_MM, REPEAT_TOLERANCE } from './deposits.ts';
 import type { Scan } from './scanner.ts';
+import { measureObjects } from './labelled.ts';
 
 /** The factor by which two lengths may differ and still agree, on top of what the start code primes. */
 const LENGTH_TOLERANCE = 1.1;
@@ -134,6 +135,7 @@ export function withScan(summary: Plate, scan: Scan | null): Plate {
   const changedByHand = scan?.pauses.changedByHand(summary.filaments.map(({ tool }) => tool));
   const scanned: Plate = {
     ...summary,
+    ...(scan && measureObjects(summary, scan)),
     scan: {
       heightMm,
       repeats,

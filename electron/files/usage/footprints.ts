@@ -18,7 +18,11 @@ const BUDGET = { initial: 1e8, perMove: 50 };
 
 const indexOf = (column: number, row: number) => (column & (SIZE - 1)) * SIZE + (row & (SIZE - 1));
 
+export type Place = Pick<PlateObject, 'x' | 'y'>;
+
 export class Footprints {
+  /** What the things with each label cover together. `finish` fills it. */
+  readonly places = new Map<string, Place>();
   /** The highest line of the current feature that is drawn. */
   #upToMm = Infinity;
   readonly #labels = new Map<string | null, number>([[null, 1]]);
@@ -103,10 +107,17 @@ export class Footprints {
     for (let cell = open.pop(); cell; cell = open.pop())
       for (let n = 0; n < 9; n++) visit(cell[0] - 1 + (n % 3), cell[1] - 1 + Math.floor(n / 3));
     // Adding 0 turns a negative zero, which JSON would lose, into a plain one.
-    return {
-      x: [box.left + 0, box.right + 1],
-      y: [box.front + 0, box.back + 1],
-      heightMm: Math.round(Math.min(box.topMm, MAX_REACH_MM) * 100) / 100,
-    };
+    const place: Place = { x: [box.left + 0, box.right + 1], y: [box.front + 0, box.back + 1] };
+    this.#addPlace(owner, place);
+    return { ...place, heightMm: Math.round(Math.min(box.topMm, MAX_REACH_MM) * 100) / 100 };
+  }
+
+  #addPlace(owner: number | undefined, place: Place): void {
+    const [name] = this.#labels.entries().find(([, label]) => label === owner) ?? [];
+    if (!name) return;
+    const known = this.places.get(name) ?? place;
+    const joined = (axis: keyof Place) =>
+      [Math.min(known[axis][0], place[axis][0]), Math.max(known[axis][1], place[axis][1])] as const;
+    this.places.set(name, { x: joined('x'), y: joined('y') });
   }
 }

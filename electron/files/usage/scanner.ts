@@ -11,6 +11,7 @@ import { Head } from './head.ts';
 import { PAUSE_CODES, Pauses } from './pauses.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 import { parameters, processedName, secondsOf, sectionOf } from './text.ts';
+import type { Place } from './footprints.ts';
 
 /** The rest of a longer line is ignored. */
 const MAX_LINE_BYTES = 512;
@@ -120,6 +121,10 @@ export type Scan = Readonly<{
   /** Whether the slicer's settings say that `E` is in mm³. */
   declaresVolumes: boolean;
   objectNames: readonly string[];
+  /** By the number that a printer skips them by. */
+  numberedNames: ReadonlyMap<string, string>;
+  /** Where each label of the draft's `objects` lies. */
+  places: ReadonlyMap<string, Place>;
   checksum: number;
   pauses: Pauses;
 }> &
@@ -228,6 +233,8 @@ export class Scanner {
       statedSeconds: this.#statedSeconds,
       declaresVolumes: this.#declaresVolumes,
       objectNames: this.#labelLines.names(),
+      numberedNames: this.#labelLines.numbered(),
+      places: this.#deposits.footprints.places,
       checksum: this.#checksum,
       ...shape,
     };

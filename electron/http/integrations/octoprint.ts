@@ -31,6 +31,8 @@ import { disableCaching } from '../plugins/security.ts';
 import { LIBRARY_STATUS, UPLOADS } from '../v2/files.ts';
 import { admit, identify, type IntegrationOptions } from './access.ts';
 import { receiveForm, type UploadForm } from './upload-form.ts';
+import { formatProblems } from '#shared/contract/mixed-messages.ts';
+import { returnedPlates } from '#shared/domain/parts/returned-plates.ts';
 
 const PREFIX = '/octoprint/api';
 
@@ -78,7 +80,7 @@ const Fields = z.object({
 const Select = z.object({ command: z.literal('select'), print: z.boolean().default(false) });
 
 /** The job for one upload. The idempotency key makes it the same job however often it is requested. */
-type Submission = Readonly<{ command: SingleInput; key: string }>;
+type Submission = Readonly<{ command: SingleInput | null; key: string }>;
 const MAX_REMEMBERED_UPLOADS = 256;
 
 export function registerOctoPrint(app: FastifyInstance, options: IntegrationOptions): void {
@@ -143,13 +145,14 @@ function registerUploads(app: FastifyInstance): void {
     const { name } = form;
     const fields = Fields.safeParse(form.fields).data;
     if (fields === undefined) throw notQueued('The plate number must be 1 or higher.');
-    const command = forLine(request.workstation, name, jobFor(form, fields.plateindex));
+    const isMixed = isReturnedPlate(request.workstation.shop, form.file);
+    const command = isMixed ? null : forLine(request.workstation, name, jobFor(form, fields.plateindex));
     const submission = { command, key: randomUUID() };
     remember(keyOf(request, name), submission);
     // A line's file is printed because it was ordered.
-    const isQueued = fields.print || command.type === 'order.fill';
+    const isQueued = fields.print || command?.type === 'order.fill';
     if (isQueued) await submit(request, submission);
-    const unprintable = describeUnprintable(request.workstation.shop, submission.command);
+    const unprintable = command && describeUnprintable(request.workstation.shop, command);
     // Slicers show nothing of a successful response.
     if (unprintable !== null)
       throw new HttpError(422, `${isQueued ? 'Queued' : 'Saved'}, but ${unprintable}`);
@@ -174,6 +177,15 @@ function registerUploads(app: FastifyInstance): void {
     if (select.print) await submit(request, submission);
     return reply.code(204).send();
   });
+}
+
+/** A plate with PrintRaft's names has been queued for its orders as it arrived. Throws if anything is wrong with it. */
+function isReturnedPlate(shop: State, file: UploadForm['file']): boolean {
+  const plates = returnedPlates(shop, file);
+  const problems = plates.flatMap((plate) => formatProblems(ENGLISH, plate));
+  if (problems.length === 0) return plates.length > 0;
+  const text = problems.join(' ');
+  throw plates.some(({ isQueued }) => isQueued) ? new HttpError(422, `Queued. ${text}`) : notQueued(text);
 }
 
 function jobFor({ file, name }: UploadForm, requestedPlate: number | undefined) {
@@ -201,6 +213,7 @@ function forLine(
 }
 
 async function submit({ workstation }: FastifyRequest, { command, key }: Submission): Promise<void> {
+  if (command === null) return;
   const result = await workstation.execute(command, { key });
   if (!result.ok) throw notQueued(describeRefusal(result.refusal));
 }

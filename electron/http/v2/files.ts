@@ -4,7 +4,12 @@ import type { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type LibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
+import {
+  type LibraryErrorCode,
+  PLATE_FILE_NAME,
+  PlateDownload,
+  ZipContents,
+} from '#shared/contract/library.ts';
 import { downloadName, geometryName, safeName } from '#shared/contract/uploads.ts';
 import { LibraryFile } from '#shared/contract/v2.ts';
 import type { Principal } from '#shared/domain/access/permissions.ts';
@@ -20,6 +25,7 @@ import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { locationOf, presentFile } from './collections.ts';
 import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
+import { requirePlate } from '../../api/clients/files.ts';
 
 /** On one server. Each holds a buffer and an open file. */
 export const UPLOADS: Quota = { of: 'uploads', max: 64, share: 4 };
@@ -232,6 +238,23 @@ function registerDownloads(app: ZodApp): void {
     handler: async ({ workstation, params, query }, reply) => {
       const { file, sizeBytes, stream } = await workstation.library.openGeometry(params.id, query);
       return sendDownload(reply, geometryName(file), sizeBytes, stream);
+    },
+  });
+
+  app.get('/api/v2/parts/:id/plate', {
+    config: { permission: 'shop.view' },
+    schema: {
+      summary:
+        "Download a part's model as a 3MF, arranged with the others that wait to be sliced in its filament.",
+      description: 'Upload the sliced file under any name, and its orders get their jobs.',
+      params: IdParams,
+      querystring: PlateDownload.strict(),
+      response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 422, 507) },
+    },
+    handler: async ({ workstation, params, query }, reply) => {
+      const placed = requirePlate(workstation.shop, { ...query, part: params.id });
+      const { sizeBytes, stream } = await workstation.library.openPlate(placed, query.slicer);
+      return sendDownload(reply, PLATE_FILE_NAME, sizeBytes, stream);
     },
   });
 

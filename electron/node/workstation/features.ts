@@ -22,6 +22,7 @@ import { StoreService } from '../../stores/service.ts';
 import type { Core } from './core.ts';
 import type { WorkstationOptions } from './options.ts';
 import type { Forecasts } from '../../api/forecasts-interface.ts';
+import { Mixer } from '../../printers/dispatch/mixer.ts';
 
 export function addFeatures(
   services: ServiceList,
@@ -93,6 +94,15 @@ export function addFeatures(
       library,
       secrets,
       now,
+    }),
+  );
+  services.add(
+    new Mixer({
+      ...common,
+      isLeader: () => replica.core.leader === self && !isSuperseded(),
+      wanted: async () => (await agenda())?.agenda.mixes ?? [],
+      now,
+      onError: (err) => log.warn({ err }, 'Could not ask for a mixed plate.'),
     }),
   );
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));

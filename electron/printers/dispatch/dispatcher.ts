@@ -18,10 +18,14 @@ export type DispatcherPorts = ShopAccess &
     onError: (cause: unknown) => void;
   }>;
 
+const WAIT_CHECK_MS = 5_000;
+
 export class Dispatcher {
   readonly #ports: DispatcherPorts;
   /** The printers that were ready for the last plan, their sensors and the slicers, as JSON. Null if the records have changed since. */
   #plannedFor: string | null = null;
+  /** When that plan is too old, in epoch ms. Only a wait for a plate runs out by itself. */
+  #expiresAt = Infinity;
   #isDispatching = false;
 
   constructor(ports: DispatcherPorts) {
@@ -53,16 +57,19 @@ export class Dispatcher {
     const sensors = ready.map(({ id }) => [id, emptyToolsOf(input.statuses.get(id))]);
     const slicers = [...input.shop.slicers.keys()].map((id) => input.isOnline?.(id));
     const key = JSON.stringify([sensors, slicers]);
-    if (ready.length === 0 || key === this.#plannedFor || shopWait(input) !== null) return;
+    const isPlanned = key === this.#plannedFor && input.now < this.#expiresAt;
+    if (ready.length === 0 || isPlanned || shopWait(input) !== null) return;
     this.#isDispatching = true;
     try {
       // A new leader may not have applied its predecessor's last start.
       await barrier();
       this.#plannedFor = key;
-      const { starts, wakes } = await runInSlices(firstRound(this.#input()));
+      const { starts, wakes, mixes, awaitsPlate } = await runInSlices(firstRound(this.#input()));
+      this.#expiresAt = awaitsPlate ? input.now + WAIT_CHECK_MS : Infinity;
       // A refusal means that the records have changed, which leads to a new plan.
       for (const { job, ...start } of starts)
         if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
+      for (const mix of mixes) if (isLeader()) await submit({ type: 'mix.request', ...mix });
       for (const wake of wakes) if (isLeader()) await submit({ type: 'printer.wake', ...wake });
     } finally {
       this.#isDispatching = false;

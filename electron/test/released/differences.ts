@@ -338,6 +338,7 @@ const after13 = ({ name }: Fixture): Differences => ({
   // `format-14/variants.test.ts` checks the products that gain a variant.
   products: [set('variants', []), set('listings', [])],
   stores: [set('readAt', null), set('missed', null)],
+  slicings: [set('mix', null)],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
   // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.
@@ -350,7 +351,13 @@ const after13 = ({ name }: Fixture): Differences => ({
       ({ cameraUrl }) => (cameraUrl as string | null)?.replace(/\/snapshot.+/, '/***') ?? null,
     ),
   ],
-  prints: [dropped('booked'), dropped('bookedCost'), unchecked('outputs'), set('slotFilaments', [])],
+  prints: [
+    dropped('booked'),
+    dropped('bookedCost'),
+    unchecked('outputs'),
+    set('slotFilaments', []),
+    set('members', []),
+  ],
   parts: [
     ...['printed', 'printCost'].map(dropped),
     ...['lots', 'hasHistory'].map(unchecked),

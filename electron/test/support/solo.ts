@@ -197,6 +197,7 @@ export function createSolo(): Solo {
       attach: async (...args) => (await getLibrary()).attach(...args),
       openAttachment: async (...args) => (await getLibrary()).openAttachment(...args),
       openContent: async (id) => (await getLibrary()).openContent(id),
+      openPlate: async (...args) => (await getLibrary()).openPlate(...args),
       openGeometry: async (...args) => (await getLibrary()).openGeometry(...args),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },

@@ -175,10 +175,16 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     expect((await settled().finally(() => clearInterval(skipping))).plates).toHaveLength(1);
   });
 
-  it('tries again by itself if the system ended the slicer', async () => {
+  it.each([
+    ['the system ended the slicer', 'kill -TERM $$'],
+    [
+      "the slicer's disk was full",
+      "echo 'G-code export to plate.gcode failed. Is the disk full?' >&2; exit 1",
+    ],
+  ])('tries again by itself if %s', async (_, ending) => {
     const mark = join(await createTempDir(), 'ended');
     const { shop, state, settled } = await sliceWith(
-      `[ -e ${mark} ] || { touch ${mark}; kill -TERM $$; }; ${SUCCEED}`,
+      `[ -e ${mark} ] || { touch ${mark}; ${ending}; }; ${SUCCEED}`,
     );
     await expect.poll(state, { timeout: 20_000 }).toMatchObject({ problem: { code: 'unavailable' } });
     const skipping = setInterval(() => (shop.skippedMs += 5_000), 50);

@@ -187,6 +187,8 @@ const CASES: {
   notShared: [[job, { code: 'notShared', params: { name: 'Lid' } }, null]],
   noTemplate: [[job, { code: 'noTemplate', params: { name: 'Lid' } }, null]],
   notPersonalised: [[job, { code: 'notPersonalised', params: { name: 'Lid' } }, null]],
+  mixedPlate: [[job, { code: 'mixedPlate', params: { name: 'Lid' } }, null]],
+  whichParts: [[job, { code: 'whichParts', params: { print: 'P-0001' } }, null]],
   severalPlates: [[job, { code: 'severalPlates', params: { name: 'Lid' } }, null]],
   orderedIn: [[job, { code: 'orderedIn', params: { name: 'Lid', material: 'PLA' } }, null]],
   noModel: [[job, { code: 'noModel', params: { name: 'Lid' } }, null]],

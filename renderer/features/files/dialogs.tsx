@@ -8,6 +8,7 @@ import { NewVersion } from './new-version.tsx';
 import { MergePart, RenamePart } from './part-forms.tsx';
 import { CheckSlice } from '../models/model-panel.tsx';
 import { ScalePart } from '../models/scale.tsx';
+import { ChooseModels } from '../mixed/choose-models.tsx';
 
 const FROM_PARTS = { parts: z.array(z.string()).optional() };
 
@@ -21,6 +22,7 @@ export const FILE_DIALOGS = {
     files: BY_IDS.ids.optional(),
   }),
   'part.scale': recordDialog('part', ScalePart, { scalePercent: z.number() }),
+  'file.mix': recordDialog('file', ChooseModels),
   'file.edit': recordDialog('file', EditFile),
   'file.queue': recordDialog('file', QueueFile, {
     plateIndex: z.int().optional(),

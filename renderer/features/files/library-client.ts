@@ -2,7 +2,13 @@
 import { z } from 'zod';
 import type { Bridge } from '#shared/contract/bridge.ts';
 import type { SaveParams } from '#shared/contract/import-export.ts';
-import { formatLibraryError, isLibraryErrorCode, ZipContents } from '#shared/contract/library.ts';
+import {
+  formatLibraryError,
+  isLibraryErrorCode,
+  PLATE_FILE_NAME,
+  type PlateDownload,
+  ZipContents,
+} from '#shared/contract/library.ts';
 import { UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import {
@@ -38,6 +44,8 @@ export type LibraryClient = Readonly<{
     attachment: Attachment,
     translator: Translator,
   ) => Promise<string | null>;
+  /** The same for a plate of models that wait to be sliced. */
+  downloadPlate: (plate: PlateDownload, translator: Translator) => Promise<string | null>;
 }>;
 
 export function formatTransferError(translator: Translator, error: TransferError): string {
@@ -61,6 +69,20 @@ const STATUS_ERRORS: Readonly<Partial<Record<number, TransferError>>> = {
 function toTransferError(status: number, body: unknown): TransferError {
   const { code } = Body.parse(body);
   return isLibraryErrorCode(code) ? code : (STATUS_ERRORS[status] ?? 'internal');
+}
+
+async function downloadFrom(url: string, name: string, translator: Translator): Promise<string | null> {
+  try {
+    // The browser streams a link to disk but does not say why one fails, so check it first.
+    const response = await fetch(url);
+    if (!response.ok)
+      return formatTransferError(translator, toTransferError(response.status, await response.json()));
+    await response.body?.cancel();
+  } catch {
+    return formatTransferError(translator, 'unreachable');
+  }
+  downloadUrl(name, url);
+  return null;
 }
 
 /** The client for a browser. */
@@ -89,23 +111,17 @@ export const httpLibraryClient: LibraryClient = {
       : `/api/v2/files/${file.id}/content`;
     return downloadFrom(url, placement ? geometryName(file) : downloadName(file), translator);
   },
+  downloadPlate({ part, order, slicer }, translator) {
+    const query = new URLSearchParams({ slicer, ...(order && { order }) });
+    return downloadFrom(
+      `/api/v2/parts/${encodeURIComponent(part)}/plate?${query.toString()}`,
+      PLATE_FILE_NAME,
+      translator,
+    );
+  },
   downloadAttachment: (order, { id, name }, translator) =>
     downloadFrom(`/api/v2/orders/${encodeURIComponent(order)}/attachments/${id}`, safeName(name), translator),
 };
-
-async function downloadFrom(url: string, name: string, translator: Translator): Promise<string | null> {
-  try {
-    // The browser streams a link to disk but does not say why one fails, so check it first.
-    const response = await fetch(url);
-    if (!response.ok)
-      return formatTransferError(translator, toTransferError(response.status, await response.json()));
-    await response.body?.cancel();
-  } catch {
-    return formatTransferError(translator, 'unreachable');
-  }
-  downloadUrl(name, url);
-  return null;
-}
 
 /** The client for the app window. */
 export function createDesktopLibraryClient(
@@ -139,6 +155,7 @@ export function createDesktopLibraryClient(
       return result;
     },
     download: ({ id }, translator, placement) => save({ kind: 'file', id, placement }, translator),
+    downloadPlate: (plate, translator) => save({ kind: 'plate', ...plate }, translator),
     downloadAttachment: (order, { id }, translator) => save({ kind: 'attachment', order, id }, translator),
   };
 }

@@ -19,6 +19,7 @@ import { partHref } from '../files/parts.ts';
 import { DeclineButton } from '../jobs/approval.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
+import { DownloadPlate } from '../mixed/download-plate.tsx';
 
 /** A list of rows asks only once. */
 let finding: Promise<DesktopStatus | null> | undefined;
@@ -107,7 +108,7 @@ function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<
   );
 }
 
-function SlicingCure({ item: { subject, state } }: ItemProps) {
+function SlicingCure({ item: { subject, state, orders } }: ItemProps) {
   const { t } = useTranslator();
   const { id } = subject;
   const part = useRecord('parts', id);
@@ -120,7 +121,12 @@ function SlicingCure({ item: { subject, state } }: ItemProps) {
     );
   const isSpreadOut = state.code === 'failed' && state.problem.code === 'spreadOut';
   if (state.code === 'noProfile' || state.code === 'noSlicer' || isSpreadOut)
-    return <SliceByHand part={part} scope="page" />;
+    return (
+      <>
+        <DownloadPlate part={id} order={orders[0]?.id} scope="page" />
+        <SliceByHand part={part} scope="page" />
+      </>
+    );
   // The slicer would refuse the same model again, so its refusals lead to the settings.
   if (state.code === 'failed' && !['tooLarge', 'offBed', 'failed'].includes(state.problem.code))
     return (

@@ -25,6 +25,8 @@ import { AlreadyDone } from './already-done.tsx';
 import { Runs } from './buttons.tsx';
 import { allOf, type Start, usePlannedStart, useStartByHand } from './direct-start.ts';
 import { PrintSummary } from './print-summary.tsx';
+import { BadObjects, namesIn } from '../mixed/bad-objects.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 
 /** Says everything that confirming the plate does. */
 function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | undefined): string {
@@ -35,7 +37,9 @@ function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | u
 /** The parts on a plate that can be rejected. */
 function partsToCheck({ jobs }: Shop, print: Print): number {
   const job = jobs.get(print.job);
-  return job === undefined || job.status === 'Cancelled' ? 0 : goodPartsOn(print);
+  // The other members of a mixed plate count even if the job that started it is cancelled.
+  const isCancelled = job?.status === 'Cancelled' && print.members.length === 0;
+  return job === undefined || isCancelled ? 0 : goodPartsOn(print);
 }
 
 type ClearProps = Readonly<{
@@ -50,12 +54,25 @@ export function ClearPlate({ printer, roomy = false }: ClearProps) {
   const command = useLivePrinter(printer, clearCommand);
   const details = useLivePrinter(printer, (live, tables) => {
     const print = printOnPlate(tables, live.printer);
-    return print && (partsToCheck(tables, print) > 0 ? 'badParts' : 'details');
+    if (print === undefined) return undefined;
+    if (partsToCheck(tables, print) === 0) return 'details';
+    return print.members.length > 0 ? 'whose' : 'badParts';
   });
   const planned = usePlannedStart(printer);
   const byHand = useStartByHand(roomy ? printer : '');
   const start = planned ?? byHand;
   if (!command) return null;
+  // Whoever clears a mixed plate has to see whose parts are whose.
+  if (details === 'whose')
+    return (
+      <DialogButton
+        needs="printer.clear"
+        dialog={{ form: 'printer.clear', id: printer, after: command.after }}
+      >
+        <BrushCleaning size={15} />
+        {translator.t('tasks.plate.whose')}
+      </DialogButton>
+    );
   return (
     <Allowed needs="printer.clear">
       <Runs
@@ -102,35 +119,39 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const byHand = useStartByHand(id);
   const startOf = ({ start }: Partial<Values>) => planned ?? (start === 'yes' ? byHand : null);
   const resume = current?.resume ?? false;
+  const isMixed = print !== undefined && print.members.length > 0;
   return (
     <CommandForm
       title={t('tasks.plate.title', { printer: id })}
       submit={<PlateLabel printer={id} resumes={resume} startOf={startOf} />}
+      wide={isMixed}
       isBlocked={() => planned === undefined}
       schema={z.object({
         badParts: amount(z.int().min(0).max(parts, `must be at most ${parts}`), WHOLE, decimal),
+        badObjects: z.string(),
         reason: z.enum(REASONS),
         start: z.string(),
       })}
-      defaults={{ badParts: '0', reason: 'other', start: '' }}
-      command={({ badParts, reason, start }) => {
+      defaults={{ badParts: '0', badObjects: '', reason: 'other', start: '' }}
+      command={({ badParts, badObjects, reason, start }) => {
+        const objects = namesIn(badObjects);
         const reject: SingleInput = {
           type: 'job.reject',
           id: print?.job ?? '',
           print: print?.id,
-          parts: badParts,
+          ...(isMixed ? { objects } : { parts: badParts }),
           reason: t(`parts.reasons.${reason}`),
         };
         return allOf(
-          badParts > 0 && reject,
+          badParts + objects.length > 0 && reject,
           { type: 'printer.clear', id, after, resume },
           startOf({ start })?.command,
         );
       }}
     >
       <AlreadyDone when={current?.after !== after} />
-      {print && <PlateSummary print={print} parts={parts} />}
-      {parts > 0 && <PartsFields parts={parts} />}
+      {print && !(isMixed && parts > 0) && <PlateSummary print={print} parts={parts} />}
+      {parts > 0 && (isMixed ? <ObjectFields print={print} /> : <PartsFields parts={parts} />)}
       <div className="task-next">{isAutomatic(printer) && <NextStart printer={id} />}</div>
       {byHand && <CheckboxField name="start" label={t('tasks.actions.startJob', { name: byHand.name })} />}
     </CommandForm>
@@ -149,7 +170,7 @@ function PlateLabel({ printer, resumes, startOf }: LabelProps) {
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
   const start = startOf(values);
   // Bad parts are queued again, and dispatch starts them if nothing else waits.
-  const startsAgain = !start && Number(values.badParts) > 0 && isReady;
+  const startsAgain = !start && (Number(values.badParts) > 0 || Boolean(values.badObjects)) && isReady;
   return startsAgain ? translator.t('tasks.failure.clearStart') : clearLabel(translator, resumes, start);
 }
 
@@ -158,6 +179,22 @@ const useBadParts = (parts: number) =>
 
 function PlateSummary({ print, parts }: Readonly<{ print: Print; parts: number }>) {
   return <PrintSummary print={print} badParts={useBadParts(parts)} />;
+}
+
+function ReasonChoice() {
+  const { t } = useTranslator();
+  const choices = REASONS.map((value) => ({ value, label: t(`parts.reasons.${value}`) }));
+  return <ChoiceField name="reason" label={t('parts.reason')} choices={choices} />;
+}
+
+function ObjectFields({ print }: Readonly<{ print: Print }>) {
+  const hasBad = Boolean(useWatch<Values>({ name: 'badObjects' }));
+  return (
+    <>
+      <BadObjects print={print} />
+      {hasBad && <ReasonChoice />}
+    </>
+  );
 }
 
 function PartsFields({ parts }: Readonly<{ parts: number }>) {
@@ -185,13 +222,7 @@ function PartsFields({ parts }: Readonly<{ parts: number }>) {
         {step(1, Plus, t('tasks.plate.more'))}
         <output>{t('tasks.plate.good', { count: parts - bad })}</output>
       </div>
-      {bad > 0 && (
-        <ChoiceField
-          name="reason"
-          label={t('parts.reason')}
-          choices={REASONS.map((value) => ({ value, label: t(`parts.reasons.${value}`) }))}
-        />
-      )}
+      {bad > 0 && <ReasonChoice />}
     </>
   );
 }

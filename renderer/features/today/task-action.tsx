@@ -124,7 +124,7 @@ function FromFolder({ item }: Readonly<{ item: ItemOf<'notImported' | 'notQueued
   const fileId = item.source.id;
   return (
     <>
-      {item.kind === 'notQueued' && (
+      {item.kind === 'notQueued' && !item.returned && (
         <DialogButton needs="job.create" dialog={{ form: 'job.create', fileId, plateIndex: item.plateIndex }}>
           {t('folder.createJob')}
         </DialogButton>

@@ -267,6 +267,8 @@ async function productRow(page: Page): Promise<Locator> {
   return row;
 }
 
+/** Its ticks are for the models that wait at the moment. */
+type MixForm = 'file.mix';
 /** Confirmations and the import dialog have no text input. */
 type FormsWithoutInput =
   | 'import'
@@ -312,7 +314,14 @@ const FORMS: {
   [
     F in Exclude<
       OpenDialog['form'],
-      FormsWithoutInput | OnboardingForm | ConnectionForm | AnswersForm | ShippingForm | TaskForm | BoughtForm
+      | FormsWithoutInput
+      | MixForm
+      | OnboardingForm
+      | ConnectionForm
+      | AnswersForm
+      | ShippingForm
+      | TaskForm
+      | BoughtForm
     >
   ]: Form;
 } & Readonly<Record<string, Form>> = {

@@ -7,7 +7,7 @@ import { newRecord } from '../fields.ts';
 import type { Order } from '../orders/schema.ts';
 import type { ShippedParts } from '../orders/shipment-schema.ts';
 import type { Lots } from '../parts/lot-schema.ts';
-import type { Part } from '../parts/schema.ts';
+import type { Part, PartPlate } from '../parts/schema.ts';
 import { printerFields } from '../printers/schema.ts';
 import { DEFAULT_SETTINGS } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
@@ -53,6 +53,9 @@ const withoutCosts = (order: Order): Order => ({
   returns: order.returns.map((returned) => ({ ...returned, items: unpricedRows(returned.items) })),
 });
 
+const withoutOthers = (entry: PartPlate): PartPlate =>
+  entry.member ? { ...entry, member: { ...entry.member, heldBy: null } } : entry;
+
 const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   // A printer's reason for a failed start may name what it was printing.
   jobs: { read: isOwn, change: isOwn, show: (job) => ({ ...job, failedStarts: [] }) },
@@ -60,11 +63,22 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   parts: {
     read: isOwn,
     change: (part, submitter, records) => isOwn(part, submitter) && !isShared(records, part, submitter),
-    show: (part) => ({ ...part, lots: unpriced(part.lots), adjustments: [] }),
+    show: (part) => ({
+      ...part,
+      plates: part.plates.map(withoutOthers),
+      lots: unpriced(part.lots),
+      adjustments: [],
+    }),
   },
   files: {
+    // A mixed plate may have other people's objects.
     read: ({ id }, submitter, records) =>
-      records.find('parts', byFile(id)).some((part) => isOwn(part, submitter)),
+      records
+        .find('parts', byFile(id))
+        .some(
+          (part) =>
+            isOwn(part, submitter) && !part.plates.some(({ fileId, member }) => member && fileId === id),
+        ),
     show: (file, submitter) => ({
       ...fileAsSentBy(file, submitter),
       folder: '',

@@ -3,7 +3,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 import { MINUTE_MS } from '../../lib/time.ts';
 import { countOfLots } from '../inventory/lots.ts';
-import { goodPartsOn } from '../jobs/parts.ts';
+import { type Share, sharesOf } from '../jobs/parts.ts';
 import type { Print, State } from '../model.ts';
 import { MILLICENTS_PER_CENT } from '../prints/prices.ts';
 import type { Adjustment, Lot, Lots, PrintCost } from '../parts/lot-schema.ts';
@@ -13,6 +13,7 @@ import { estimateOf } from '../prints/duration.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
 import { allParts, liveOrArchived } from '../state/archives.ts';
 import type { Id } from '../text.ts';
+import { split } from '../orders/price.ts';
 
 export const NO_COST: PrintCost = { filament: 0, machine: 0, energy: 0, printMs: 0, isComplete: true };
 const UNKNOWN_COST: PrintCost = { ...NO_COST, isComplete: false };
@@ -48,13 +49,30 @@ export function costOfPrint(shop: State, print: Print): PrintCost {
   const span = printingSpan(print, print.duration ? undefined : jobOf(), print.endedAt);
   const { ms, materials, machine, energy } = measure(shop, print, span);
   // No plate is finished within a minute, so this one was recorded afterwards.
-  const isUntimed = goodPartsOn(print) > 0 && ms < MINUTE_MS;
+  const isUntimed = print.outcome === 'done' && ms < MINUTE_MS;
   return {
     filament: toMillicents(sumBy(materials, 'cents')),
     machine: toMillicents(machine.cents),
     energy: toMillicents(energy.cents),
     printMs: Math.round(isUntimed ? (print.estimateSeconds ?? estimateOf(print, jobOf()) ?? 0) * 1_000 : ms),
     isComplete: [...materials, machine, energy].every(({ complete }) => complete),
+  };
+}
+
+/** A member's share of a mixed print's cost. The shares add up exactly: 3.00 for 10 g and 20 g is 1.00 and 2.00. */
+function costOfShare(shop: State, share: Share): PrintCost {
+  const cost = costOfPrint(shop, share);
+  const { member, members } = share;
+  if (member === undefined) return cost;
+  const weights = members.map(({ share: weight }) => weight);
+  const own = (amount: number) => split(amount, weights)[member] ?? 0;
+  const { filament, machine, energy, printMs } = cost;
+  return {
+    ...cost,
+    filament: own(filament),
+    machine: own(machine),
+    energy: own(energy),
+    printMs: own(printMs),
   };
 }
 
@@ -69,18 +87,21 @@ export class Costs {
   }
 
   /** What a print has cost beyond the parts that were received from it: all of a failure, and the share of bad parts. */
-  lossOf(print: Print): PrintCost {
-    const cost = costOfPrint(this.shop, print);
-    const unitCost = getOrAdd(this.#unitCosts, print.id, () => dividedBy(cost, Math.max(1, print.parts)));
+  lossOf(print: Share): PrintCost {
+    const cost = costOfShare(this.shop, print);
+    const unitCost = getOrAdd(this.#unitCosts, `${print.id}/${print.member}`, () =>
+      dividedBy(cost, Math.max(1, print.parts)),
+    );
     return addCost(cost, unitCost, -sumBy(print.outputs, ({ received }) => received.quantity));
   }
 
   /** What one part of a lot has cost. Parts that were only counted cost nothing, and are not complete. */
-  unitCostOf({ print: id, unitCost }: Lot): PrintCost {
+  unitCostOf({ print: id, member, unitCost }: Lot): PrintCost {
     if (id === null) return unitCost ?? UNKNOWN_COST;
-    return getOrAdd(this.#unitCosts, id, () => {
+    return getOrAdd(this.#unitCosts, `${id}/${member}`, () => {
       const print = liveOrArchived(this.shop, 'prints', id);
-      return print ? dividedBy(costOfPrint(this.shop, print), Math.max(1, print.parts)) : UNKNOWN_COST;
+      const share = print && (sharesOf(print)[member ?? -1] ?? print);
+      return share ? dividedBy(costOfShare(this.shop, share), Math.max(1, share.parts)) : UNKNOWN_COST;
     });
   }
 

@@ -10,6 +10,7 @@ import type { Shipment, ShippedParts, UsedBoughtPart } from '../orders/shipment-
 import type { Adjustment, ChargedTo, PrintCost } from '../parts/lot-schema.ts';
 import { boughtPriceOf, feeOf, labourOf, postageOf } from './charges.ts';
 import { addCost, type Costs, NO_COST, totalOf } from './costs.ts';
+import { type Share, sharesOf } from '../jobs/parts.ts';
 
 export const COST_KINDS = [
   'filament',
@@ -49,7 +50,10 @@ const writeOffEntry = (at: number, chargedTo: ChargedTo, printing: PrintCost): E
 });
 
 /** A failure is written off once, when its plate is cleared. A print that has not been cleared gives no entry. */
-export function entriesOfPrint(costs: Costs, print: Print): Entry[] {
+export const entriesOfPrint = (costs: Costs, print: Print): Entry[] =>
+  sharesOf(print).flatMap((share) => entriesOfShare(costs, share));
+
+function entriesOfShare(costs: Costs, print: Share): Entry[] {
   const [output] = print.outputs;
   if (output === undefined) return [];
   const { at, quantity, chargedTo } = output.received;

@@ -58,7 +58,7 @@ export const NewFile = z.object({
 /** Registers contents that `holder` has on disk. A known file only gains the holder and the sender. */
 export const addFile = command(
   { permission: 'files.upload' },
-  NewFile,
+  NewFile.extend({ isFromFolder: z.literal(true).optional() }),
   (draft, { metadata, holder, ...file }, { at }) => {
     if (!draft.isTaken('files', file.id))
       draft.put('files', newRecord(fileFields, { ...file, ...metadata, createdAt: at }));

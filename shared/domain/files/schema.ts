@@ -32,6 +32,8 @@ export const PlateFilament = z.strictObject({
   volumeMm3: z.number().positive().optional(),
   /** An estimate of what the printer flushes by itself. The weight and length include it, unlike the slicer's totals. */
   flushMg: PositiveMg.optional(),
+  /** Which of a model's bodies it prints, from 0, if PrintRaft has sliced one in several colours. */
+  position: Count.optional(),
   /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
   profileId: requiredLine(40).optional(),
   /** The colour is the slicer's factory default, so nobody chose it. */
@@ -54,6 +56,18 @@ export const MAX_OBJECTS = 400;
 /** Something that stands apart on a plate: its lowest and highest X and Y, and its top, in mm. */
 const PlateObject = z.strictObject({ x: Span, y: Span, heightMm: z.number() });
 export type PlateObject = z.output<typeof PlateObject>;
+
+/** An object as its slicer has labelled it. All but its name may wait for the scan. */
+export const LabelledObject = z.strictObject({
+  name: requiredLine(80),
+  /** What a printer skips it by, in upper case. */
+  label: requiredLine(200).optional(),
+  /** The filament in it. */
+  lengthMm: z.number().nonnegative().optional(),
+  x: Span.optional(),
+  y: Span.optional(),
+});
+export type LabelledObject = z.output<typeof LabelledObject>;
 
 /** What a plate's moves say, from a scan of its whole program. */
 export const PlateScan = z.strictObject({
@@ -91,6 +105,8 @@ export const Plate = z.strictObject({
   partCount: Count.min(1).optional(),
   /** The labels can be read in another way too, so `partCount` is only a guess. */
   countInDoubt: z.literal(true).optional(),
+  /** All its objects. Present if PrintRaft has named one of them. */
+  labelled: z.array(LabelledObject).max(MAX_OBJECTS).optional(),
   /** Whether the plate has a picture. */
   thumbnail: z.boolean(),
   /** The build plate that it was sliced for, such as `Textured PEI Plate`. */
@@ -242,13 +258,13 @@ export const isUnread = ({ mesh }: StoredFile): boolean => mesh?.loses === 'unre
 /** Version 3 keeps its settings in another form, and takes other arguments. */
 export const isSlicerTooNew = (version: string | null): boolean => Number.parseInt(version ?? '') >= 3;
 
-/** Whether PrusaSlicer 2 can load the file's settings, and they are for one known material. */
+/** Whether PrusaSlicer 2 can load the file's settings, and they are for one or two filaments of one known material. */
 export const canBeProfile = ({ slicer, slicerVersion, format, plates: [plate] }: LibraryFile): boolean =>
   slicer === 'PrusaSlicer' &&
   !isSlicerTooNew(slicerVersion) &&
   (format === 'gcode' || format === 'bgcode') &&
-  plate?.filaments.length === 1 &&
-  Boolean(plate.filaments[0]?.material);
+  (plate?.filaments.length === 1 || plate?.filaments.length === 2) &&
+  plate.filaments.every(({ material }) => material && material === plate.filaments[0]?.material);
 
 export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);

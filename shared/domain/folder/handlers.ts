@@ -21,6 +21,7 @@ import {
   type WatchedFolder,
   watchedFolderFields,
 } from './schema.ts';
+import { returnedPlates } from '../parts/returned-plates.ts';
 
 /** Maximum number of files in one `folder.skip`. */
 export const MAX_SKIPPED_FILES = 500;
@@ -110,6 +111,19 @@ function importForLine(
   return edit(draft, 'files', fileId, { unqueuedPlates: isFilled ? [] : plates.map(({ index }) => index) });
 }
 
+/** Its orders have their jobs from when the file was added. A plate with anything else on it is shown to a person. */
+function importMixed(draft: Draft, file: LibraryFile): CommandResult {
+  const fileId = file.id;
+  if (draft.get('seenFiles', fileId)) return accept(fileId);
+  draft.put('seenFiles', { id: fileId, plates: [] });
+  const returned = returnedPlates(libraryOf(draft), file);
+  const unclear = file.plates.filter(({ index }) => {
+    const plate = returned.find((other) => other.index === index);
+    return !plate?.isQueued || plate.objects.some(({ problem }) => problem !== null);
+  });
+  return edit(draft, 'files', fileId, { unqueuedPlates: unclear.map(({ index }) => index) });
+}
+
 /**
  * Queues a job for each plate of a library file that is new work. A plate that makes no job, usually for lack of
  * a material or weight, is left for a person. Anyone who can write to the folder counts as a submitter.
@@ -127,6 +141,7 @@ export const importFile = command(
     if (folder === undefined) return NOT_WATCHED;
     const file = draft.get('files', fileId);
     if (file === undefined) return notFound('files', fileId);
+    if (file.plates.some(({ labelled }) => labelled)) return importMixed(draft, file);
     const named = linesNamedIn(libraryOf(draft), draft.all('orders'), name);
     if (named.length > 0) return importForLine(draft, file, named, plates[0]?.material, meta);
     const work = [...takeExport(draft, exportKey(folder, name), file), ...file.unqueuedPlates];

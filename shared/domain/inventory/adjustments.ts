@@ -7,10 +7,10 @@ import { getPart } from '../parts/plates.ts';
 import { countOf } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
-import { countOfLots, joinLots, negatedLots, takeLots } from './lots.ts';
+import { countOfLots, joinLots, negatedLots, originOf, takeLots } from './lots.ts';
 
 /** Why parts have gone or turned up. `print` is the one whose good parts were corrected. */
-export type Reason = Readonly<{ cause: string; chargedTo: ChargedTo; print?: Id | null }>;
+export type Reason = Readonly<{ cause: string; chargedTo: ChargedTo; print?: Id | null; member?: number }>;
 
 export const setLots = (draft: Draft, { id }: Part, lots: Lots) =>
   edit(draft, 'parts', id, { lots, hasHistory: true });
@@ -37,7 +37,7 @@ export function writeOff(draft: Draft, id: Id | null, count: number, reason: Rea
   const part = draft.get('parts', id);
   if (part === undefined || count <= 0) return;
   const added = joinLots(adjustedBy(draft, part, reason.cause));
-  const own = reason.print ? [{ print: reason.print, quantity: count }] : [];
+  const own = reason.print ? [{ ...originOf(reason.print, reason.member), quantity: count }] : [];
   const { taken, rest } = takeLots(part.lots, count, [...added, ...own]);
   setLots(draft, part, rest);
   record(draft, part, reason, negatedLots(taken));
@@ -48,7 +48,9 @@ export function writeBack(draft: Draft, id: Id | null, count: number, reason: Re
   const part = draft.get('parts', id);
   if (part === undefined || count <= 0) return;
   const { taken } = takeLots(joinLots(negatedLots(adjustedBy(draft, part, reason.cause))), count);
-  const fresh = joinLots([{ print: reason.print ?? null, quantity: count - countOfLots(taken) }]);
+  const fresh = joinLots([
+    { ...originOf(reason.print ?? null, reason.member), quantity: count - countOfLots(taken) },
+  ]);
   setLots(draft, part, joinLots(taken, part.lots, fresh));
   record(draft, part, reason, joinLots(taken, fresh));
 }

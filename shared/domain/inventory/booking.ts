@@ -1,7 +1,7 @@
 /** Puts the good parts of cleared prints into orders and stock, and takes back those that turn out not to exist. */
 import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
-import { goodPartsOn } from '../jobs/parts.ts';
+import { goodPartsOn, type Share, sharesOf } from '../jobs/parts.ts';
 import type { Job, Part, Print } from '../model.ts';
 import { neededParts, type Order, type OrderItem } from '../orders/schema.ts';
 import type { ChargedTo } from '../parts/lot-schema.ts';
@@ -11,15 +11,15 @@ import { countOf, type Filter, madeOf, sameAs, suiting, take, withEntries } from
 import { storePrint } from '../prints/assignment.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
 import type { Output } from '../prints/schema.ts';
-import { partMadeBy } from '../prints/substitutes.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { adjustedBy, type Reason, setLots, writeBack, writeOff } from './adjustments.ts';
-import { commonLots, countOfLots, joinLots, negatedLots } from './lots.ts';
-import { findOwnedJob } from './owned-jobs.ts';
+import { commonLots, countOfLots, joinLots, negatedLots, originOf } from './lots.ts';
+import { findOwnedJob, type Yield, yieldsOf } from './owned-jobs.ts';
 import { takeScrapped, takeScrappedOf } from './scrap.ts';
 import { addStock, takeStock } from './stock.ts';
+import { distinct } from '../../lib/arrays.ts';
 
 /** Where parts go: to the item of `job`, as far as it lacks them, and otherwise to the stock of `part`. */
 type Place = Pick<Output, 'part' | 'job'>;
@@ -28,25 +28,31 @@ type Made = Pick<Output, 'part' | 'job' | 'booked'>;
 
 /** Books the difference between what a print has made and what it has booked. */
 export function bookPrint(draft: Draft, print: Print): void {
-  const [output] = print.outputs;
-  const made = madeBy(draft, print, output);
-  const next = output ? correct(draft, print, output, made) : made && receive(draft, print, made);
-  const outputs = next ? [next] : [];
+  const yields = print.collectedAt === null || isUndoneStart(print) ? [] : yieldsOf(draft, print);
+  const members = distinct(
+    [...print.outputs, ...yields.map((found) => found.print)].map(({ member }) => member),
+  );
+  const outputs = members.flatMap((member) => {
+    const output = print.outputs.find((booked) => booked.member === member);
+    const found = yields.find((other) => other.print.member === member);
+    const share = sharesOf(print).find((other) => other.member === member) ?? { ...print, job: null };
+    const made = found ? madeBy(found, output) : null;
+    return (output ? correct(draft, share, output, made) : made && receive(draft, share, made)) ?? [];
+  });
   if (!isSameValue(outputs, print.outputs)) storePrint(draft, { ...print, outputs });
 }
 
-function madeBy(draft: Draft, print: Print, output: Output | undefined): Made | null {
-  const job = findOwnedJob(draft, print.job);
-  if (job === undefined || print.collectedAt === null || isUndoneStart(print)) return null;
+function madeBy({ print, job, part: current }: Yield, output: Output | undefined): Made {
+  const earlier = print.member === undefined ? undefined : output?.job;
   // A substitute is not what the job asked for.
-  const owner = print.substitute ? null : job.id;
+  const owner = print.substitute ? null : (earlier ?? job?.id ?? null);
   // After a split, the stock stays with the old part.
   const isFirstGood = output?.booked.quantity === 0 && goodPartsOn(print) > 0;
-  const part = output?.job === owner && !isFirstGood ? output.part : partMadeBy(draft, print, job);
+  const part = output?.job === owner && !isFirstGood ? output.part : current;
   return {
     part,
     job: owner,
-    booked: { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) },
+    booked: { ...(print.madeOf ?? madeOf(job?.materials ?? [])), quantity: goodPartsOn(print) },
   };
 }
 
@@ -58,13 +64,20 @@ export const keptOf = (part: Part | undefined, good: number, lacked: number): nu
   part && canBeStocked(part) ? good : Math.min(good, lacked);
 
 /** A plate that is cleared becomes a lot. */
-function receive(draft: Draft, print: Print, made: Made): Output {
+function receive(draft: Draft, print: Share, made: Made): Output {
   const part = getPart(draft, made.part);
   const quantity = keptOf(part, made.booked.quantity, lackedBy(draft, made.job));
   give(draft, made, { ...made.booked, quantity });
-  if (part && quantity > 0) setLots(draft, part, joinLots(part.lots, [{ print: print.id, quantity }]));
+  if (part && quantity > 0)
+    setLots(draft, part, joinLots(part.lots, [{ ...originOf(print.id, print.member), quantity }]));
   const at = print.collectedAt ?? draft.at;
-  return { ...made, gone: 0, received: { at, quantity, chargedTo: lineOf(draft, print.job) } };
+  const { member } = print;
+  return {
+    ...(member !== undefined && { member }),
+    ...made,
+    gone: 0,
+    received: { at, quantity, chargedTo: lineOf(draft, print.job) },
+  };
 }
 
 /** The good parts that never reached the shelf. A plate of 4 tags for an order of 1 has 3. */
@@ -84,7 +97,7 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
   const isSameKind = made !== null && made.job === output.job && sameAs(booked)(made.booked);
   const kept = isSameKind ? Math.min(booked.quantity, made.booked.quantity) : 0;
   const isOtherKind = !isSameKind && Boolean(made?.booked.quantity);
-  const cause = `print/${print.id}`;
+  const cause = ['print', print.id, ...(output.member === undefined ? [] : [output.member])].join('/');
   const discarded =
     kept < booked.quantity ? Math.min(booked.quantity - kept, discardedOf(draft, output, cause)) : 0;
   const count = booked.quantity - kept - discarded;
@@ -99,7 +112,7 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
   const reason = {
     cause,
     chargedTo: lineOf(draft, print.job ?? output.job),
-    print: print.id,
+    ...originOf(print.id, output.member),
   };
   const next = {
     ...output,
@@ -125,7 +138,7 @@ function unreceive(
   const part = getPart(draft, output.part);
   if (part === undefined) return output.received.quantity === 0 ? null : output;
   const own = commonLots(part.lots, [
-    { print: reason.print, quantity: Math.min(lost, output.received.quantity) },
+    { ...originOf(reason.print, reason.member), quantity: Math.min(lost, output.received.quantity) },
   ]);
   if (own.length > 0) setLots(draft, part, joinLots(part.lots, negatedLots(own)));
   writeOff(draft, part.id, lost - countOfLots(own), reason);

@@ -24,21 +24,20 @@ import {
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import { replan } from '../prints/rejects.ts';
 import { viewIn } from '../jobs/figures.ts';
-import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byAwaitedPart, byPart, bySharer, ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
 import { isUndecided } from '../catalogue/colours.ts';
-import { findOwnedJob, isLive, liveJobs } from './owned-jobs.ts';
+import { findOwnedJob, isLive, liveJobs, type Yield, yieldsOf } from './owned-jobs.ts';
 import { withPlaceOf } from './place.ts';
 import { isOrdered, neededParts, type Order, type OrderItem } from '../orders/schema.ts';
 import { MAX_STOCK_JOB_PARTS, minimumsIn, restock, stockOf, usableIn } from './stock.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
 /** A print for an order or for stock that is running, or waits to be cleared. */
-type Started = Readonly<{ print: Print; job: Job }>;
+type Started = Yield;
 type ItemClaim = Claim & Readonly<{ order: Order; item: OrderItem; job: Job | undefined }>;
 
 /** The items that a command has changed, by order. They are written together, since an order can have many. */
@@ -46,12 +45,12 @@ export type ItemEdits = Map<Id, Map<OrderItem, OrderItem>>;
 
 /** The started plates of each part. Those that have finished come first, and then the oldest. */
 export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
-  const started = draft.find('prints', ON_PRINTERS).flatMap((print) => {
-    const job = findOwnedJob(draft, print.job);
-    return job && (print.outcome === 'running' || goodPartsOn(print) > 0) ? { print, job } : [];
-  });
+  const started = draft
+    .find('prints', ON_PRINTERS)
+    .flatMap((print) => yieldsOf(draft, print))
+    .filter(({ print }) => print.outcome === 'running' || goodPartsOn(print) > 0);
   started.sort((a, b) => Number(a.print.outcome === 'running') - Number(b.print.outcome === 'running'));
-  return Map.groupBy(started, ({ print, job }) => partMadeBy(draft, print, job));
+  return Map.groupBy(started, ({ part }) => part);
 }
 
 /** A best seller has many items, but few colours, so each verdict is reached only once. */
@@ -122,7 +121,7 @@ function itemClaims(
     for (const item of order.items)
       if (item.part === part && item.toSlice !== undefined)
         claimOf(order, item, undefined, order.needsApproval ? 'nothing' : 'shelf');
-  for (const { job } of started) if (job.part === part && !byJob.has(job.id)) add(job, false);
+  for (const { job } of started) if (job?.part === part && !byJob.has(job.id)) add(job, false);
   return { claims: [...claims.values()], byJob };
 }
 
@@ -130,7 +129,7 @@ function plateOf({ print, job }: Started, owner: Claim | undefined): Plate {
   return {
     print: print.id,
     parts: Math.max(0, partsOn(print) - (print.outputs[0]?.gone ?? 0)),
-    made: print.madeOf ?? madeOf(job.materials),
+    made: print.madeOf ?? madeOf(job?.materials ?? []),
     owner:
       print.substitute || (print.attempt?.cancelsJob === true && print.outcome === 'running')
         ? undefined
@@ -200,7 +199,7 @@ export function coverPart(
   }
   // A plate for stock has no owner, since orders come first.
   const plates = started.map((one) => ({
-    ...plateOf(one, byJob.get(one.job.id)),
+    ...plateOf(one, byJob.get(one.job?.id ?? '')),
     ...(hasDoubt && !isCorrected(draft, part, one.print) && { isShared: false }),
   }));
   const { covers, stock } = allocate([...claims, ...minimums.values()], shelf, plates);
@@ -217,7 +216,8 @@ export function coverPart(
   for (const claim of claims) editItem(edits, claim, covers.get(claim));
   const needed = new Set(covers.values().flatMap(({ prints }) => prints));
   for (const { print } of started.toReversed())
-    if (isUploading(print) && !print.substitute && !needed.has(print.id)) withdrawUpload(draft, print);
+    if (isUploading(print) && print.members.length === 0 && !print.substitute && !needed.has(print.id))
+      withdrawUpload(draft, print);
 
   const stockJobs = jobs.filter(({ stockKey }) => stockKey !== null).sort((a, b) => byId(a.id, b.id));
   for (const { id, stockKey } of jobs) {
@@ -241,7 +241,9 @@ function filledBy({ parts, goodParts, coveredParts }: Job, claim: ItemClaim | un
 
 function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {
   const own =
-    job.running + job.done > 0 ? started.flatMap(({ print }) => (print.job === job.id ? print : [])) : [];
+    job.running + job.done > 0
+      ? started.flatMap(({ print, isStarter }) => (isStarter && print.job === job.id ? print : []))
+      : [];
   // The rest of a large minimum is queued as the stock arrives.
   const later = job.stockKey === null ? 0 : Math.max(0, toPrint - MAX_STOCK_JOB_PARTS);
   return {

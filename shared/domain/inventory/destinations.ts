@@ -1,6 +1,6 @@
 /** Where the parts on a finished plate go once it is cleared. */
 import { addTo } from '../../lib/maps.ts';
-import { goodPartsOn, partsOn } from '../jobs/parts.ts';
+import { goodPartsOn, partsOn, type Share, sharesOf } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import { entryOf, findPart, isInDoubt } from '../parts/plates.ts';
@@ -12,6 +12,7 @@ import { allocate, type Claim, type Plate } from './allocate.ts';
 import { keptOf } from './booking.ts';
 import { isUndecided, usableBy } from '../catalogue/colours.ts';
 import { neededParts, type Order } from '../orders/schema.ts';
+import { sumBy } from '../../lib/arrays.ts';
 
 export type Destinations = Readonly<{
   orders: readonly Readonly<{ order: Id; customer: string; parts: number }>[];
@@ -39,7 +40,8 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
 }
 
 /** The part whose plate a print is. That is its job's, unless the plate is another part's. */
-export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Print, job: Job): Part | undefined {
+export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Share, job: Job): Part | undefined {
+  if (print.part !== undefined) return findPart(shop, print.part);
   const own = findPart(shop, job.part);
   if (print.fileId === null || entryOf(own, print) || (isOwned(job) && !print.substitute)) return own;
   const holders = [...shop.parts.values()].filter((part) => entryOf(part, print));
@@ -53,7 +55,7 @@ const openJobs = ({ jobs }: Records, part: Part | undefined) =>
 /** The other plates on printers that serve these claims first. */
 function otherPlates({ prints }: Records, print: Print, claims: readonly JobClaim[]): Plate[] {
   const owners = new Map(claims.map((claim): [Id | null, Claim] => [claim.job.id, claim]));
-  return [...prints.values()].flatMap((other) => {
+  return [...prints.values()].flatMap(sharesOf).flatMap((other) => {
     const owner = other.collectedAt === null && !other.substitute ? owners.get(other.job) : undefined;
     if (owner === undefined || other.id === print.id || other.madeOf === null) return [];
     return { print: other.id, parts: partsOn(other), made: other.madeOf, owner, isShared: false };
@@ -63,9 +65,29 @@ function otherPlates({ prints }: Records, print: Print, claims: readonly JobClai
 /**
  * The plate's own order is served first, and the spares are shared out as the shelf is. Null for a plate that has no parts
  * for orders or stock.
- * @param badParts how many of its good parts are about to be rejected
+ * @param badParts how many of its good parts are about to be rejected. For a mixed plate, reject its objects instead.
  */
 export function destinationsOf(shop: Records, print: Print, badParts = 0): Destinations | null {
+  if (print.members.length === 0) return destinationsOfShare(shop, print, badParts);
+  const shares = sharesOf(print).flatMap((share) => {
+    const owned = shop.jobs.has(share.job) ? share : { ...share, job: print.job, substitute: true };
+    return destinationsOfShare(shop, owned, 0) ?? [];
+  });
+  const byOrder = Map.groupBy(
+    shares.flatMap(({ orders }) => orders),
+    ({ order }) => order,
+  );
+  const orders = [...byOrder].map(([order, rows]) => ({
+    order,
+    customer: rows[0]?.customer ?? '',
+    parts: sumBy(rows, 'parts'),
+  }));
+  return shares.length === 0
+    ? null
+    : { orders, toStock: sumBy(shares, 'toStock'), toDiscard: sumBy(shares, 'toDiscard') };
+}
+
+function destinationsOfShare(shop: Records, print: Share, badParts: number): Destinations | null {
   const own = shop.jobs.get(print.job);
   const good = goodPartsOn(print) - badParts;
   if (own === undefined || !isOwned(own) || print.collectedAt !== null || good <= 0) return null;

@@ -3,7 +3,7 @@ import { distinct } from '../../lib/arrays.ts';
 import { addTo, getOrAdd } from '../../lib/maps.ts';
 import { usableBy } from '../catalogue/colours.ts';
 import { viewJob } from '../jobs/figures.ts';
-import { partsOn } from '../jobs/parts.ts';
+import { partsOn, sharesOf } from '../jobs/parts.ts';
 import { isOwned, waitingParts } from '../jobs/schema.ts';
 import type { Job, Order, Part, Print, Product, Shop } from '../model.ts';
 import { dueUnits, isActive, type OrderItem } from '../orders/schema.ts';
@@ -155,8 +155,10 @@ export function stockLevels(shop: StockRecords): (part: Part) => readonly StockL
   const needed = boughtPartsNeeded(shop.orders.values());
   const products = productsByPart(shop.products.values());
   const items = allocatedItems(shop.orders.values());
-  const plates = Map.groupBy(shop.prints.values(), (print) => {
-    const job = print.collectedAt === null && partsOn(print) > 0 ? shop.jobs.get(print.job) : undefined;
+  const plates = Map.groupBy(shop.prints.values().flatMap(sharesOf), (print) => {
+    if (print.collectedAt !== null || partsOn(print) === 0) return undefined;
+    if (print.part !== undefined) return findPart(shop, print.part)?.id;
+    const job = shop.jobs.get(print.job);
     return job && isOwned(job) ? partOnPlate(shop, print, job)?.id : undefined;
   });
   const jobs = Map.groupBy(shop.jobs.values(), (job) =>

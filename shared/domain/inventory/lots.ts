@@ -8,7 +8,14 @@ export const countOfLots = (lots: Lots): number => sumBy(lots, 'quantity');
 
 export const negatedLots = (lots: Lots): Lots => lots.map((lot) => ({ ...lot, quantity: -lot.quantity }));
 
-const keyOf = ({ print, unitCost }: Lot) => print ?? (unitCost ? canonical(unitCost) : '');
+/** The fields of a lot that say where it was printed. */
+export const originOf = <P extends Lot['print']>(print: P, member: number | undefined) => ({
+  print,
+  ...(member !== undefined && { member }),
+});
+
+const keyOf = ({ print, member, unitCost }: Lot) =>
+  print === null ? (unitCost ? canonical(unitCost) : '') : `${print}/${member}`;
 
 /** Prints are numbered as they start. Parts without a print count as older than any. */
 const byAge = (a: Lot, b: Lot) => byId(a.print ?? '', b.print ?? '');

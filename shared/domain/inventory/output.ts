@@ -25,6 +25,7 @@ import type { Id } from '../text.ts';
 import { wantedBy } from '../catalogue/colours.ts';
 import { findOwnedJob } from './owned-jobs.ts';
 import { minimumsIn, usableIn } from './stock.ts';
+import { mixedContents } from '../prints/members.ts';
 
 /** What the job's order or minimum stock asks for. */
 const choiceFor = (draft: Draft, job: Job): PartChoice | undefined =>
@@ -101,6 +102,9 @@ function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
   const isFoundGood = goodPartsOn(before) === 0 && goodPartsOn(print) > 0;
   if (!isIdentified && !isFoundGood && before.outcome !== 'running') return print;
+  if (print.members.length > 0) return print;
+  const mixed = isIdentified && print.collectedAt === null && mixedContents(draft, job, print);
+  if (mixed) return { ...print, ...mixed };
   const other = otherPartOf(draft, print, job);
   const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part), print) : undefined;
   return { ...print, parts: entry?.quantity ?? print.parts, substitute: print.substitute || Boolean(other) };

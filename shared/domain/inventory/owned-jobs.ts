@@ -3,6 +3,10 @@ import { isOwned, type Job } from '../jobs/schema.ts';
 import { runningPrints } from '../prints/lookup.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
+import { type Share, sharesOf } from '../jobs/parts.ts';
+import type { Print } from '../model.ts';
+import { getPart } from '../parts/plates.ts';
+import { partMadeBy } from '../prints/substitutes.ts';
 
 /** The job, even if it is archived, provided that it prints for an order or for stock. */
 export function findOwnedJob(draft: Draft, id: Id | null): Job | undefined {
@@ -17,3 +21,21 @@ export const isLive = (draft: Draft, job: Job) =>
 
 export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
   ids.flatMap((id) => draft.get('jobs', id) ?? []).filter((job) => isLive(draft, job));
+
+/** What a print makes of one part, and the job whose order that is for, if any. */
+export type Yield = Readonly<{ print: Share; part: Id | null; job: Job | undefined; isStarter: boolean }>;
+
+/** Empty unless the print is for an order or for stock. */
+export function yieldsOf(draft: Draft, print: Print): Yield[] {
+  const starter = findOwnedJob(draft, print.job);
+  if (starter === undefined) return [];
+  if (print.members.length === 0)
+    return [{ print, part: partMadeBy(draft, print, starter), job: starter, isStarter: true }];
+  return sharesOf(print).map((share) => {
+    const part = getPart(draft, share.part)?.id ?? null;
+    const job = findOwnedJob(draft, share.job);
+    // A member's job that has printed nothing itself may have moved on to a new version.
+    const isForPart = getPart(draft, job?.part)?.id === part;
+    return { print: share, part, job: isForPart ? job : undefined, isStarter: share.job === print.job };
+  });
+}

@@ -2,7 +2,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { fileAsSentBy } from '../access/sent-file.ts';
 import type { LibraryFile } from '../files/schema.ts';
-import { entryOf, findPart, findPlate, type Library, libraryOf } from '../parts/plates.ts';
+import { entryOf, findPart, findPlate, type Library, libraryOf, shareOf } from '../parts/plates.ts';
 import type { Part, PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { FIGURES, type Figures, type Job, type JobMaterial, type JobView, plateOf } from './schema.ts';
@@ -26,7 +26,7 @@ function libraryFigures(part: Part | undefined, file: LibraryFile | undefined, r
     plateIndex: null,
     printerModel: file?.printerModel ?? null,
     nozzleUm: file?.nozzleUm ?? null,
-    estimateSeconds: plate?.estimateSeconds ?? null,
+    estimateSeconds: shareOf(entryOf(part, ref), plate?.estimateSeconds ?? null),
     partsPerPlate: entryOf(part, ref)?.quantity ?? 1,
     widthMm: null,
     depthMm: null,

@@ -222,7 +222,7 @@ export function countingFor(
 export function withPrintersPlate(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
   const jobPlate = printer ? chooseJobPlate(job, bestFor(jobPlatesOf(libraryOf(draft), job), printer)) : job;
-  if (jobPlate === job) return job;
+  if (jobPlate === job || ('member' in jobPlate && jobPlate.member)) return job;
   const next = withJobPlate(draft, countingFor(draft, job, jobPlate), jobPlate);
   return { ...next, copies: Math.min(MAX_COPIES, requiredCopies(next, [...draft.printsOf(job.id)])) };
 }

@@ -10,18 +10,45 @@ import { staysOpen, waitingCopies } from './schema.ts';
 
 type Amount = Pick<JobView, 'copies' | 'parts' | 'partsPerPlate'> & Partial<Pick<Job, 'coveredParts'>>;
 
-export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
+const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
 
 /** The good parts that a plate has, or will have if it finishes. */
 export const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
 
+/** A print as far as it concerns one part. `member` is its position in the `members` of a mixed one. */
+export type Share = Print & Readonly<{ member?: number; part?: string }>;
+
+function shareAt(print: Print, member: number): Share {
+  const { part, job = null, objects = [] } = print.members[member] ?? {};
+  return {
+    ...print,
+    member,
+    ...(part && { part }),
+    job,
+    parts: objects.length,
+    rejects: print.rejects.filter(({ object = '' }) => objects.includes(object)),
+    outputs: print.outputs.filter((output) => output.member === member),
+  };
+}
+
+/** An ordinary print is its only share. */
+export const sharesOf = (print: Print): Share[] =>
+  print.members.length === 0 ? [print] : print.members.map((_, member) => shareAt(print, member));
+
+/** The share of the job that started the print. The other members count on it as on any shared plate. */
+export function ownShare(print: Print): Share {
+  const member = print.members.findIndex(({ job }) => job === print.job);
+  return member < 0 ? print : shareAt(print, member);
+}
+
 const platesNeeded = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
 
 /** The good parts that count towards the print's job. */
-export const jobPartsOn = (print: Print) => (print.substitute ? 0 : goodPartsOn(print));
-const runningPartsOn = ({ outcome, substitute, parts }: Print) =>
-  outcome === 'running' && !substitute ? parts : 0;
+export const jobPartsOn = (print: Print) => (print.substitute ? 0 : goodPartsOn(ownShare(print)));
+export const jobRejectsOn = (print: Print) => rejectedOn(ownShare(print));
+const runningPartsOn = (print: Print) =>
+  print.outcome === 'running' && !print.substitute ? ownShare(print).parts : 0;
 
 /** Good parts, plus those on the printers now. */
 const startedParts = (prints: readonly Print[]) => sumBy(prints, jobPartsOn) + sumBy(prints, runningPartsOn);
@@ -70,7 +97,7 @@ export function countParts(job: JobView, prints: readonly Print[], at: number): 
     parts: job.parts === 0 ? null : job.parts,
     goodParts: sumBy(prints, jobPartsOn),
     runningParts: sumBy(prints, runningPartsOn),
-    rejectedParts: sumBy(prints, rejectedOn),
+    rejectedParts: sumBy(prints, jobRejectsOn),
   };
   if (job.status === 'Cancelled') return counted;
   const copies = Math.min(MAX_COPIES, requiredCopies(job, prints));

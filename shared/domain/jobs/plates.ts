@@ -7,7 +7,9 @@ import { filePenalty } from '../machines/sliced-for.ts';
 import {
   canBeSame,
   entryOf,
+  filamentsOf,
   findPart,
+  findPlate,
   isInMaterial,
   type Library,
   type LibraryPlate,
@@ -17,7 +19,7 @@ import {
   withFile,
 } from '../parts/plates.ts';
 import { viewJob } from './figures.ts';
-import { isSamePlate, type PartPlate, type PlateRef } from '../parts/schema.ts';
+import { isSamePlate, type Member, type PartPlate, type PlateRef } from '../parts/schema.ts';
 import { madeOf, suiting } from '../parts/stock.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
@@ -31,6 +33,8 @@ export type JobPlate = Pick<
   Readonly<{
     /** For each of `materials`, the tool of its counterpart among the job's. Absent if they are the job's own. */
     jobTools?: readonly (number | undefined)[];
+    /** Present if the plate is mixed. Its time and materials are then those of all its members. */
+    member?: Member;
   }>;
 
 /** A material as far as a file describes it. */
@@ -52,13 +56,22 @@ export function jobPlatesOfView(library: Library, job: JobView): JobPlate[] {
     plate.quantity === job.partsPerPlate ||
     !(isGuess(plate) || isGuess(entryOf(part, job)));
   const others = platesOf(library, part).filter(
-    (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material) && isConvertible(plate),
+    (plate) =>
+      !isSamePlate(plate, job) &&
+      isInMaterial(plate, material) &&
+      isConvertible(plate) &&
+      (plate.member === undefined || isOpenTo(plate.member, job)),
   );
   const hasSameColours = ({ materials }: JobPlate) =>
     materials.length + job.materials.length === 2 || suiting(job.materials)(madeOf(materials));
-  const jobPlates = others.map((plate) => toJobPlate(job, plate));
-  return [job, ...(isOwned(job) ? jobPlates.filter(hasSameColours) : jobPlates)];
+  const jobPlates = others.map((plate) => toPrintedPlate(job, plate));
+  const own = entryOf(part, job)?.member ? jobPlateWithFile(library, job, job) : job;
+  return [own, ...(isOwned(job) ? jobPlates.filter(hasSameColours) : jobPlates)];
 }
+
+/** Whether the job may start a mixed plate. */
+export const isOpenTo = ({ state, jobs, heldBy }: Member, job: Pick<Job, 'id'>): boolean =>
+  state === 'open' && heldBy === null && jobs.includes(job.id);
 
 /** The library files that a job can be printed from. */
 export const fileIdsOf = (library: Library, job: Job): Id[] =>
@@ -93,7 +106,11 @@ export function costOfPlates(first: JobPlate, all: readonly JobPlate[], parts: n
 export function chooseJobPlate(job: JobView, jobPlates: readonly JobPlate[]): JobPlate {
   if (job.parts === null && jobPlates.includes(job)) return job;
   const parts = Math.max(1, waitingParts(job));
-  const cheapest = lowestBy(jobPlates, (jobPlate) => costOfPlates(jobPlate, jobPlates, parts));
+  // Other jobs count on a mixed plate, so it makes the job's last parts.
+  const mixed = jobPlates.findLast(({ member, partsPerPlate }) => member && partsPerPlate >= parts);
+  if (mixed) return mixed;
+  const usable = lowestBy(jobPlates, ({ member }) => Number(member !== undefined));
+  const cheapest = lowestBy(usable, (jobPlate) => costOfPlates(jobPlate, usable, parts));
   const secondsEach = ({ estimateSeconds, partsPerPlate }: JobPlate) =>
     (estimateSeconds ?? Infinity) / Math.min(partsPerPlate, parts);
   return lowestBy(cheapest, secondsEach)[0] ?? job;
@@ -108,8 +125,17 @@ function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | un
 export function jobPlateWithFile(library: Library, stored: Job, { fileId, plateIndex }: PlateRef): JobPlate {
   const job = viewJob(library, stored);
   const ref = { fileId, plateIndex };
-  const plate = isSamePlate(job, ref) ? undefined : plateIn(library, job, ref);
-  return plate === undefined ? { ...job, ...ref } : toJobPlate(job, plate);
+  const isOwn = isSamePlate(job, ref) && !entryOf(findPart(library, job.part), ref)?.member;
+  const plate = isOwn ? undefined : plateIn(library, job, ref);
+  return plate === undefined ? { ...job, ...ref } : toPrintedPlate(job, plate);
+}
+
+/** Like `toJobPlate`, with all of a mixed plate instead of the job's share. */
+function toPrintedPlate(job: JobView, plate: LibraryPlate): JobPlate {
+  const { member, file, plateIndex } = plate;
+  const whole = member && findPlate(file, plateIndex);
+  if (member === undefined || whole === undefined) return toJobPlate(job, plate);
+  return { ...toJobPlate(job, { ...plate, plate: whole, filaments: filamentsOf(whole) }), member };
 }
 
 /**
@@ -173,6 +199,10 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
   // The body stays the body, even if the plate has it in the colour of the job's lettering.
   const body = bodyOf(filaments);
   const jobBody = bodyOf(asked);
+  const byPosition = filaments.map((filament) =>
+    asked.findIndex(({ position }) => position !== undefined && position === filament.position),
+  );
+  if (!byPosition.includes(-1)) return byPosition.map((found) => job.materials[found]);
   if (body >= 0 && jobBody >= 0 && canBeSame(mainMaterial(filaments), mainMaterial(asked)))
     pairs[body] = jobBody;
   for (const accepts of tests)
@@ -211,6 +241,7 @@ export function materialsOf(
     const material = counterpart?.material ?? filament.material;
     const spool = counterpart?.spool ?? null;
     const kept = counterpart && keepsColour(counterpart) ? counterpart : undefined;
+    const colourPosition = kept?.position ?? filament.position;
     const colour = kept ? kept.colour : statedColour(filament);
     return {
       tool: filament.tool,
@@ -218,7 +249,7 @@ export function materialsOf(
       colour,
       colourRequired: kept?.colourRequired ?? (colour !== null && spool === null && !anyColour),
       ...(kept?.otherColours && { otherColours: kept.otherColours }),
-      ...(kept?.position !== undefined && { position: kept.position }),
+      ...(colourPosition !== undefined && { position: colourPosition }),
       weightMg: weightOf(filament, material) ?? counterpart?.weightMg ?? null,
       spool,
     };

@@ -120,14 +120,21 @@ export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false
   if (upload) unlist(draft, upload, `${given.id}-${line.id}`);
   if (isSame) return accept(given.id);
   // A person may have sliced the line's model.
-  const isSlice = old && upload?.entry && jobs.length === 0 && old.part.plates.length === 0;
+  const { plates = [] } = old?.part ?? {};
+  // What a mixed plate has made of that model still counts.
+  const isUnsliced =
+    plates.length > 0 ? plates.every(({ member }) => member?.state === 'withdrawn') : jobs.length === 0;
+  const isSlice = old && upload?.entry && isUnsliced;
   const keeps = old !== undefined && (awaitsFile(old.part) || Boolean(isSlice));
   const order = keeps ? given : withNewItem(draft, given, line, old);
   const position = keeps ? order.items.indexOf(old.item) : order.items.length - 1;
   const { toSlice: _, ...item } = order.items[position] as OrderItem;
   if (draft.get('slicings', item.part)) draft.remove('slicings', item.part);
 
-  if (upload?.entry) edit(draft, 'parts', item.part, { plates: [plateFor(item, upload.entry, body)] });
+  if (upload?.entry)
+    edit(draft, 'parts', item.part, {
+      plates: [...(keeps ? plates : []), plateFor(item, upload.entry, body)],
+    });
   else if (upload) edit(draft, 'parts', item.part, { model: upload.part.model });
   if (isPending) edit(draft, 'parts', item.part, { unreviewed: true });
   draft.put('orders', order);

@@ -42,7 +42,7 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
   const plate = defaultPlate(before, choice);
   // A personalised part is never merged or split, though another buyer's may have the same plate.
   if (draft.get('parts', choice.part)?.personal) return next;
-  if (plate === undefined || partOfModel(draft, choice.fileId, next.part)) return next;
+  if (plate === undefined || plate.member || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
   const isAlike = (one: LibraryPlate) =>
     isInMaterial(one, mainMaterial(plate.filaments)) &&

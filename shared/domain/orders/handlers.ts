@@ -245,12 +245,13 @@ export function activeOrder(draft: Draft, id: Id): Order | CommandResult {
 export const isStarted = (jobs: readonly Job[]): boolean =>
   jobs.some(({ running, done }) => running + done > 0);
 
-/** The prints that other orders for the job's part count on. */
+/** The prints that other orders count on. */
 function sharedPrints(draft: Draft, job: Job, order: Id): Id[] {
-  const jobs = draft.find('jobs', byPart(job.part ?? ''));
-  return runningPrints(draft, job)
-    .map(({ id }) => id)
-    .filter((print) => othersWaitingFor(jobs, print, order).length > 0);
+  return runningPrints(draft, job).flatMap(({ id, members }) => {
+    const parts = [job.part ?? '', ...members.map(({ part }) => part)];
+    const jobs = parts.flatMap((part) => draft.find('jobs', byPart(part)));
+    return othersWaitingFor(jobs, id, order).length > 0 ? id : [];
+  });
 }
 
 export const cancelOrder = command(

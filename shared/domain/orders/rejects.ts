@@ -3,7 +3,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { writeBack, writeOff } from '../inventory/adjustments.ts';
 import { itemOf } from '../inventory/booking.ts';
-import { goodPartsOn } from '../jobs/parts.ts';
+import { goodPartsOn, sharesOf } from '../jobs/parts.ts';
 import { getPart } from '../parts/plates.ts';
 import { countOf, negated, take, withEntries } from '../parts/stock.ts';
 import { RejectReason } from '../prints/rejects.ts';
@@ -13,6 +13,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { countKept, returnParts } from './returns.ts';
 import type { Order, OrderItem } from './schema.ts';
+import type { Print } from '../model.ts';
 
 type Rejection = Order['rejects'][number];
 
@@ -77,18 +78,29 @@ export function removeRejection(
   return edit(draft, 'orders', order.id, { items, rejects: order.rejects.slice(0, -1) });
 }
 
+const goodPartsFor = (print: Print, job: Id) =>
+  sumBy(sharesOf(print), (share) => (share.job === job ? goodPartsOn(share) : 0));
+
 /** How many parts the current command has rejected of a job's cleared plates. */
 function rejectedAfterClearing(draft: Draft, job: Id): number {
   return sumBy(draft.touched(), ({ table, id, before }) => {
     if (table === 'jobs' && id === job && before && !draft.get(table, id))
       return before.goodParts - (draft.getArchived(table, id)?.goodParts ?? 0);
     const print = table === 'prints' && before?.collectedAt ? draft.get(table, id) : undefined;
-    return table === 'prints' && before && print ? goodPartsOn(before) - goodPartsOn(print) : 0;
+    return table === 'prints' && before && print ? goodPartsFor(before, job) - goodPartsFor(print, job) : 0;
   });
 }
 
 /** Call after `job.reject`. Parts that the customer has come back as a return, which says what becomes of them. */
 export function checkUnshipped(draft: Draft, job: Id): CommandResult | null {
+  const members = draft
+    .touched()
+    .flatMap((touched) => (touched.table === 'prints' && touched.before?.members) || []);
+  const jobs = [job, ...members.flatMap((member) => member.job ?? [])];
+  return jobs.map((id) => checkItem(draft, id)).find(Boolean) ?? null;
+}
+
+function checkItem(draft: Draft, job: Id): CommandResult | null {
   const { order, item } = itemOf(draft, job) ?? {};
   if (order === undefined || item === undefined || item.shipped.length === 0) return null;
   const isShipped = rejectedAfterClearing(draft, job) > countOf(item.allocated);

@@ -9,7 +9,6 @@ import type { Job, Part, Print } from '../model.ts';
 import { getPart, hasOtherPlates, latestVersion, libraryBefore, libraryOf } from '../parts/plates.ts';
 import { countOf, sameAs, take } from '../parts/stock.ts';
 import { collectPrints } from '../prints/collection.ts';
-import { partMadeBy } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart, byQuotedPart } from '../state/keys.ts';
@@ -17,7 +16,7 @@ import type { Steps } from '../steps.ts';
 import { type Id } from '../text.ts';
 import { bookArchivedRejects, bookPrint, byUrgency } from '../inventory/booking.ts';
 import { withCurrentPart } from '../catalogue/choices.ts';
-import { findOwnedJob } from '../inventory/owned-jobs.ts';
+import { findOwnedJob, yieldsOf } from '../inventory/owned-jobs.ts';
 import { coverPart, type ItemEdits, type PartChange, startedPlates } from '../inventory/cover.ts';
 import {
   goodPartsOf,
@@ -179,7 +178,8 @@ function affectedParts(draft: Draft): Map<Id, PartChange> {
       const job = findOwnedJob(draft, print?.job ?? null);
       if (!print || !job || isSameValue(plateOf(before), plateOf(print))) continue;
       add(job.part);
-      add(partMadeBy(draft, print, job));
+      for (const { part } of yieldsOf(draft, print)) add(part);
+      for (const { part } of before?.members ?? []) add(part);
     }
   }
   return parts;

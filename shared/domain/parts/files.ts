@@ -37,6 +37,7 @@ import {
   type PartPlate,
 } from './schema.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
+import { followScan, membersOf } from './members.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
 const statedQuantity = ({
@@ -75,9 +76,11 @@ export function adoptUpload(draft: Draft, { id, name }: Pick<LibraryFile, 'id' |
   if (own.length === 0 && draft.submitter === null) edit(draft, 'files', id, { name });
   if (isModel(file) && own.every((part) => part.model?.fileId === id && isScaled(part)))
     adoptModel(draft, file);
-  for (const plate of file.plates)
-    if (!own.some((part) => entryOf(part, { fileId: id, plateIndex: plate.index })))
-      adoptPlate(draft, file, plate);
+  for (const plate of file.plates) {
+    const ref = { fileId: id, plateIndex: plate.index };
+    const isMixed = draft.submitter === null && membersOf(draft, ref).length > 0;
+    if (!isMixed && !own.some((part) => entryOf(part, ref))) adoptPlate(draft, file, plate);
+  }
 }
 
 /** Call after each command. It gives each plate or model without a part one, and each scanned plate the quantity that the scan found. */
@@ -90,10 +93,11 @@ export function adoptPlates(draft: Draft): void {
       const ref = { fileId: id, plateIndex: plate.index };
       const parts = partsWith(draft, ref);
       if (parts.length === 0) adoptPlate(draft, file, plate);
+      if (before) followScan(draft, ref, plate);
       for (const part of parts) {
         const entry = entryOf(part, ref);
         // The copies on a plate that PrintRaft sliced were counted before it was added.
-        if (entry && entry.quantityFrom !== 'person' && entry.slice === undefined)
+        if (entry && entry.quantityFrom !== 'person' && entry.slice === undefined && !entry.member)
           putPlate(draft, part.id, { ...entry, ...statedQuantity(plate) });
       }
     }
@@ -115,9 +119,13 @@ export const editFile = command(
     if (file === undefined || !fields.profile) return edit(draft, 'files', id, fields);
     if (!canBeProfile(file)) return refuse({ code: 'notProfile', params: { name: file.name } });
     const result = edit(draft, 'files', id, fields);
-    // Each printer model, nozzle and material has one profile.
+    // Each printer model, nozzle and material has one profile for each number of colours.
     for (const other of [...draft.all('files')].filter(({ profile }) => profile !== null).sort(inIdOrder))
-      if (other.id !== id && isSameSetup(setupOf(other), setupOf(file)))
+      if (
+        other.id !== id &&
+        setupOf(other).filaments.length === setupOf(file).filaments.length &&
+        isSameSetup(setupOf(other), setupOf(file))
+      )
         edit(draft, 'files', other.id, { profile: null });
     return result;
   },

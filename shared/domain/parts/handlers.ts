@@ -272,7 +272,8 @@ export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: Part
 export function hasParts(draft: Draft, { id, stock }: Part): boolean {
   const holds = ({ items }: Order) =>
     items.some(({ part, allocated }) => part === id && allocated.length > 0);
-  const isOwn = ({ job }: Print) => draft.getLiveOrArchived('jobs', job)?.part === id;
+  const isOwn = ({ job, members }: Print) =>
+    draft.getLiveOrArchived('jobs', job)?.part === id || members.some(({ part }) => part === id);
   return (
     stock.length > 0 ||
     draft.find('orders', byPart(id)).some(holds) ||

@@ -14,6 +14,7 @@ export type PrintCost = Readonly<z.output<typeof PrintCost>>;
 
 export const Lot = z.strictObject({
   print: z.string().nullable().meta({ description: 'Null for parts that were only counted or imported.' }),
+  member: Count.optional().meta({ description: "For a mixed plate, a position in the print's `members`." }),
   quantity: z.int(),
   unitCost: PrintCost.optional().meta({ description: 'Of imported parts, whose print stayed behind.' }),
 });

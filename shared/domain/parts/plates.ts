@@ -18,6 +18,7 @@ import {
   type PartChoice,
   type PartPlate,
   type PlateRef,
+  WHOLE_SHARE,
 } from './schema.ts';
 import type { OrderItem } from '../orders/schema.ts';
 import type { Table } from '../model.ts';
@@ -66,11 +67,27 @@ export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): 
 /** A plate's filaments, or one unknown filament if its file lists none. */
 export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
 
+/** A member's share of an amount of its plate. Any other plate is all its part's. */
+export const shareOf = (entry: PartPlate | undefined, amount: number | null): number | null =>
+  amount && entry?.member ? Math.ceil((amount * entry.member.share) / WHOLE_SHARE) : amount;
+
+/** A member of a mixed plate is quoted, and claims filament, as if it had a plate of its own. */
+const asMember = (entry: PartPlate, plate: Plate): Plate => ({
+  ...plate,
+  estimateSeconds: shareOf(entry, plate.estimateSeconds),
+  filaments: plate.filaments.map((filament) => ({
+    ...filament,
+    weightMg: shareOf(entry, weightOf(filament, filament.material)),
+    lengthMm: shareOf(entry, filament.lengthMm),
+  })),
+});
+
 /** Undefined if the file is not in the library. */
 export function withFile({ files, archivedFiles }: Library, entry: PartPlate): LibraryPlate | undefined {
   const file = files.get(entry.fileId) ?? archivedFiles?.get(entry.fileId);
-  const plate = file && findPlate(file, entry.plateIndex);
-  if (file === undefined || plate === undefined) return undefined;
+  const whole = file && findPlate(file, entry.plateIndex);
+  if (file === undefined || whole === undefined) return undefined;
+  const plate = entry.member ? asMember(entry, whole) : whole;
   const filaments = filamentsOf(plate).map((one) => ({ ...one, weightMg: one.weightMg ?? entry.weightMg }));
   return { ...entry, file, plate, filaments };
 }
@@ -121,7 +138,8 @@ function nearest(draft: Draft, parts: readonly Part[], near: OptionalId): Part |
   const of = (submitter: Id | null) =>
     parts.find(({ submittedBy, personal }) => submittedBy === submitter && personal === null);
   const known = getPart(draft, near);
-  if (known?.personal && parts.includes(known)) return known;
+  const isOneOfMany = known?.personal ?? known?.plates.some(({ member }) => member);
+  if (known && isOneOfMany && parts.includes(known)) return known;
   return (known && of(known.submittedBy)) ?? of(null) ?? parts[0];
 }
 
@@ -303,7 +321,9 @@ export function lookUpFile(
       code: 'noSuchPlate',
       params: { file: fileAsSentBy(file, submitter).name, plates: file.plates.map(({ index }) => index) },
     };
-  return { part, entry: entryOf(part, plate) };
+  const entry = entryOf(part, plate);
+  if (entry?.member && part.id !== given.part) return { code: 'mixedPlate', params: { name: file.name } };
+  return { part, entry };
 }
 
 /** Whether the part may have other plates to print than it had. */

@@ -83,6 +83,10 @@ export const Slice = z.strictObject({
       description:
         'The part of the bed that its printers clear, in mm, or null for all of it. Absent if it was never checked against the bed.',
     }),
+  standsAlone: z.literal(true).optional().meta({
+    description:
+      'Its profile prints one object after another, or a vase, so it is not mixed with other models.',
+  }),
   needsReview: z.boolean(),
   warnings: z
     .array(requiredLine(500))
@@ -90,12 +94,32 @@ export const Slice = z.strictObject({
     .meta({ description: "In the slicer's words." }),
 });
 
+export const MAX_MIXED_OBJECTS = 64;
+export const WHOLE_SHARE = 1_000_000;
+
+/** What a part has on a plate that it shares with other parts, and how that plate stands. */
+export const Member = z.strictObject({
+  objects: z.array(z.string()).readonly().meta({ description: 'The names of its copies.' }),
+  share: Count.meta({ description: "Of the plate's filament, in millionths." }),
+  source: z.string().meta({ description: 'The model and its settings at the time.' }),
+  isAutomatic: z.boolean().meta({ description: 'PrintRaft has sliced the plate.' }),
+  state: z.enum(['open', 'started', 'withdrawn']).meta({
+    description: 'It is `started` until it is cleared, and `withdrawn` once too little of it is wanted.',
+  }),
+  jobs: z.array(z.string()).readonly().meta({ description: 'The jobs that its copies are for.' }),
+  heldBy: z.string().nullable().meta({ description: "Any member's job that is held or awaits approval." }),
+});
+export type Member = Readonly<z.output<typeof Member>>;
+
 export const PartPlate = FilePlate.extend({
   quantity: Count.meta({ description: 'How many of the part one print makes.' }),
   quantityFrom: z.enum(['guess', 'file', 'person']),
   weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
   replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
   slice: Slice.optional(),
+  member: Member.optional().meta({
+    description: 'Present if the plate is mixed. It then serves only orders.',
+  }),
   mayBeNewVersion: z.literal(true).optional().meta({
     description: 'It has replaced a plate, and nobody has said yet whether it makes the same shape.',
   }),
@@ -137,7 +161,7 @@ export const partFields = {
   }),
   plates: managed(z.array(PartPlate), {
     description:
-      'A sliced plate belongs to one part of each submitter who has sent it, and to at most one of the shop.',
+      'Unless it is mixed, a sliced plate belongs to one part of each submitter who has sent it, and to at most one of the shop.',
   }),
   model: managed(PartModel.nullable().default(null)),
   template: managed(z.string().nullable().default(null), {
@@ -226,8 +250,8 @@ export const fileIdsIn = ({ model, plates }: Part): string[] =>
   distinct([model?.fileId ?? [], model?.meshId ?? [], ...plates.map(({ fileId }) => fileId)].flat());
 
 /** Whether a plate was sliced from the part's model with settings that have been changed since. */
-export const isOutdated = ({ model }: Part, { slice }: PartPlate): boolean =>
-  slice !== undefined && slice.source !== (model && sourceOf(model));
+export const isOutdated = ({ model }: Part, { slice, member }: PartPlate): boolean =>
+  (slice ?? member) !== undefined && (slice ?? member)?.source !== (model && sourceOf(model));
 
 export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
   entry.slice?.needsReview === true && !part.model?.reviewed && !isOutdated(part, entry);
@@ -235,6 +259,7 @@ export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
 export const isPrintable = (part: Part, entry: PartPlate): boolean =>
   part.supersededBy === null &&
   entry.replacedBy === null &&
+  entry.member?.state !== 'withdrawn' &&
   !isOutdated(part, entry) &&
   !awaitsReview(part, entry);
 

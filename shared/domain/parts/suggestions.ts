@@ -42,7 +42,9 @@ export function nameForSlicer({ parts }: Pick<Shop, 'parts'>, part: Part): strin
 
 /** The plates of one project have the same name but are different things, so a key includes the plate's number. */
 function keysOf({ files }: Library, part: Part): string[] {
-  const refs = part.model ? [{ ...part.model, plateIndex: 1 }, ...part.plates] : part.plates;
+  const refs = part.model
+    ? [{ ...part.model, plateIndex: 1 }, ...part.plates.filter(({ member }) => !member)]
+    : part.plates;
   const ofFiles = refs.flatMap(({ fileId, plateIndex }) => {
     const file = files.get(fileId);
     return file ? `${fileKey(file)}#${plateIndex}` : [];

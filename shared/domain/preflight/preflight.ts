@@ -51,7 +51,10 @@ export function preflight(
   const manual: Blocker[] = [];
   // No filament would do for such a job, so asking for one would mislead.
   const isMoot = incompatible.some(({ code }) => code === 'slicedMaterial');
-  for (const blocker of all.concat(incompatible, isMoot ? [] : mapped.blockers))
+  for (const blocker of all.concat(
+    print ? incompatible.filter(({ code }) => code !== 'mixedPlate') : incompatible,
+    isMoot ? [] : mapped.blockers,
+  ))
     (severityOf(blocker) === 'manual' ? manual : blockers).push(blocker);
   const { mapping, changes, otherColours } = mapped;
   return { requirements, mapping, changes, otherColours, blockers, manual };

@@ -53,6 +53,8 @@ export const Blocker = z.discriminatedUnion('code', [
   of('hotendsUnread', {}),
   /** Nothing proves that the file is complete, and nobody has said so. */
   of('mayBeCut', { fileId: text }),
+  /** The job's only plate is mixed, and waits for the `job` of another member, or else for its own print. */
+  of('mixedPlate', { job: text.nullable() }),
   of('format', { wants: z.array(text).readonly(), has: text }),
   /** The job asks for another polymer than its plate is sliced for. */
   of('slicedMaterial', { wants: text, has: text }),

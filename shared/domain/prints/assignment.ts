@@ -2,7 +2,7 @@
 import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
-import { expectedParts, finishedOutcome, jobPartsOn, rejectedOn } from '../jobs/parts.ts';
+import { expectedParts, finishedOutcome, jobPartsOn, jobRejectsOn } from '../jobs/parts.ts';
 import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
 import { jobPlateWithFile } from '../jobs/plates.ts';
 import type { Job, Print } from '../model.ts';
@@ -13,6 +13,7 @@ import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { lastPrintOf } from './lookup.ts';
 import { replan, SKIPPED } from './rejects.ts';
+import { mixedContents, skippedObjectsOn, withBadObjects } from './members.ts';
 
 export const assignPrint = command(
   {
@@ -43,6 +44,8 @@ export function withJob(draft: Draft, print: Print, job: Job | null): Print {
     ...print,
     job: job?.id ?? null,
     parts: jobPlate?.partsPerPlate ?? print.parts,
+    members: [],
+    ...(job && jobPlate?.member && mixedContents(draft, job, print)),
     estimateSeconds: print.estimateSeconds ?? jobPlate?.estimateSeconds ?? null,
     rejects: [],
     outcome: print.rejects.length > 0 ? 'done' : print.outcome,
@@ -75,7 +78,7 @@ export function checkMove(draft: Draft, print: Print, next: Print): CommandResul
  * its job may be archived.
  */
 export function recountJobs(draft: Draft, before: Print, changed: Print): Print {
-  const after = withSkippedParts(changed);
+  const after = withSkippedParts(draft, changed);
   storePrint(draft, after);
   for (const id of distinct([before.job, after.job].filter((job) => job !== null))) {
     const job = draft.getLiveOrArchived('jobs', id);
@@ -98,7 +101,7 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
         ...counted,
         parts: needsParts ? job.copies * partsPerPlate : job.parts,
         goodParts: Math.max(0, job.goodParts + added(jobPartsOn)),
-        rejectedParts: Math.max(0, job.rejectedParts + added(rejectedOn)),
+        rejectedParts: Math.max(0, job.rejectedParts + added(jobRejectsOn)),
       });
     else {
       const others = [...draft.printsOf(id)].filter((print) => print.id !== after.id);
@@ -116,9 +119,10 @@ export function storePrint(draft: Draft, print: Print): void {
   else if (!isSameValue(archived, print)) draft.updateArchived('prints', archived, print);
 }
 
-function withSkippedParts(print: Print): Print {
+function withSkippedParts(draft: Draft, print: Print): Print {
   const parts = Math.min(print.parts, print.reading?.skippedParts ?? 0);
   if (print.job === null || print.outcome !== 'done' || print.rejects.length > 0 || parts === 0) return print;
+  if (print.members.length > 0) return withBadObjects(print, skippedObjectsOn(draft, print), SKIPPED);
   const rejects = [{ parts, reason: SKIPPED }];
   return { ...print, rejects, outcome: finishedOutcome({ parts: print.parts, rejects }) };
 }

@@ -158,7 +158,9 @@ export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
 
 /** Calls off the plates that are still being sent to a printer, if `needed` more parts do not call for them. */
 export function withdrawUploads(draft: Draft, jobs: readonly Job[], needed: number): void {
-  const running = jobs.flatMap((job) => runningPrints(draft, job)).filter(({ substitute }) => !substitute);
+  const running = jobs
+    .flatMap((job) => runningPrints(draft, job))
+    .filter(({ substitute, members }) => !substitute && members.length === 0);
   let surplus = sumBy(running, 'parts') - needed;
   for (const print of running.reverse())
     if (isUploading(print) && print.parts <= surplus) {

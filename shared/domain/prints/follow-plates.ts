@@ -70,12 +70,18 @@ function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
 }
 
 function followOpenJob(draft: Draft, job: Job, next: Job): void {
-  for (const print of runningPrints(draft, job))
+  // Other jobs count on a mixed print, so it follows no single part.
+  const prints = runningPrints(draft, job).filter(({ members }) => members.length === 0);
+  for (const print of prints)
     edit(draft, 'prints', print.id, { parts: entryOf(partOf(draft, print, next.part), print)?.quantity });
   changePlate(draft, job, next);
   const part = draft.get('parts', next.part);
   for (const print of runningPrints(draft, job))
-    if (isUploading(print) && !platesOf(libraryOf(draft), part).some((plate) => isSamePlate(plate, print)))
+    if (
+      isUploading(print) &&
+      print.members.length === 0 &&
+      !platesOf(libraryOf(draft), part).some((plate) => isSamePlate(plate, print))
+    )
       withdrawUpload(draft, print);
 }
 

@@ -14,12 +14,12 @@ import type { Job, Print } from '../model.ts';
 import { releasePrint, releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import { holdFields, isOwned, staysOpen, waitingCopies } from '../jobs/schema.ts';
 import { Mg } from '../quantities.ts';
-import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
+import { accept, ById, command, edit, isResult, notFound, refuse } from '../handler.ts';
 import { markUsed } from '../slots/slots.ts';
 import { Id } from '../text.ts';
 import { countedMg, expectedUsageMg, split, summarise } from './usage.ts';
 import { Allocation } from './allocation.ts';
-import { withJob } from './assignment.ts';
+import { recountJobs, withJob } from './assignment.ts';
 import { book } from './booking.ts';
 import { readingWhenEnded } from './checkpoint.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
@@ -28,6 +28,7 @@ import { postPrints } from './posting.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import { CONTROL_OFF, editConnection, occupyPlate } from '../machines/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
+import { goodObjectsOn, withBadObjects } from './members.ts';
 
 /** Returns the requested or only running print, or a refusal. */
 export function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
@@ -184,6 +185,22 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
+/** A number does not say whose parts are bad, unless they all are. */
+function finishMixed(
+  draft: Draft,
+  job: Job,
+  id: Id,
+  bad: z.output<typeof BadParts>,
+  at: number,
+): CommandResult {
+  const print = draft.get('prints', id);
+  if (print === undefined) return notFound('prints', id);
+  if (bad.badParts > 0 && bad.badParts !== print.parts)
+    return refuse({ code: 'whichParts', params: { print: id } });
+  recountJobs(draft, print, withBadObjects(print, bad.badParts > 0 ? goodObjectsOn(print) : [], bad.reason));
+  return recountParts(draft, job.id, at);
+}
+
 /** Counts the copy of a print that has just finished. */
 export function finishCopy(
   draft: Draft,
@@ -196,7 +213,10 @@ export function finishCopy(
   const skipped = Math.min(print.parts, print.reading?.skippedParts ?? 0);
   // A person's count of bad parts wins over the skipped parts, because they have seen the plate.
   const counted = bad.badParts === 0 && skipped > 0 ? { badParts: skipped, reason: SKIPPED } : bad;
-  const result = finishParts(draft, job, print, counted, at);
+  const result =
+    print.members.length > 0
+      ? finishMixed(draft, job, print.id, bad, at)
+      : finishParts(draft, job, print, counted, at);
   completeCancellation(draft, print, at);
   return result;
 }

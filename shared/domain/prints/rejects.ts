@@ -1,11 +1,11 @@
 /** Records bad parts and queues the plates that replace them. The filament they used stays deducted. */
 import { z } from 'zod';
-import { sumBy } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
 import { matchColours, releaseColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
-import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
+import { countParts, expectedParts, finishedOutcome, goodPartsOn, ownShare } from '../jobs/parts.ts';
 import { availableOn, releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { viewIn, withFigures } from '../jobs/figures.ts';
@@ -15,6 +15,9 @@ import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
+import { MAX_OBJECTS } from '../files/schema.ts';
+import { goodObjectsOn, ownGoodObjectsOn, withBadObjects } from './members.ts';
+import { upperCase } from '../letter-case.ts';
 
 const MAX_REASON = 200;
 export const RejectReason = requiredLine(MAX_REASON);
@@ -37,15 +40,19 @@ export const rejectParts = command(
       description: 'By default, parts are taken from the latest finished prints.',
     }),
     parts: Parts.optional().meta({ description: 'By default, all good parts of one print.' }),
+    objects: z.array(requiredLine(80)).min(1).max(MAX_OBJECTS).optional().meta({
+      description: "Instead of `parts`, for a mixed `print`: the names of any of its members' objects.",
+    }),
     reason: RejectReason,
   }),
-  (draft, { id, print, parts, reason }, meta) => {
+  (draft, { id, print, parts, objects, reason }, meta) => {
     const live = draft.get('jobs', id);
     const job = live ?? draft.getArchived('jobs', id);
     if (job === undefined) return notFound('jobs', id);
+    if (objects && live) return rejectObjects(draft, job, print, objects, reason);
     if (job.status === 'Cancelled') return refuse({ code: 'jobEnded', params: { job: id } });
     if (live === undefined)
-      return print === undefined
+      return print === undefined && objects === undefined
         ? rejectArchived(draft, job, parts, meta)
         : refuse({ code: 'archived', params: { job: id } });
     if (print !== undefined && draft.get('prints', print)?.job !== id)
@@ -53,6 +60,27 @@ export const rejectParts = command(
     return reject(draft, job, { print, parts, reason }, meta.at);
   },
 );
+
+/** The job that started the print may have been cancelled, while the other members' parts still count. */
+function rejectObjects(
+  draft: Draft,
+  job: Job,
+  id: Id | undefined,
+  objects: readonly string[],
+  reason: string,
+): CommandResult {
+  if (id === undefined) return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'print' } });
+  const print = draft.get('prints', id);
+  if (print?.job !== job.id) return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id } });
+  const good = print.outcome === 'done' ? goodObjectsOn(print) : [];
+  const names = distinct(objects.map(upperCase));
+  if (!names.every((name) => good.includes(name)))
+    return refuse({ code: 'whichParts', params: { print: id } });
+  const next = withBadObjects(print, names, reason);
+  draft.put('prints', next);
+  const failed = Number(next.outcome === 'failed');
+  return replan(draft, job, { ...job, done: job.done - failed, failed: job.failed + failed }, draft.at);
+}
 
 /**
  * An archived job cannot return to the queue, so only its part counts change, and a new job replaces the parts that
@@ -104,6 +132,8 @@ export function finishParts(
   return reject(draft, { ...job, held: before.held }, { print: print.id, parts: badParts, reason }, at);
 }
 
+const ownGoodPartsOn = (print: Print) => goodPartsOn(ownShare(print));
+
 type Rejection = Readonly<{ print: Id | undefined; parts: number | undefined; reason: string }>;
 
 function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at: number): CommandResult {
@@ -111,17 +141,20 @@ function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at:
   const sources = prints
     .filter(({ id, outcome }) => outcome === 'done' && (print === undefined || id === print))
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id));
-  const goodParts = sumBy(sources, goodPartsOn);
+  const goodParts = sumBy(sources, ownGoodPartsOn);
   const [latest] = sources;
   if (latest === undefined || (parts ?? 0) > goodParts)
     return refuse({ code: 'tooManyRejects', params: { job: job.id, goodParts } });
-  let left = parts ?? goodPartsOn(latest);
+  let left = parts ?? ownGoodPartsOn(latest);
   let next = job;
   for (const source of sources) {
     if (left === 0) break;
-    const taken = Math.min(left, goodPartsOn(source));
+    const taken = Math.min(left, ownGoodPartsOn(source));
     left -= taken;
-    const rejects = [...source.rejects, { parts: taken, reason }];
+    const { rejects } =
+      source.members.length > 0
+        ? withBadObjects(source, ownGoodObjectsOn(source).slice(0, taken), reason)
+        : { rejects: [...source.rejects, { parts: taken, reason }] };
     const outcome = finishedOutcome({ parts: source.parts, rejects });
     draft.put('prints', { ...source, rejects, outcome });
     // A count of plates cannot express a partly bad plate, so from now on the job counts parts.

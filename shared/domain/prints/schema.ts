@@ -3,7 +3,7 @@ import { Decision } from '../dispatch/schema.ts';
 import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { ChargedTo } from '../parts/lot-schema.ts';
-import { MadeOf, StockEntry } from '../parts/schema.ts';
+import { MadeOf, Member, StockEntry } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import { BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
@@ -132,6 +132,7 @@ const ReportedSpool = z.strictObject({ spool: z.string(), mayFill: z.boolean() }
 
 /** What a cleared print has put into orders and stock of one part. */
 const Output = z.strictObject({
+  member: Count.optional().meta({ description: "For a mixed plate, a position in the print's `members`." }),
   part: z.string().nullable(),
   job: z
     .string()
@@ -146,6 +147,21 @@ const Output = z.strictObject({
   }),
 });
 export type Output = Readonly<z.output<typeof Output>>;
+
+/** One of the parts on a mixed plate. */
+const PrintMember = Member.pick({ objects: true, share: true }).extend({
+  part: z.string(),
+  job: z
+    .string()
+    .nullable()
+    .meta({ description: 'The job whose order gets them first, and bears their loss.' }),
+});
+
+const Reject = z.strictObject({
+  parts: Count,
+  reason: z.string(),
+  object: z.string().optional().meta({ description: 'Its name, on a mixed plate.' }),
+});
 
 export const printFields = {
   id: managed(z.string()),
@@ -254,6 +270,10 @@ export const printFields = {
   estimateSeconds: managed(Count.nullable().default(null)),
   /** The number of parts on the plate, good or bad. */
   parts: managed(Count.default(1)),
+  members: managed(z.array(PrintMember.readonly()).default([]), {
+    description:
+      'Empty unless the plate is mixed. `parts`, `rejects` and the filament are totals of them all.',
+  }),
   madeOf: managed(MadeOf.nullable().default(null), {
     description: 'The material and colours of its parts. Null unless it printed for an order or for stock.',
   }),
@@ -272,7 +292,7 @@ export const printFields = {
       'Its material, colour or plate is not what was asked for, so its parts go to stock and its job prints them again.',
   }),
   /** Parts found to be bad. Rejecting all of them turns a finished print into a failed one. */
-  rejects: managed(z.array(z.strictObject({ parts: Count, reason: z.string() }).readonly()).default([])),
+  rejects: managed(z.array(Reject.readonly()).default([])),
 };
 
 /** One attempt to print one copy of a job, or a run that a connected printer has reported. */

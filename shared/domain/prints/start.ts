@@ -39,6 +39,7 @@ import { CONTROL_OFF, editConnection, renewConsent, resetFailuresIfDone } from '
 import type { Traits } from '../printers/connection-schema.ts';
 import { uploadFormat } from '../machines/sliced-for.ts';
 import { runningPrints } from './lookup.ts';
+import { mixedContents } from './members.ts';
 
 const ToolChoice = z.object({ tool: Tool, spool: Id.optional(), slot: Slots.optional() });
 
@@ -298,6 +299,7 @@ function createPrint(
       fileId: jobPlate.fileId,
       plateIndex: jobPlate.plateIndex,
       parts: jobPlate.partsPerPlate,
+      ...(jobPlate.member && mixedContents(draft, job, jobPlate)),
       estimateSeconds: jobPlate.estimateSeconds,
       substitute,
       decision: acceptance.decision ?? null,

@@ -14,7 +14,7 @@ export const slicingOf = (draft: Draft, id: Id): Slicing =>
 
 export function saveSlicing(draft: Draft, id: Id, fields: Partial<Slicing>): CommandResult {
   const slicing = { ...slicingOf(draft, id), ...fields };
-  if (slicing.requests.length + slicing.attempts.length > 0) draft.put('slicings', slicing);
+  if (slicing.requests.length + slicing.attempts.length > 0 || slicing.mix) draft.put('slicings', slicing);
   else if (draft.get('slicings', id)) draft.remove('slicings', id);
   return accept(id);
 }

@@ -45,7 +45,7 @@ const MAX_APPROVED_ORDERS = 100;
 /** Older requests are dropped, so that a new profile does not slice every model that was ever quoted. */
 const REQUEST_MS = HOUR_MS;
 
-function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
+export function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
   const part = requirePart(draft, id);
   return isResult(part) || hasModel(part) ? part : refuse({ code: 'noModel', params: { name: part.name } });
 }
@@ -73,7 +73,8 @@ export const slicePart = command(
       return forbidden('jobs.manage');
     const isScaled = scalePercent !== scaleOf(named);
     // A personalised part has no other order, so it is scaled in place until some of it has been printed.
-    if (isScaled && named.personal && isStarted(draft.find('jobs', byPart(named.id))))
+    const jobs = isScaled && named.personal ? draft.find('jobs', byPart(named.id)) : [];
+    if (isStarted(jobs) || jobs.some(({ coveredParts }) => coveredParts > 0))
       return refuse({ code: 'notShared', params: { name: named.name } });
     const part =
       isScaled && !named.personal
@@ -191,6 +192,8 @@ export const OfTask = z.object({
   profile: Sha256.nullable(),
   source: Slice.shape.source,
   holder: Holder,
+  /** The task is the part's `mix`. */
+  isMix: z.literal(true).optional(),
 });
 type OfTask = z.output<typeof OfTask>;
 
@@ -223,7 +226,7 @@ export const claimSlice = command(
     if (found === undefined || hasFailed(found.attempt)) return STALE;
     const { attempt, others } = found;
     if (attempt && attempt.holder !== task.holder && attempt.renewedAt !== replaces) return STALE;
-    const { part, ...claim } = task;
+    const { part, isMix: _isMix, ...claim } = task;
     return saveSlicing(draft, part, {
       attempts: [...others, { ...claim, renewedAt: index, percent, problem: null }],
     });
@@ -245,6 +248,13 @@ export const failSlice = command(
   (draft, body) => {
     const found = findClaim(draft, body);
     if (found === undefined) return STALE;
+    const { mix } = slicingOf(draft, body.part);
+    // Its members have plates of their own.
+    if (body.isMix && body.problem.code !== 'unavailable')
+      return saveSlicing(draft, body.part, {
+        attempts: found.others,
+        mix: mix && { ...mix, hasFailed: true },
+      });
     if (body.problem.code === 'offBed') withdrawUnchecked(draft, found.part, body.profile);
     return saveSlicing(draft, body.part, {
       attempts: [...found.others, { ...found.attempt, problem: body.problem }],
@@ -258,12 +268,12 @@ export const finishSlice = command(
   OfTask.extend({
     file: NewFile,
     quantity: Parts,
-    ...Slice.pick({ isFull: true, warnings: true }).shape,
+    ...Slice.pick({ isFull: true, warnings: true, standsAlone: true }).shape,
     area: Slice.shape.area,
     /** Why the plate has only one copy, if more may fit another time. */
     problem: SliceProblem.optional(),
   }),
-  (draft, { file, quantity, isFull, warnings, area = null, problem, ...task }, meta) => {
+  (draft, { file, quantity, isFull, warnings, standsAlone, area = null, problem, ...task }, meta) => {
     const found = findClaim(draft, task);
     if (found === undefined || !hasModel(found.part)) return STALE;
     const { part, attempt, others } = found;
@@ -290,7 +300,15 @@ export const finishSlice = command(
       quantityFrom: 'file',
       weightMg: null,
       replacedBy: null,
-      slice: { profile: profile.id, source: task.source, isFull, area, needsReview, warnings },
+      slice: {
+        profile: profile.id,
+        source: task.source,
+        isFull,
+        area,
+        needsReview,
+        warnings,
+        ...(standsAlone && { standsAlone }),
+      },
     };
     const stale = platesLike(libraryOf(draft), part, profile).filter((one) => !keepsTo(one, area));
     const plates = part.plates.map((entry) =>

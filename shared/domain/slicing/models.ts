@@ -3,6 +3,7 @@ import type { Mesh } from '../files/schema.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Library } from '../parts/plates.ts';
 import type { Part, SliceSettings, UNIT_SCALES } from '../parts/schema.ts';
+import type { Size } from './packing.ts';
 
 /** Null without a model, and for a STEP file until a slicer has converted it. */
 export const meshOf = ({ files }: Pick<Library, 'files'>, { model }: Part): Mesh | null =>
@@ -68,4 +69,9 @@ export function modelWarnings(
     mesh.isOpen && 'open',
   ] as const;
   return warnings.flatMap((warning) => warning || []);
+}
+
+export function footprintOf(mesh: Mesh, settings: SliceSettings): Size {
+  const [width = 0, depth = 0] = printedSize(mesh, settings);
+  return { width, depth };
 }

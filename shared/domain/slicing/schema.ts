@@ -4,6 +4,7 @@ import { managed, type RecordOf } from '../fields.ts';
 import { MESH_LOSSES } from '../files/schema.ts';
 import { Count } from '../quantities.ts';
 import { line } from '../text.ts';
+import { MAX_MIXED_OBJECTS } from '../parts/schema.ts';
 
 export const slicerFields = {
   id: managed(z.string(), { description: 'The ID of a workstation that has PrusaSlicer.' }),
@@ -68,6 +69,18 @@ export const isCircumstantial = (problem: SliceProblem | null): boolean =>
 export const hasFailed = (attempt: Attempt | undefined): boolean =>
   (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
 
+/** A plate of several models that a printer is about to start. It is kept with the first member's part. */
+export const MixRequest = z.strictObject({
+  profile: z.string(),
+  members: z
+    .array(z.strictObject({ job: z.string(), quantity: Count.min(1) }))
+    .min(2)
+    .max(MAX_MIXED_OBJECTS),
+  at: z.number(),
+  hasFailed: z.boolean().meta({ description: 'Its members are printed alone.' }),
+});
+export type MixRequest = Readonly<z.output<typeof MixRequest>>;
+
 export const slicingFields = {
   id: managed(z.string(), {
     description: 'The ID of a part that has a model, or is to get one from a template.',
@@ -79,11 +92,12 @@ export const slicingFields = {
     },
   ),
   attempts: managed(z.array(Attempt).default([])),
+  mix: managed(MixRequest.nullable().default(null)),
 };
 export type Slicing = RecordOf<typeof slicingFields>;
 
 /** How the log knows a task. */
-export type TaskKey = Pick<Attempt, 'profile' | 'source'> & Readonly<{ part: string }>;
+export type TaskKey = Pick<Attempt, 'profile' | 'source'> & Readonly<{ part: string; isMix?: true }>;
 
 /** The claim or the failure of a task, if it has one. */
 export const attemptFor = (
@@ -97,7 +111,7 @@ export const SlicingState = z.discriminatedUnion('code', [
   z.object({ code: z.literal('slicing'), percent: Count }),
   z.object({ code: z.literal('review'), doubt: z.enum(['inches', 'metres', ...MESH_LOSSES]).optional() }),
   z.object({ code: z.literal('failed'), problem: SliceProblem }),
-  z.object({ code: z.literal('noProfile') }),
+  z.object({ code: z.literal('noProfile'), colours: Count.optional() }),
   /** `version` is the one that is needed, if a workstation has an older or a newer one. */
   z.object({
     code: z.literal('noSlicer'),

@@ -35,7 +35,8 @@ import {
 import { isSameSetup } from '../parts/suggestions.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { doubtAbout, meshOf } from './models.ts';
-import { attemptFor, hasFailed, type SlicingState, type TaskKey } from './schema.ts';
+import { attemptFor, hasFailed, type MixRequest, type SlicingState, type TaskKey } from './schema.ts';
+import { canMix, type Mixable, mixableOf } from './mixing.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
@@ -105,12 +106,18 @@ export function usualMaterial(
   return mainMaterial(usual?.filaments ?? []);
 }
 
+/** A model needs a profile with a filament for each of its bodies. */
+const bodiesOf = (shop: Records, part: Part) => meshOf(shop, part)?.bodies?.length ?? 1;
+
 /** The profiles for a demand: those for the shop's printers, if any. */
 function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
   if (part.model.withdrawn) return [];
   const chosen = material ?? usualMaterial(shop, part, all);
   const profiles = all.filter(
-    (file) => isInMaterial(setupOf(file), chosen) && !isSlicerTooNew(file.slicerVersion),
+    (file) =>
+      setupOf(file).filaments.length === bodiesOf(shop, part) &&
+      isInMaterial(setupOf(file), chosen) &&
+      !isSlicerTooNew(file.slicerVersion),
   );
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const fitting = profiles.filter((file) => printers.some((printer) => fitsFile(file, printer)));
@@ -145,6 +152,8 @@ export type Task = Readonly<{
   profile: LibraryFile | null;
   copies: number;
   area: BedArea | null;
+  /** For a mixed plate, what is on it, with `part` first. */
+  members?: readonly Mixable[];
 }>;
 
 /** Printers that clear places far apart have none in common, and the first then stands. */
@@ -157,7 +166,7 @@ function overlap(a: BedArea, b: BedArea): BedArea {
 }
 
 /** Any printer that suits a profile may get its plates, so they keep to what all of them clear. Null for the whole bed. */
-function areaFor({ printers }: Records, profile: LibraryFile): BedArea | null {
+export function areaFor({ printers }: Pick<Shop, 'printers'>, profile: LibraryFile): BedArea | null {
   const [first, ...others] = [...printers.values()]
     .filter((printer) => printer.selfClearing && !printer.retired && fitsFile(profile, printer))
     .sort(inIdOrder)
@@ -172,7 +181,9 @@ export const keepsTo = ({ slice }: PartPlate, area: BedArea | null): boolean =>
 /** The plates that are in use for the printers and the material of a profile. */
 export const platesLike = (library: Library, part: Part, profile: LibraryFile): LibraryPlate[] =>
   part.plates
-    .flatMap((entry) => (entry.replacedBy || isOutdated(part, entry) ? [] : (withFile(library, entry) ?? [])))
+    .flatMap((entry) =>
+      entry.replacedBy || entry.member || isOutdated(part, entry) ? [] : (withFile(library, entry) ?? []),
+    )
     .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
 
 /**
@@ -189,11 +200,12 @@ function copiesFor(
   const plates = platesLike(shop, part, profile).filter((plate) => isRequest ?? keepsTo(plate, area));
   const capacities = plates.flatMap((plate) => (plate.slice?.isFull ? plate.quantity : []));
   const copies = Math.min(quantity, MAX_PLATE_COPIES, ...capacities);
-  const hasRoom = part.plates.length < MAX_PART_PLATES / 2;
+  const hasRoom = part.plates.filter(({ member }) => !member).length < MAX_PART_PLATES / 2;
   return plates.some((plate) => !plate.slice || plate.quantity === copies || !hasRoom) ? null : copies;
 }
 
-export const keyOf = ({ part, profile }: Pick<Task, 'part' | 'profile'>): TaskKey => ({
+export const keyOf = ({ part, profile, members }: Pick<Task, 'part' | 'profile' | 'members'>): TaskKey => ({
+  ...(members && { isMix: true }),
   part: part.id,
   profile: profile?.id ?? null,
   source: sourceOf(part.model),
@@ -201,6 +213,30 @@ export const keyOf = ({ part, profile }: Pick<Task, 'part' | 'profile'>): TaskKe
 
 const attemptAt = (shop: Pick<Shop, 'slicings'>, task: Pick<Task, 'part' | 'profile'>) =>
   attemptFor(shop, keyOf(task));
+
+/** The members of a request that still wait as they did. None unless those are the first and another. */
+export function membersOfMix(
+  shop: Pick<Shop, 'parts' | 'files' | 'jobs'>,
+  { profile, members }: MixRequest,
+): Mixable[] {
+  const [lead, ...others] = members.map(({ job: id, quantity }) => {
+    const job = shop.jobs.get(id);
+    const mixable = job && mixableOf(shop, job, waitingParts(viewJob(shop, job)), profile);
+    return mixable?.quantity === quantity ? mixable : undefined;
+  });
+  const alike = others.flatMap((other) => (lead && other && canMix(lead, other) ? other : []));
+  return lead && alike.length > 0 ? [lead, ...alike] : [];
+}
+
+const mixTasksOf = (shop: Shop): Task[] =>
+  [...shop.slicings.values()].flatMap(({ mix }) => {
+    const profile = shop.files.get(mix?.profile);
+    const members = mix && !mix.hasFailed && profile?.profile ? membersOfMix(shop, mix) : [];
+    const [lead] = members;
+    return lead && profile
+      ? { part: lead.part, profile, copies: lead.quantity, area: areaFor(shop, profile), members }
+      : [];
+  });
 
 /** What can be sliced now, the most urgent first. Tasks that have failed are left out. */
 export function tasksOf(shop: Shop): Task[] {
@@ -219,7 +255,7 @@ export function tasksOf(shop: Shop): Task[] {
     }),
   );
   const tasks = distinctBy<Task>(
-    [...conversions, ...plates],
+    [...mixTasksOf(shop), ...conversions, ...plates],
     ({ part, profile }) => `${part.id}/${profile?.id}`,
   );
   return tasks.filter((task) => !hasFailed(attemptAt(shop, task)));
@@ -234,7 +270,7 @@ const NEWEST_USABLE = '2.9';
 export const canUse = (version: string, profile: LibraryFile | null): boolean =>
   !isSlicerTooNew(version) && compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
 
-const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: IsOnline) =>
+export const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: IsOnline) =>
   [...slicers.values()].some(({ id, version }) => isOnline(id) && canUse(version, profile));
 
 /**
@@ -281,7 +317,8 @@ export function slicingState(
   // A full export brings back a part without its files.
   if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
   const profiles = profilesFor(shop, wanted);
-  if (profiles.length === 0) return { code: 'noProfile' };
+  if (profiles.length === 0)
+    return { code: 'noProfile', ...(bodiesOf(shop, part) > 1 && { colours: bodiesOf(shop, part) }) };
   const steps = (meshOf(shop, part) ? profiles : [null]).map((profile) => ({
     ...attemptAt(shop, { part, profile }),
     file: profile,

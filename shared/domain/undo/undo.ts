@@ -73,6 +73,7 @@ export const isUndoable = (activity: Activity) =>
   !onlyQueuedParts(activity) &&
   !activity.action.startsWith('spoolman.') &&
   activity.action !== 'order.fill' &&
+  activity.action !== 'file.mix' &&
   // Undoing a price's correction would restore its field, but not the past.
   activity.action !== 'settings.correctPrice' &&
   activity.action !== 'file.delete' &&

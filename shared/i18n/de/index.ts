@@ -42,6 +42,7 @@ import { checklist } from './checklist.ts';
 import { components } from './components.ts';
 import { orderActivity } from './order-activity.ts';
 import { parts } from './parts.ts';
+import { mixed } from './mixed.ts';
 import { personalised } from './personalised.ts';
 import { power } from './power.ts';
 import { printers } from './printers.ts';
@@ -110,6 +111,7 @@ export const de = {
   connect,
   orderActivity,
   parts,
+  mixed,
   personalised,
   power,
   printers,

@@ -135,7 +135,7 @@ export const slicing: Translation<typeof english> = {
     twoModels:
       'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Eine neue Version auf der Seite des Teils ablegen.',
     notProfile:
-      '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer 2 für ein Filament geslict hat.',
+      '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer 2 für ein Material in einer oder zwei Farben geslict hat.',
     fileIsProfile: 'Die Datei {{name}} wird noch als Vorlage für neue Teile gebraucht.',
   },
 };

@@ -39,6 +39,7 @@ export const tasks: Translation<typeof english> = {
   },
   plate: {
     title: 'Platte von {{printer}}',
+    whose: 'Zuordnen und abräumen…',
     badParts: 'Ausschuss…',
     details: 'Details…',
     good_one: '1 gutes Teil',

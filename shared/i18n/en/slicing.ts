@@ -126,7 +126,8 @@ export const slicing = {
     noModel: '{{name}} has no model.',
     twoModels:
       'A part has one model, and {{name}} would bring a second. If it is a new version, drop its file on the part’s page.',
-    notProfile: '{{name}} cannot be a profile. Choose a file that PrusaSlicer 2 sliced for one filament.',
+    notProfile:
+      '{{name}} cannot be a profile. Choose a file that PrusaSlicer 2 sliced for one material, in one or two colours.',
     fileIsProfile: 'The file {{name}} cannot be deleted because new parts are sliced like it.',
   },
 } as const;

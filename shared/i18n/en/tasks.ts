@@ -37,6 +37,7 @@ export const tasks = {
   },
   plate: {
     title: 'Plate on {{printer}}',
+    whose: 'Sort and clear…',
     badParts: 'Bad parts…',
     details: 'Details…',
     good_one: '1 good part',

@@ -9,6 +9,7 @@ import { ownerHeaders, seedAsOwner } from '#electron/test/support/owner.ts';
 import { uploadSample } from '#renderer/test/support/connected-printers.ts';
 import { dropFiles } from '#renderer/test/support/drop-files.ts';
 import { press, type Scene } from './scene.ts';
+import { MIXED } from './mixed.ts';
 
 /** Its order has the id `bookend`. */
 export async function addModel(url: string): Promise<void> {
@@ -63,6 +64,7 @@ export async function addPersonalised(url: string): Promise<void> {
 const stage = 'models';
 
 export const MODELS: readonly Scene[] = [
+  ...MIXED,
   { name: 'models-today', stage, screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'models-order', stage, screen: 'orders/bookend', act: press('Edit') },
   { name: 'personalised-order', stage, screen: 'orders/tags', act: ({ see }) => see('.line-files') },
@@ -97,6 +99,18 @@ async function reloadWith(page: Page, dialog: object): Promise<void> {
 }
 
 export const MODEL_FORMS = {
+  'file.mix': {
+    name: 'mixed-choose',
+    stage,
+    screen: 'today',
+    async act({ page, dialog }) {
+      await reloadWith(page, {
+        form: 'file.mix',
+        id: await uploadSample(new URL(page.url()).origin, 'card-holder.gcode'),
+      });
+      await dialog().getByRole('checkbox').first().check();
+    },
+  },
   'part.approve': {
     name: 'models-check',
     stage,

@@ -62,6 +62,13 @@ const REQUIRED = [
   ...atLeast(1, ['parts of a print rejected', 'parts of an order rejected', 'shipped parts rejected']),
   ...atLeast(1, ['new version', 'version condemned', 'merge', 'spares discarded', 'bought parts received']),
   ...atLeast(1, ['print for stock', 'wrong colour', 'print found bad', 'print found good']),
+  ...atLeast(3, ['names sliced together', 'mixed print']),
+  ...atLeast(1, [
+    'object rejected',
+    'name sliced again',
+    'starter cancelled',
+    'refused: starting a held member',
+  ]),
   ...atLeast(1, ['grams corrected', 'hours corrected', 'archived print corrected']),
   ...atLeast(1, ['price entered late', 'price change', 'postage entered']),
   ...atLeast(

@@ -44,6 +44,7 @@ export function openShop(shop: ShopFixture, random: Random): World {
   const bought = { magnet: BOUGHT_STOCK, mailer: BOUGHT_STOCK };
   const world: World = {
     designs: {},
+    mixedPlates: {},
     prints: [],
     orders: [],
     returnedScrap: pileOf(),

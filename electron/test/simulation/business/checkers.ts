@@ -15,6 +15,7 @@ import { chargesOf, MILLI, netSalesOf, printingOf } from './money.ts';
 import { COLOURS } from './piles.ts';
 import { countIn, shownItem, shownOrder } from './screen.ts';
 import { dueParts, isOwed, latestOf, type Order, slotsOf, type World } from './world.ts';
+import { checkMixed } from './mixed.ts';
 
 /** The Ready orders could all be packed at once, and one that is closed is owed nothing. */
 function* checkReady(world: World, shop: State): Generator<string> {
@@ -138,6 +139,7 @@ export function* checkReport(
 export const differences = (world: World, shop: State, ledger: Ledger): string[] => [
   ...checkReady(world, shop),
   ...checkStock(world, shop, ledger),
+  ...checkMixed(world, shop),
   ...checkCustomers(world, shop),
   ...checkSales(world, ledger),
   ...checkCosts(world, ledger),

@@ -2,8 +2,8 @@
 import { sum, sumBy } from '#shared/lib/arrays.ts';
 import { FOUND, type Pile } from './piles.ts';
 import {
-  designOf,
   type Line,
+  MIXED_MM,
   type Order,
   type PriceName,
   type Prices,
@@ -22,12 +22,17 @@ const priceOf = (world: World, prices: Prices, name: PriceName) =>
   prices[name] ?? world.firstPrices[name] ?? 0;
 
 /** Filament is priced by the kilogram, the machine by the hour, and power by the kilowatt-hour. */
-const costsOf = (world: World, { colour, grams, minutes, prices }: Print) =>
+const costsOf = (world: World, { colour, grams, minutes, prices, member }: Print) =>
   [
     grams * priceOf(world, prices, colour),
     (minutes * priceOf(world, prices, 'machine') * MILLI) / 60,
     (minutes * WATTS * priceOf(world, prices, 'power')) / 60,
-  ].map(Math.round);
+  ]
+    .map(Math.round)
+    .map((cost) => {
+      const upTo = (mm: number) => Math.round((cost * mm) / MIXED_MM);
+      return member ? upTo(member.toMm) - upTo(member.fromMm) : cost;
+    });
 
 /** A piece costs its share of its print, in whole millicents. */
 function costOfPiles(world: World, piles: readonly Pile[]): number {
@@ -35,9 +40,7 @@ function costOfPiles(world: World, piles: readonly Pile[]): number {
     piles.flatMap(({ prints }) => prints),
     (number) => {
       const print = number === FOUND ? undefined : world.prints[number - 1];
-      return print
-        ? sumBy(costsOf(world, print), (cost) => Math.floor(cost / designOf(world, print.design).perPlate))
-        : 0;
+      return print ? sumBy(costsOf(world, print), (cost) => Math.floor(cost / print.pieces)) : 0;
     },
   );
 }

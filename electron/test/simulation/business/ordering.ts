@@ -20,7 +20,8 @@ import {
 
 /** A line for a product, or if `part` is given for that part alone. Its `id` is set once PrintRaft has it. */
 export function drawLine({ random }: Scene, part?: string): Line {
-  const sku = part === undefined ? random.pick(Object.keys(PRODUCTS)) : null;
+  // Names are ordered often enough to meet on a plate.
+  const sku = part === undefined ? random.pick([...Object.keys(PRODUCTS), 'TAG', 'TAG']) : null;
   const { priceCents, parts } =
     sku === null ? { priceCents: 333, parts: { [required(part)]: 1 } } : required(PRODUCTS[sku]);
   return {
@@ -245,7 +246,7 @@ export const requeue: Action = ({ shop }) => {
 
 export const ORDER_ACTIONS = [
   [7, place],
-  [6, personalise],
+  [2, personalise],
   [2, changeQuantity],
   [1, changeLines],
   [1, reprice],

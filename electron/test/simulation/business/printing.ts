@@ -3,9 +3,11 @@ import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { roomFor } from './bin.ts';
 import { PRINTERS } from './catalogue.ts';
-import { type Action, pickFrom, type Scene } from './deed.ts';
+import { type Action, type Deed, pickFrom, type Scene } from './deed.ts';
 import { pileOf, put, take } from './piles.ts';
-import { designOf, homeOf, type Print, required, type World } from './world.ts';
+import { homeOf, type Print, required, type World } from './world.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
+import { jobsOn } from './mixed.ts';
 
 const printIn = ({ world, random }: Scene, place: Print['place']) =>
   pickFrom(
@@ -15,6 +17,9 @@ const printIn = ({ world, random }: Scene, place: Print['place']) =>
 
 /** The print in a later copy of the world. */
 const same = ({ prints }: World, { number }: Print) => required(prints[number - 1]);
+
+/** All that is on the plate of a print. */
+const rowsOf = ({ prints }: World, { id }: Print) => prints.filter((row) => row.id === id);
 
 export const start: Action = (scene) => {
   const { world, shop, random, now } = scene;
@@ -28,50 +33,76 @@ export const start: Action = (scene) => {
   if (!printer || !job) return null;
   const isWrongColour = job.order !== null && random.chance(0.05);
   const colour = (job.materials[0]?.colour === 'Pink') === isWrongColour ? 'Black' : 'Pink';
+  const command = {
+    type: 'job.start',
+    id: job.id,
+    printer,
+    spool: `${printer}-${colour}`,
+    anyway: true,
+  } as const;
+  const { fileId } = job.figures;
+  const mixed = world.mixedPlates[fileId ?? ''];
+  const isOnPrinter = world.prints.some(
+    ({ member, place, goodParts }) =>
+      mixed?.members.some(({ objects }) => objects.join() === member?.objects.join()) &&
+      (place === 'printing' || (place === 'plate' && goodParts > 0)),
+  );
+  if (job.held || (mixed && !isOnPrinter && jobsOn(shop, fileId).some(({ held }) => held)))
+    return { events: ['refused: starting a held member'], command, mayBeRefused: ['held', 'doesNotFit'] };
   return {
+    mayBeRefused: isOnPrinter ? ['doesNotFit'] : [],
     events: [
+      ...((mixed?.members.length ?? 0) > 1 ? ['mixed print'] : []),
       'print',
       ...(job.order === null ? ['print for stock'] : []),
       ...(isWrongColour ? ['wrong colour'] : []),
     ],
-    command: { type: 'job.start', id: job.id, printer, spool: `${printer}-${colour}`, anyway: true },
+    command,
     happen() {
       const shown = required(shop.prints.get(shop.printer(printer).print));
-      const design = required(Object.values(world.designs).find(({ fileId }) => fileId === shown.fileId));
-      world.prints.push({
-        id: shown.id,
-        number: world.prints.length + 1,
-        job: job.id,
-        printer,
-        design: design.id,
-        colour,
-        isWrongColour,
-        startedAt: now,
-        place: 'printing',
-        goodParts: 0,
-        grams: design.grams,
-        minutes: design.minutes,
-        prices: world.prices,
-      });
+      const design = Object.values(world.designs).find((listed) => listed.fileId === shown.fileId);
+      const plate = world.mixedPlates[shown.fileId ?? ''];
+      const { grams, minutes } = required(plate ?? design);
+      const rows = plate?.members.map((member) => ({
+        design: member.design,
+        pieces: member.objects.length,
+        member,
+      })) ?? [{ design: required(design).id, pieces: required(design).perPlate }];
+      for (const row of rows)
+        world.prints.push({
+          id: shown.id,
+          number: world.prints.length + 1,
+          job: job.id,
+          printer,
+          ...row,
+          colour,
+          isWrongColour,
+          startedAt: now,
+          place: 'printing',
+          goodParts: 0,
+          grams,
+          minutes,
+          prices: world.prices,
+        });
     },
   };
 };
 
 /** An end that is recorded late does not make the print any longer. */
-function end({ now }: Scene, print: Print, goodParts: number, grams = print.grams): void {
+function end({ world, now }: Scene, print: Print, badParts: number, grams = print.grams): void {
   const minutes = Math.min(print.minutes, (now - print.startedAt) / MINUTE_MS);
-  Object.assign(print, { place: 'plate', goodParts, grams, minutes });
+  for (const row of rowsOf(world, print))
+    Object.assign(row, { place: 'plate', goodParts: Math.max(0, row.pieces - badParts), grams, minutes });
 }
 
 export const finish: Action = (scene) => {
   const print = printIn(scene, 'printing');
   if (!print) return null;
-  const { perPlate } = designOf(scene.world, print.design);
-  const badParts = scene.random.chance(0.2) ? scene.random.between(1, perPlate) : 0;
+  const badParts = !print.member && scene.random.chance(0.2) ? scene.random.between(1, print.pieces) : 0;
   return {
     events: [badParts > 0 ? 'bad parts' : 'good plate'],
     command: { type: 'job.finish', id: print.job, print: print.id, badParts },
-    happen: () => end(scene, print, perPlate - badParts),
+    happen: () => end(scene, print, badParts),
   };
 };
 
@@ -82,7 +113,7 @@ const fail: Action = (scene) => {
   return {
     events: ['failure'],
     command: { type: 'job.fail', id: print.job, print: print.id, usedMg: grams * 1_000 },
-    happen: () => end(scene, print, 0, grams),
+    happen: () => end(scene, print, Infinity, grams),
   };
 };
 
@@ -90,26 +121,38 @@ const fail: Action = (scene) => {
 export const clear: Action = (scene) => {
   const print = printIn(scene, 'plate');
   if (!print) return null;
-  const home = homeOf(scene.world, print.design);
-  const usable =
-    home.isPersonal && print.isWrongColour ? 0 : Math.min(print.goodParts, roomFor(scene.world, home));
-  const { goodParts } = print;
+  const rows = rowsOf(scene.world, print).map((row) => {
+    const { goodParts, isWrongColour } = row;
+    const home = homeOf(scene.world, row.design);
+    const usable = home.isPersonal && isWrongColour ? 0 : Math.min(goodParts, roomFor(scene.world, home));
+    return { row, home, goodParts, usable };
+  });
   return {
-    events: ['plate cleared', ...(usable < print.goodParts ? ['spares discarded'] : [])],
+    events: [
+      'plate cleared',
+      ...(rows.some(({ usable, goodParts }) => usable < goodParts) ? ['spares discarded'] : []),
+    ],
     command: { type: 'printer.clear', id: print.printer },
     happen() {
-      print.place = 'cleared';
-      put(home.shelf, pileOf(usable, print.colour, print.number));
+      for (const { row, home, usable } of rows) {
+        row.place = 'cleared';
+        put(home.shelf, pileOf(usable, row.colour, row.number));
+      }
     },
     // An archived print never returns to its plate.
     get isFinal() {
       return !scene.shop.prints.has(print.id);
     },
     isReversible: (later) =>
-      same(later, print).goodParts === goodParts && piecesAtHand(later, same(later, print)) === goodParts,
+      rows.every(
+        ({ row, goodParts }) =>
+          same(later, row).goodParts === goodParts && piecesAtHand(later, same(later, row)) === goodParts,
+      ),
     reverse(later) {
-      takePieces(later, print, goodParts);
-      same(later, print).place = 'plate';
+      for (const { row, goodParts } of rows) {
+        takePieces(later, row, goodParts);
+        same(later, row).place = 'plate';
+      }
     },
   };
 };
@@ -137,32 +180,49 @@ function salvage(world: World, print: Print, count: number): void {
     put(homeOf(world, print.design).shelf, pileOf(count, print.colour, print.number));
 }
 
-const rejectOfPrint: Action = ({ world, random }) => {
+const rejectOfPrint = ({ world, random }: Scene, among = world.prints): Deed | null => {
   const print = pickFrom(
     random,
-    world.prints.filter((listed) => piecesAtHand(world, listed) > 0),
+    among.filter((listed) => piecesAtHand(world, listed) > 0),
   );
   if (!print) return null;
   const parts = random.between(1, piecesAtHand(world, print));
+  const objects = print.member?.objects.slice(print.goodParts - parts, print.goodParts);
   return {
-    events: ['parts of a print rejected'],
-    command: { type: 'job.reject', id: print.job, print: print.id, parts, reason: 'Warped' },
+    events: [objects ? 'object rejected' : 'parts of a print rejected'],
+    command: {
+      type: 'job.reject',
+      id: print.job,
+      print: print.id,
+      ...(objects ? { objects } : { parts }),
+      reason: 'Warped',
+    },
     mayBeRefused: ['partsShipped', 'archived', 'jobEnded'],
     happen: () => discard(world, print, parts),
     reverse: (later) => salvage(later, same(later, print), parts),
   };
 };
 
+/** Whoever clears a mixed plate looks at each name. */
+const tapBadObject: Action = (scene) => {
+  const prints = scene.world.prints.filter(({ member, place }) => member && place === 'plate');
+  return prints.length > 0 ? rejectOfPrint(scene, prints) : null;
+};
+
 const findPrintBad: Action = ({ world, random }) => {
   const print = pickFrom(
     random,
-    world.prints.filter((listed) => listed.goodParts > 0 && piecesAtHand(world, listed) === listed.goodParts),
+    world.prints.filter(
+      (listed) =>
+        listed.goodParts > 0 &&
+        rowsOf(world, listed).every((row) => piecesAtHand(world, row) === row.goodParts),
+    ),
   );
   if (!print) return null;
   return {
     events: ['print found bad'],
     command: { type: 'print.correct', id: print.id, outcome: 'failed' },
-    happen: () => discard(world, print, print.goodParts),
+    happen: () => rowsOf(world, print).forEach((row) => discard(world, row, row.goodParts)),
   };
 };
 
@@ -170,14 +230,17 @@ const findPrintGood: Action = ({ world, random }) => {
   const print = pickFrom(
     random,
     world.prints.filter(
-      ({ place, goodParts, isWrongColour }) => place !== 'printing' && goodParts === 0 && !isWrongColour,
+      (listed) =>
+        listed.place !== 'printing' &&
+        !listed.isWrongColour &&
+        sumBy(rowsOf(world, listed), 'goodParts') === 0,
     ),
   );
   if (!print) return null;
   return {
     events: ['print found good'],
     command: { type: 'print.correct', id: print.id, outcome: 'done' },
-    happen: () => salvage(world, print, designOf(world, print.design).perPlate),
+    happen: () => rowsOf(world, print).forEach((row) => salvage(world, row, row.pieces)),
   };
 };
 
@@ -200,7 +263,7 @@ const correctFigures: Action = (scene) => {
       ...(grams === print.grams ? { durationSeconds: minutes * 60 } : { usage: [{ usedMg: grams * 1_000 }] }),
     },
     kind: 'correction',
-    happen: () => Object.assign(print, { grams, minutes }),
+    happen: () => rowsOf(scene.world, print).forEach((row) => Object.assign(row, { grams, minutes })),
   };
 };
 
@@ -210,6 +273,7 @@ export const PRINT_ACTIONS = [
   [4, fail],
   [22, clear],
   [2, rejectOfPrint],
+  [8, tapBadObject],
   [1, findPrintBad],
   [1, findPrintGood],
   [2, correctFigures],

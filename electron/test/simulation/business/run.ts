@@ -14,6 +14,7 @@ import { clear, finish, PRINT_ACTIONS, start } from './printing.ts';
 import { deliver, SHIPPING_ACTIONS } from './shipping.ts';
 import { STORE_ACTIONS } from './store.ts';
 import { isOwed, PRICE_NAMES } from './world.ts';
+import { MIXED_ACTIONS, release, sliceTogether } from './mixed.ts';
 
 export const BUSINESS_STEPS = 400;
 const REPORT_STEPS = 25;
@@ -23,6 +24,7 @@ const ACTIONS = [
   ORDER_ACTIONS,
   STORE_ACTIONS,
   PRINT_ACTIONS,
+  MIXED_ACTIONS,
   SHIPPING_ACTIONS,
   COMPLAINT_ACTIONS,
   LIBRARY_ACTIONS,
@@ -48,7 +50,7 @@ function catchUp(business: Business, random: Random, from: number): void {
     business.now += 30 * MINUTE_MS;
     if (
       step > from + MAX_CATCH_UP_STEPS ||
-      ![deliver, personalise, clear, finish, start, requeue].some((action) =>
+      ![deliver, personalise, release, clear, finish, start, sliceTogether, requeue].some((action) =>
         business.act(action, random, step),
       )
     )

@@ -37,7 +37,13 @@ export type PriceName = (typeof PRICE_NAMES)[number];
 /** Null while nobody has entered the price. */
 export type Prices = Readonly<Record<PriceName, number | null>>;
 
-/** A plate has parts of one design. */
+/** The filament in the objects of every mixed plate. */
+export const MIXED_MM = 1_000;
+
+/** What one design has on a mixed plate: its objects, and its stretch of the filament. */
+type Member = { design: string; objects: string[]; fromMm: number; toMm: number };
+
+/** What a plate has of one design. A mixed plate has one of these for each member, and they share its `id`. */
 export type Print = {
   id: string;
   number: number;
@@ -49,7 +55,10 @@ export type Print = {
   /** Epoch milliseconds. */
   startedAt: number;
   place: 'printing' | 'plate' | 'cleared';
+  member?: Member;
+  pieces: number;
   goodParts: number;
+  /** Of the whole plate, like `minutes`. */
   grams: number;
   minutes: number;
   prices: Prices;
@@ -108,6 +117,8 @@ export type Order = {
 
 export type World = {
   designs: Record<string, Design>;
+  /** By the id of their file. */
+  mixedPlates: Record<string, { members: Member[]; grams: number; minutes: number }>;
   prints: Print[];
   orders: Order[];
   /** Parts that came back and were thrown away. */

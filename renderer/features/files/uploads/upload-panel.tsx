@@ -11,11 +11,12 @@ import { formatTransferError } from '../library-client.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
 import { draftOf, offerFor, printerOf, type Upload, type UploadStatus } from './uploader.ts';
-import { useUiStore } from '../../../store/ui-store.ts';
+import { useUiStore, openDialog } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { Runs } from '../../today/buttons.tsx';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
+import { formatProblems } from '#shared/contract/mixed-messages.ts';
 
 const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   waiting: 'idle',
@@ -30,6 +31,9 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   incomplete: 'warn',
   model: 'warn',
   offered: 'warn',
+  returned: 'good',
+  strays: 'warn',
+  unnamed: 'warn',
   notQueued: 'warn',
   skipped: 'warn',
   failed: 'bad',
@@ -156,6 +160,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
           {formatStatus(translator, upload)}
         </p>
         {status.state === 'offered' && <Offer upload={upload} file={status.record} />}
+        {status.state === 'unnamed' && <Unnamed upload={upload} file={status.record} />}
         {(status.state === 'incomplete' || status.state === 'model') && (
           <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>
             {t(status.state === 'model' ? 'orderScreens.new' : 'files.uploads.addDetails')}
@@ -205,9 +210,37 @@ function Offer({ upload: { key, target }, file }: Readonly<{ upload: Upload; fil
   );
 }
 
+/** A sliced file without names may make several of the models that wait, or be a part of its own. */
+function Unnamed({ upload, file }: Readonly<{ upload: Upload; file: LibraryFile }>) {
+  const { t } = useTranslator();
+  const { uploader } = useClients();
+  const choose = () => {
+    uploader.remove(upload.key);
+    openDialog({ form: 'file.mix', id: file.id });
+  };
+  const queue = () => askForDetails(uploader, { ...upload, status: { state: 'incomplete', record: file } });
+  return (
+    <div className="task-action">
+      <button type="button" className="button small" onClick={choose}>
+        {t('mixed.returned.choose')}
+      </button>
+      <button type="button" className="button small" onClick={queue}>
+        {t('files.uploads.ownPart')}
+      </button>
+    </div>
+  );
+}
+
 function formatStatus(translator: Translator, { file, status }: Upload): string {
   const { t, fileSize } = translator;
   switch (status.state) {
+    case 'returned':
+    case 'strays': {
+      const queued = status.plates.some(({ isQueued }) => isQueued) ? [t('mixed.returned.queued')] : [];
+      return [...queued, ...status.plates.flatMap((plate) => formatProblems(translator, plate))].join(' ');
+    }
+    case 'unnamed':
+      return t('mixed.returned.unnamed');
     case 'sending':
       return status.sentBytes < file.size
         ? t('files.uploads.sending', { sent: fileSize(status.sentBytes), size: fileSize(file.size) })

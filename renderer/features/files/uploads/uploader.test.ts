@@ -5,12 +5,15 @@ import { newRecord } from '#shared/domain/fields.ts';
 import { printerFields } from '#shared/domain/printers/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
-import { file, fileId, fileRecord, model } from '#shared/domain/testing/files.ts';
+import { file, fileId, fileRecord, model, plate } from '#shared/domain/testing/files.ts';
 import { CLIP, ModelShop } from '#shared/domain/testing/slicing.ts';
 import { withChanges } from '../../../store/replica/tables.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { createUploader, type Upload } from './uploader.ts';
+import { createUploader, type Upload, type UploadTarget } from './uploader.ts';
 import { partsOfFile } from '../parts.ts';
+import { mixedFile, MixedShop } from '#shared/domain/testing/mixed.ts';
+import { tagOrder, TagShop } from '#shared/domain/testing/personalised.ts';
+import type { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 
 /** A file called `slow` uploads until it is cancelled. Records arrive after the reply, as they can over HTTP. */
 function setup(accepts = true) {
@@ -161,5 +164,42 @@ describe('with a model', () => {
       yes: [{ type: 'part.merge', id: partOf('hook.gcode'), parts: [partOf('hook.stl')] }],
     });
     expect(run).not.toHaveBeenCalled();
+  });
+});
+
+describe('a sliced file that comes back', () => {
+  /** Its upload adds the file to the shop, as the workstation would. */
+  function drop(shop: ShopFixture, added: ReturnType<typeof file>, target: UploadTarget = 'queue') {
+    const replica = createStore<{ tables: Shop }>(() => ({ tables: shop }));
+    const upload = () => Promise.resolve(shop.do(added)).then(() => ({ ok: true, id: added.id }) as const);
+    const run = (command: CommandInput) => Promise.resolve(shop.try(command).ok);
+    return createUploader({ upload, replica, run, allows: () => true })
+      .add(files(added.name), target)
+      .then(states);
+  }
+
+  it("fills the line whose order's number is in its name", async () => {
+    const shop = new TagShop().do(tagOrder('O-0024', 'Emma'));
+    shop.do(model('tag.stl'), { type: 'order.fill', id: 'O-0024', line: 1, fileId: fileId('tag.stl') });
+    expect(await drop(shop, file('Name Tag_O-0024.gcode.3mf'))).toEqual(['filled']);
+    expect(shop.openJobs()).toMatchObject([{ order: 'O-0024' }]);
+  });
+
+  it('goes to the orders that its objects are named for, wherever it is dropped, and tells of strays', async () => {
+    const shop = new MixedShop().orderModels(['Ann', 'Bob']);
+    const objects = ['Ann', 'Bob'].map((id) => ({ name: shop.nameOf(id) }));
+    expect(await drop(shop, mixedFile('x', objects), { part: shop.partOf('Ann')?.id ?? '' })).toEqual([
+      'returned',
+    ]);
+    expect(await drop(shop, mixedFile('y', [...objects, { name: 'Cube' }]))).toEqual(['strays']);
+    expect(shop.openJobs()).toMatchObject([
+      { order: 'Ann', file: 'y' },
+      { order: 'Bob', file: 'y' },
+    ]);
+  });
+
+  it('asks what it makes if it has no names, while several models wait', async () => {
+    const shop = new MixedShop().orderModels(['Ann', 'Bob']);
+    expect(await drop(shop, file('x', { plates: [plate({ objectCount: null })] }))).toEqual(['unnamed']);
   });
 });

@@ -12,10 +12,13 @@ import type { ItemOf } from '#shared/attention/item.ts';
 import { suggestionItems } from '#shared/attention/same-part.ts';
 import type { Allows } from '#shared/contract/requirements.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
-import { demandsOf } from '#shared/domain/slicing/tasks.ts';
+import { demandsOf, profilesOf } from '#shared/domain/slicing/tasks.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 import type { FillTarget } from '../../personalised/fill-target.ts';
 import { plateFor, questionByName, questionOnPart } from './version-question.ts';
+import { linesNamedIn } from '#shared/domain/orders/named-line.ts';
+import { type ReturnedPlate, returnedPlates } from '#shared/domain/parts/returned-plates.ts';
+import { waitingModels } from '#shared/domain/slicing/downloads.ts';
 
 /**
  * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
@@ -96,6 +99,12 @@ export function offerFor(shop: Shop, { id }: LibraryFile): ItemOf<'samePart'> | 
   );
 }
 
+/** Whether a file names none of its objects, while several models wait to be sliced by hand. */
+function mayBeMixed(shop: Shop, { plates: [plate, another] }: LibraryFile): boolean {
+  const isByHand = shop.slicers.size === 0 || profilesOf(shop).length === 0;
+  return !another && plate?.partCount === undefined && isByHand && waitingModels(shop).length > 1;
+}
+
 export type UploadStatus = Readonly<
   | { state: 'waiting' }
   | { state: 'sending'; sentBytes: number }
@@ -104,10 +113,13 @@ export type UploadStatus = Readonly<
   | { state: 'skipped'; error: TransferError }
   /** `attachment`: it is stored, and waits for its order. */
   | { state: 'attachment' | 'attached'; attachment: Attachment }
+  /** Its objects have PrintRaft's names, so its orders have it already. It has `strays` if anything is wrong with it. */
+  | { state: 'returned' | 'strays'; plates: readonly ReturnedPlate[] }
   /**
    * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
    * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
    * `offered`: it has an `offerFor`, which a person answers. `filled`: it is now the file of an order line.
+   * `unnamed`: it may make models that wait to be sliced, which a person chooses.
    */
   | {
       state:
@@ -119,7 +131,8 @@ export type UploadStatus = Readonly<
         | 'notQueued'
         | 'incomplete'
         | 'model'
-        | 'offered';
+        | 'offered'
+        | 'unnamed';
       record: LibraryFile;
     }
 >;
@@ -171,6 +184,11 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
   const statusOf = async (id: string, target: UploadTarget, known: Shop['files']): Promise<UploadStatus> => {
     const record = await waitForRecord(replica, id);
     if (record === undefined) return { state: 'failed', error: 'unknownOutcome' };
+    const plates = returnedPlates(replica.getState().tables, record);
+    const isFine = plates.every(
+      ({ isQueued, objects }) => isQueued && objects.every(({ problem }) => !problem),
+    );
+    if (plates.length > 0) return { state: isFine ? 'returned' : 'strays', plates };
     if (lineOf(target)) return { state: 'uploaded', record };
     if (!isQueue(target)) return { state: known.has(record.id) ? 'known' : 'added', record };
     return { state: nextStep(record, target), record };
@@ -235,15 +253,25 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     return unconfirmed ? [] : contents;
   };
 
+  /** A file with an order's number in its name fills that order's personalised line, as it does from a slicer. */
+  const namedLine = ({ name }: LibraryFile): FillTarget | undefined => {
+    const { tables } = replica.getState();
+    const [named, another] = allows('jobs.manage') ? linesNamedIn(tables, tables.orders.values(), name) : [];
+    return named && !another ? { order: named.order.id, line: named.line.id } : undefined;
+  };
+
   const nextStep = (file: LibraryFile, target: UploadTarget) => {
+    if (namedLine(file)) return 'uploaded';
     if (isModel(file)) return customerOf(target) === undefined ? 'model' : 'uploaded';
     if (allows('jobs.manage') && offerFor(replica.getState().tables, file)) return 'offered';
+    if (allows('jobs.manage') && mayBeMixed(replica.getState().tables, file)) return 'unnamed';
     return isComplete(file.plates) ? 'uploaded' : 'incomplete';
   };
 
   const queueUploaded = async (target: UploadTarget, attachments: Attachment[]) => {
-    const to = lineOf(target);
+    const lineFor = (file: LibraryFile) => lineOf(target) ?? namedLine(file);
     const commandsFor = (file: LibraryFile, copies: number): readonly SingleInput[] => {
+      const to = lineFor(file);
       if (to) return [{ type: 'order.fill', id: to.order, line: to.line, part: to.own, fileId: file.id }];
       return isModel(file)
         ? [
@@ -268,8 +296,10 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
     const accepted = await run(
       asOneCommand(ready.flatMap(({ record, copies }) => commandsFor(record, copies))),
     );
-    const done = to ? 'filled' : 'queued';
-    for (const { key, record } of ready) setStatus(key, { state: accepted ? done : 'notQueued', record });
+    for (const { key, record } of ready) {
+      const done = lineFor(record) ? 'filled' : 'queued';
+      setStatus(key, { state: accepted ? done : 'notQueued', record });
+    }
   };
 
   /** Gives the attachments to the order that they were dropped on, or says what has become of them. */

@@ -157,7 +157,7 @@ export function FinishPrint({ job, print }: PrintProps) {
     >
       <UsageFields print={print} defaults={planned} hint={usage.hint(print)} />
       {skipped > 0 && <p className="print-wide">{t('usage.owed', { count: skipped })}</p>}
-      <BadPartsFields of={print.parts} />
+      {print.members.length === 0 && <BadPartsFields of={print.parts} />}
     </CommandForm>
   );
 }

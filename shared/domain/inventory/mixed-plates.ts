@@ -1,0 +1,126 @@
+/** Decides after each command which jobs a mixed plate serves, and whether it is still worth printing. */
+import { distinct, distinctBy, lowestBy, sumBy } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
+import { viewIn } from '../jobs/figures.ts';
+import { asksTheSame, filamentKey, mustWait } from '../jobs/mixing.ts';
+import { partsOn } from '../jobs/parts.ts';
+import { inQueueOrder } from '../jobs/queue.ts';
+import { waitingParts } from '../jobs/schema.ts';
+import type { Job, Print } from '../model.ts';
+import { type MemberOfPlate, membersOf, putMember } from '../parts/members.ts';
+import { objectNameIn } from '../parts/object-names.ts';
+import { canBeSame, findPlate, libraryOf, mainMaterial, materialOf } from '../parts/plates.ts';
+import { isOutdated, isSamePlate, type Member, type PlateRef } from '../parts/schema.ts';
+import { isUploading, withdrawUpload } from '../prints/attempts.ts';
+import type { Draft, Touched } from '../state/draft.ts';
+import { byPart, ON_PRINTERS } from '../state/keys.ts';
+import { isLive } from './owned-jobs.ts';
+
+type Standing = Pick<Member, 'state' | 'jobs' | 'heldBy'>;
+type Judge = (member: MemberOfPlate) => Standing;
+
+const withdrawn: Judge = ({ member }) => ({ state: 'withdrawn', jobs: member.jobs, heldBy: null });
+
+function platesAffectedBy(draft: Draft, { table, id }: Touched): readonly PlateRef[] {
+  if (table === 'prints') return [draft.get(table, id) ?? []].flat().filter(({ members }) => members.length);
+  const part = table === 'parts' ? id : table === 'jobs' ? draft.get(table, id)?.part : null;
+  return (
+    draft.get('parts', part)?.plates.filter(({ member }) => member && member.state !== 'withdrawn') ?? []
+  );
+}
+
+/** The jobs of orders that wait for a member's part as it is on the plate, in queue order. */
+function jobsWaitingFor(draft: Draft, { part, entry }: MemberOfPlate): Job[] {
+  if (isOutdated(part, entry) || part.supersededBy !== null) return [];
+  const material = materialOf(libraryOf(draft), entry);
+  return draft
+    .find('jobs', byPart(part.id))
+    .filter((job) => job.order !== null && isLive(draft, job) && waitingParts(viewIn(draft, job)) > 0)
+    .filter((job) => canBeSame(material, mainMaterial(job.materials)))
+    .sort(inQueueOrder);
+}
+
+/** Slicing again costs nobody any work, so any member's change withdraws it. */
+function judgeAutomatic(draft: Draft, members: readonly MemberOfPlate[]): Judge {
+  const jobs = members.flatMap((listed) =>
+    jobsWaitingFor(draft, listed).filter(
+      (job) => job.id === listed.member.jobs[0] && waitingParts(viewIn(draft, job)) >= listed.entry.quantity,
+    ),
+  );
+  const isWanted =
+    jobs.length === members.length && jobs.every((job) => !mustWait(job) && asksTheSame(job, jobs[0] ?? job));
+  return isWanted ? ({ member }) => ({ state: 'open', jobs: member.jobs, heldBy: null }) : withdrawn;
+}
+
+/** A person's plate stays while over half of it is wanted in one filament: with 7 of 12, but not with 6. */
+function judgeByHand(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[]): Judge {
+  const waiting = new Map(members.map((listed) => [listed, jobsWaitingFor(draft, listed)]));
+  function servedIn(filament: string) {
+    let wanted = 0;
+    const served = new Map<MemberOfPlate, Job[]>();
+    for (const [listed, jobs] of waiting) {
+      let left = listed.entry.quantity;
+      const own: Job[] = [];
+      for (const job of jobs) {
+        if (left === 0 || filamentKey(job) !== filament) continue;
+        left -= Math.min(left, waitingParts(viewIn(draft, job)));
+        own.push(job);
+      }
+      wanted += listed.entry.quantity - left;
+      served.set(listed, own);
+    }
+    return { wanted, served };
+  }
+  const filaments = distinct([...waiting.values()].flat().map(filamentKey));
+  const [best] = lowestBy(filaments.map(servedIn), ({ wanted }) => -wanted);
+  const file = draft.get('files', plate.fileId);
+  const labelled = (file && findPlate(file, plate.plateIndex)?.labelled) ?? [];
+  const named = distinct(labelled.flatMap(({ name }) => objectNameIn(name) ?? [])).length;
+  const total = Math.max(
+    named,
+    sumBy(members, ({ entry }) => entry.quantity),
+  );
+  if (best === undefined || 2 * best.wanted <= total) return withdrawn;
+  const heldBy = [...best.served.values()].flat().find(mustWait)?.id ?? null;
+  return (listed) => ({ state: 'open', jobs: best.served.get(listed)?.map(({ id }) => id) ?? [], heldBy });
+}
+
+function judge(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[], isStarted: boolean): Judge {
+  if (isStarted) return ({ member }) => ({ state: 'started', jobs: member.jobs, heldBy: null });
+  if (members.some(({ member }) => member.state === 'withdrawn')) return withdrawn;
+  return members[0]?.member.isAutomatic ? judgeAutomatic(draft, members) : judgeByHand(draft, plate, members);
+}
+
+/** Whether a print that is still being sent has parts that must wait, or none that anybody waits for. */
+function mustNotStart(draft: Draft, print: Print): boolean {
+  const jobs = print.members.flatMap(({ part }) => draft.find('jobs', byPart(part)));
+  const served = jobs.filter(
+    (job) =>
+      isLive(draft, job) &&
+      draft.get('orders', job.order)?.state === 'open' &&
+      (job.id === print.job || job.coveredBy.includes(print.id)),
+  );
+  return served.length === 0 || served.some(mustWait);
+}
+
+/**
+ * Call after `settle`.
+ * @returns the changes that are due. Jobs and orders have to follow them, as they follow a command.
+ */
+export function reviewMixedPlates(draft: Draft): (() => void)[] {
+  const affected = draft.touched().flatMap((touched) => platesAffectedBy(draft, touched));
+  return distinctBy(affected, ({ fileId, plateIndex }) => `${fileId}/${plateIndex}`).flatMap((plate) => {
+    const members = membersOf(draft, plate);
+    const prints = draft
+      .find('prints', ON_PRINTERS)
+      .filter((print) => isSamePlate(print, plate) && print.members.length > 0 && partsOn(print) > 0);
+    const unwanted = prints.filter(isUploading).filter((print) => mustNotStart(draft, print));
+    if (unwanted.length > 0) return unwanted.map((print) => () => withdrawUpload(draft, print));
+    const standingOf = judge(draft, plate, members, prints.length > 0);
+    return members.flatMap((listed) => {
+      const member = { ...listed.member, ...standingOf(listed) };
+      if (isSameValue(member, listed.member)) return [];
+      return () => putMember(draft, listed.part.id, listed.entry, member);
+    });
+  });
+}

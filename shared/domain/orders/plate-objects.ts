@@ -1,0 +1,71 @@
+/** Whose is whose on a mixed plate. */
+import type { LabelledObject } from '../files/schema.ts';
+import { sharesOf } from '../jobs/parts.ts';
+import type { Print, Shop } from '../model.ts';
+import { findPart, findPlate } from '../parts/plates.ts';
+import { canBeStocked } from '../parts/schema.ts';
+import { textsFor } from './own-parts.ts';
+import { neededParts, type Order } from './schema.ts';
+
+export type PlateObject = LabelledObject &
+  Readonly<{
+    /** The name of its part, or empty for a stray. */
+    part: string;
+    /** What its buyer typed. */
+    texts: readonly string[];
+    order: Order | undefined;
+    use: 'order' | 'stock' | 'discard';
+    /** Why it has been rejected already, or null. */
+    rejected: string | null;
+  }>;
+
+type Records = Pick<Shop, 'files' | 'parts' | 'jobs' | 'orders'>;
+
+const middleOf = (span: LabelledObject['x']) => (span ? (span[0] + span[1]) / 2 : 0);
+
+/** As one reads a page: the back row first, and each row from the left. */
+function inReadingOrder(objects: readonly PlateObject[]): PlateObject[] {
+  const rows: PlateObject[][] = [];
+  for (const object of objects.toSorted((a, b) => middleOf(b.y) - middleOf(a.y))) {
+    const row = rows.at(-1);
+    if (row && (object.y?.[1] ?? 1) > (row[0]?.y?.[0] ?? 0)) row.push(object);
+    else rows.push([object]);
+  }
+  return rows.flatMap((row) => row.sort((a, b) => middleOf(a.x) - middleOf(b.x)));
+}
+
+/** Every object of a mixed print that has yet to be cleared, with any strays. Empty for another print. */
+export function objectsOf(shop: Records, print: Print): PlateObject[] {
+  if (print.members.length === 0) return [];
+  const file = shop.files.get(print.fileId);
+  const labelled = (file && findPlate(file, print.plateIndex)?.labelled) ?? [];
+  const members = sharesOf(print).flatMap((share, position) => {
+    const part = findPart(shop, share.part);
+    const order = shop.orders.get(shop.jobs.get(share.job)?.order);
+    const item = order?.items.find(
+      (other) => other.part === part?.id && other.jobs.includes(share.job ?? ''),
+    );
+    const isWanted = order && item && !print.substitute && neededParts(order, item) > 0;
+    return (print.members[position]?.objects ?? []).map((name): PlateObject => ({
+      ...labelled.find((object) => object.name === name),
+      name,
+      part: part?.name ?? name,
+      texts: order && part ? textsFor(order, part.id) : [],
+      order,
+      use: isWanted ? 'order' : part && canBeStocked(part) ? 'stock' : 'discard',
+      rejected: share.rejects.find(({ object }) => object === name)?.reason ?? null,
+    }));
+  });
+  const isStray = ({ name }: LabelledObject, position: number) =>
+    !members.some((member) => member.name === name) ||
+    labelled.findIndex((other) => other.name === name) < position;
+  const strays = labelled.filter(isStray).map((object): PlateObject => ({
+    ...object,
+    part: '',
+    texts: [],
+    order: undefined,
+    use: 'discard',
+    rejected: null,
+  }));
+  return inReadingOrder([...members, ...strays]);
+}

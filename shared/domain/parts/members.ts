@@ -1,0 +1,102 @@
+/** A mixed plate is listed by each part that it makes. See docs/development/orders-and-parts.md#mixed-plates. */
+import { sumBy } from '../../lib/arrays.ts';
+import type { Plate } from '../files/schema.ts';
+import { edit } from '../handler.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { identifyObjects } from './object-names.ts';
+import { entryOf, libraryOf, partsWith } from './plates.ts';
+import {
+  type FilePlate,
+  isSamePlate,
+  type Member,
+  type Part,
+  type PartPlate,
+  type PlateRef,
+  sourceOf,
+  WHOLE_SHARE,
+} from './schema.ts';
+
+export type MemberOfPlate = Readonly<{ part: Part; entry: PartPlate; member: Member }>;
+
+/** Empty unless the plate is mixed. */
+export const membersOf = (draft: Draft, plate: PlateRef): MemberOfPlate[] =>
+  partsWith(draft, plate).flatMap((part) => {
+    const entry = entryOf(part, plate);
+    return entry?.member ? { part, entry, member: entry.member } : [];
+  });
+
+export function putMember(draft: Draft, id: Id, plate: FilePlate, member: Member): void {
+  const plates = draft.get('parts', id)?.plates ?? [];
+  const position = plates.findIndex((entry) => isSamePlate(entry, plate));
+  const entry: PartPlate = {
+    fileId: plate.fileId,
+    plateIndex: plate.plateIndex,
+    quantity: member.objects.length,
+    quantityFrom: 'file',
+    weightMg: null,
+    replacedBy: null,
+    member,
+  };
+  edit(draft, 'parts', id, { plates: position < 0 ? [...plates, entry] : plates.with(position, entry) });
+}
+
+/** What a part has on a plate. `amount` is in any unit that all members have. */
+type Contents = Readonly<{ part: Part; objects: readonly string[]; amount: number }>;
+
+/**
+ * Lists a plate in its parts. A tower, a skirt and strays are shared like the rest: objects of 10 g and 20 g bear a third
+ * and two thirds.
+ * @param standingOf how the plate stands for a part, if it is not simply open
+ */
+export function addMembers(
+  draft: Draft,
+  plate: FilePlate,
+  contents: readonly Contents[],
+  standingOf: (part: Part) => Partial<Member> | undefined = () => undefined,
+): void {
+  const total = sumBy(contents, 'amount');
+  for (const { part, objects, amount } of contents)
+    putMember(draft, part.id, plate, {
+      state: 'open',
+      jobs: [],
+      heldBy: null,
+      isAutomatic: false,
+      ...standingOf(part),
+      objects,
+      share: Math.max(1, Math.round((WHOLE_SHARE * amount) / total)),
+      source: part.model ? sourceOf(part.model) : '',
+    });
+}
+
+/** The parts that a plate's objects are named for. Until the plate is scanned, its objects count as equally heavy. */
+export function contentsOf(draft: Draft, plate: Plate): Contents[] {
+  const objects = identifyObjects(libraryOf(draft), plate).filter(({ problem }) => problem === null);
+  const isMeasured = objects.every(({ lengthMm }) => lengthMm);
+  return [...Map.groupBy(objects, ({ part }) => part)].flatMap(([part, own]) =>
+    part
+      ? {
+          part,
+          objects: own.map(({ name }) => name),
+          amount: sumBy(own, ({ lengthMm = 0 }) => (isMeasured ? lengthMm : 1)),
+        }
+      : [],
+  );
+}
+
+export function withdrawPlate(draft: Draft, plate: FilePlate): void {
+  for (const { part, member } of membersOf(draft, plate))
+    putMember(draft, part.id, plate, { ...member, state: 'withdrawn', heldBy: null });
+}
+
+/** A scan measures a mixed plate's objects, and may find more or fewer of them than its summary lists. */
+export function followScan(draft: Draft, ref: FilePlate, plate: Plate): void {
+  const members = plate.labelled ? membersOf(draft, ref) : [];
+  const [first] = members;
+  if (first === undefined) return;
+  const contents = contentsOf(draft, plate);
+  for (const { part, entry, member } of members)
+    if (!contents.some((found) => found.part.id === part.id))
+      putMember(draft, part.id, entry, { ...member, source: 'unprinted' });
+  addMembers(draft, ref, contents, (part) => entryOf(part, ref)?.member ?? { ...first.member, jobs: [] });
+}

@@ -1,0 +1,29 @@
+/** What has become of a file that a person has sliced from a downloaded plate. */
+import type { LibraryFile } from '../model.ts';
+import { identifyObjects, type KnownObject } from './object-names.ts';
+import { entryOf, type Library } from './plates.ts';
+
+export type ReturnedPlate = Readonly<{ index: number; objects: readonly KnownObject[]; isQueued: boolean }>;
+
+/** The plates of a file that are listed by the parts that they are named for, or that name only strays. */
+export function returnedPlates(
+  shop: Pick<Library, 'parts'>,
+  { id: fileId, plates }: LibraryFile,
+): ReturnedPlate[] {
+  return plates.flatMap((plate) => {
+    const { index } = plate;
+    const memberOf = ({ part }: KnownObject) => entryOf(part, { fileId, plateIndex: index })?.member;
+    const found = identifyObjects(shop, plate);
+    const members = found.flatMap((object) => memberOf(object) ?? []);
+    // A submitter's file is their own, whatever its objects are called.
+    if (found.length === 0 || (members.length === 0 && found.some(({ problem }) => problem === null)))
+      return [];
+    const isQueued = members.some(({ state }) => state !== 'withdrawn');
+    const isUnwanted = (object: KnownObject) =>
+      object.problem === null && memberOf(object)?.jobs.length === 0;
+    const objects = found.map((object) =>
+      isQueued && isUnwanted(object) ? { ...object, problem: 'outdated' as const } : object,
+    );
+    return { index, objects, isQueued };
+  });
+}

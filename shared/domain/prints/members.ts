@@ -1,0 +1,58 @@
+/** Whose parts a print of a mixed plate makes, and which of them its printer left out. */
+import { finishedOutcome, ownShare } from '../jobs/parts.ts';
+import type { Job, Print } from '../model.ts';
+import { membersOf } from '../parts/members.ts';
+import { objectNameIn } from '../parts/object-names.ts';
+import { findPlate } from '../parts/plates.ts';
+import { isOutdated, type PlateRef } from '../parts/schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import { filamentKey } from '../jobs/mixing.ts';
+import { upperCase } from '../letter-case.ts';
+
+/**
+ * The fields that a print gets from its plate, or undefined unless that is mixed and makes the job's part. A personalised
+ * part's line bears its cost even if it has been cancelled.
+ */
+export function mixedContents(
+  draft: Draft,
+  starter: Job,
+  plate: PlateRef,
+): Pick<Print, 'members' | 'parts'> | undefined {
+  const current = membersOf(draft, plate).filter(({ part, entry }) => !isOutdated(part, entry));
+  if (!current.some(({ part }) => part.id === starter.part)) return undefined;
+  const members = current.map(({ part, member: { objects, share, jobs } }) => {
+    const last = part.personal ? draft.find('jobs', byPart(part.id)).at(-1) : undefined;
+    const other = jobs[0] ?? (last && filamentKey(last) === filamentKey(starter) ? last.id : null);
+    return { part: part.id, job: part.id === starter.part ? starter.id : other, objects, share };
+  });
+  return { members, parts: objectsOn({ members }).length };
+}
+
+const objectsOn = ({ members }: Pick<Print, 'members'>) => members.flatMap(({ objects }) => objects);
+
+/** The objects of a mixed print that nobody has rejected. */
+export const goodObjectsOn = (print: Print): string[] =>
+  objectsOn(print).filter((name) => !print.rejects.some(({ object }) => object === name));
+
+/** Those of them that are for the print's own job. */
+export const ownGoodObjectsOn = (print: Print): string[] =>
+  goodObjectsOn(print).filter((name) => print.members[ownShare(print).member ?? -1]?.objects.includes(name));
+
+/** If the printer has left out an object that cannot be told, any of them may be missing. */
+export function skippedObjectsOn(draft: Draft, print: Print): string[] {
+  const labels = print.reading?.track?.skipped ?? [];
+  const file = draft.get('files', print.fileId);
+  const labelled = (file && findPlate(file, print.plateIndex)?.labelled) ?? [];
+  const names = labels.map(
+    (skipped) => objectNameIn(skipped) ?? labelled.find(({ label }) => label === upperCase(skipped))?.name,
+  );
+  const isUntold = names.includes(undefined) || (labels.length === 0 && Boolean(print.reading?.skippedParts));
+  return objectsOn(print).filter((name) => isUntold || names.includes(name));
+}
+
+/** A finished print fails only once all its objects are bad. */
+export function withBadObjects(print: Print, objects: readonly string[], reason: string): Print {
+  const rejects = [...print.rejects, ...objects.map((object) => ({ parts: 1, reason, object }))];
+  return { ...print, rejects, outcome: finishedOutcome({ parts: print.parts, rejects }) };
+}

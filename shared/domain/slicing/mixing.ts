@@ -1,0 +1,126 @@
+/** What PrintRaft puts on one plate by itself. See docs/development/orders-and-parts.md#mixed-plates. */
+import type { BedArea } from '../ejection/reach.ts';
+import { asksTheSame, mustWait } from '../jobs/mixing.ts';
+import type { Job, LibraryFile } from '../model.ts';
+import { canBeNamed } from '../parts/object-names.ts';
+import { findPart, type Library, type LibraryPlate, platesOf } from '../parts/plates.ts';
+import { MAX_MIXED_OBJECTS, type Part, type PartModel } from '../parts/schema.ts';
+import type { Id } from '../text.ts';
+import { footprintOf, meshOf } from './models.ts';
+import { GAP_MM, Packing, roomOn, type Size, SMALL_BED } from './packing.ts';
+
+/** PrusaSlicer needs about a gigabyte for this many, and each copy counts. */
+export const MAX_MIXED_TRIANGLES = 3_000_000;
+
+/** The parts of a job that could go on a mixed plate. */
+export type Mixable = Readonly<{
+  job: Job;
+  part: Part & Readonly<{ model: PartModel }>;
+  quantity: number;
+  size: Size;
+  triangles: number;
+  /** What they take on a plate of their own. */
+  ms: number;
+  mg: number;
+}>;
+
+/** Whether a job counts on a mixed plate that has been sliced. */
+const hasMixedPlate = ({ plates }: Part, job: Job) =>
+  plates.some(({ member }) => member?.state === 'open' && member.jobs.includes(job.id));
+
+/** Full plates are printed as they are: of 30 clips at 12 a plate, 6 mix. */
+function restOf(slices: readonly LibraryPlate[], waiting: number): number {
+  const full = slices.find(({ slice }) => slice?.isFull);
+  return full ? waiting % full.quantity : waiting;
+}
+
+/**
+ * Null unless the job is an order's, may start, and its model has been sliced alone with the profile, and approved.
+ * @param waiting the parts that it has yet to start
+ */
+export function mixableOf(library: Library, job: Job, waiting: number, profile: Id): Mixable | null {
+  const part = job.order === null || job.completedAt !== null ? undefined : findPart(library, job.part);
+  const model = part?.model;
+  if (!model || mustWait(job) || !canBeNamed(part) || hasMixedPlate(part, job)) return null;
+  const mesh = meshOf(library, part);
+  // The slicer closes holes only in a model that it reads alone.
+  if (mesh === null || mesh.isOpen) return null;
+  const slices = platesOf(library, part).filter(({ slice }) => slice?.profile === profile);
+  const [alone] = slices;
+  const quantity = restOf(slices, waiting);
+  if (alone === undefined || quantity === 0 || slices.some(({ slice }) => slice?.standsAlone)) return null;
+  // An order in any colour gets all its parts in one.
+  if (quantity < waiting && job.materials.some(({ colourRequired }) => !colourRequired)) return null;
+  const share = quantity / alone.quantity;
+  return {
+    job,
+    part: { ...part, model },
+    quantity,
+    size: footprintOf(mesh, model.settings),
+    triangles: mesh.triangles * quantity,
+    ms: (alone.plate.estimateSeconds ?? 0) * 1_000 * share,
+    mg: alone.filaments.reduce((mg, { weightMg }) => mg + (weightMg ?? 0), 0) * share,
+  };
+}
+
+export const canMix = (a: Mixable, b: Mixable): boolean =>
+  a.part.model.settings.supports === b.part.model.settings.supports &&
+  a.part.model.settings.infillPercent === b.part.model.settings.infillPercent &&
+  asksTheSame(a.job, b.job);
+
+/** The part of a profile's bed that its printers can clear. */
+export function bedOf({ plates: [plate] }: LibraryFile, area: BedArea | null): Size {
+  const { widthMm, depthMm } = plate?.buildVolume ?? {};
+  return {
+    width: Math.min(widthMm ?? SMALL_BED.width, area ? area.maxX - area.minX : Infinity),
+    depth: Math.min(depthMm ?? SMALL_BED.depth, area ? area.maxY - area.minY : Infinity),
+  };
+}
+
+export type Limits = Readonly<{
+  bed: Size;
+  /** When the plate would start, in epoch ms. */
+  startAt: number;
+  /** When it should be finished, such as at closing time. */
+  endBy: number;
+  /** When parts that are finished at some time reach their orders. */
+  readyAt: (endAt: number) => number;
+  /** The filament that is left for it. */
+  mg: number;
+}>;
+
+/**
+ * Fills a plate in queue order. It stops before a member becomes late or the plate misses `endBy`: with 60 minutes left, it
+ * takes eight tags of 7 minutes.
+ * @returns the members with `lead` first, or only that if nothing else goes with it
+ */
+export function fillPlate(lead: Mixable, queue: Iterable<Mixable>, limits: Limits): Mixable[] {
+  const { bed, startAt, readyAt } = limits;
+  const packing = new Packing(roomOn(bed, lead.job.materials.length), GAP_MM);
+  const members: Mixable[] = [];
+  let dueAt = Infinity;
+  const total = { ms: 0, mg: 0, objects: 0, triangles: 0 };
+  function add(member: Mixable): void {
+    const { job, size, quantity, triangles, ms, mg } = member;
+    const hasRoom =
+      total.objects + quantity <= MAX_MIXED_OBJECTS && total.triangles + triangles <= MAX_MIXED_TRIANGLES;
+    if (!hasRoom || members.some(({ part }) => part.id === member.part.id) || !packing.addAll(size, quantity))
+      return;
+    members.push(member);
+    total.ms += ms;
+    total.mg += mg;
+    total.objects += quantity;
+    total.triangles += triangles;
+    // A job that is late in any case holds up nobody.
+    if (job.dueAt !== null && readyAt(startAt + total.ms) <= job.dueAt) dueAt = Math.min(dueAt, job.dueAt);
+  }
+  add(lead);
+  for (const other of members.length > 0 ? queue : []) {
+    if (!canMix(lead, other)) continue;
+    const endAt = startAt + total.ms + other.ms;
+    if (endAt > limits.endBy || readyAt(endAt) > dueAt || total.mg + other.mg > limits.mg) break;
+    add(other);
+    if (total.objects === MAX_MIXED_OBJECTS) break;
+  }
+  return members.length > 0 ? members : [lead];
+}
