@@ -94,3 +94,36 @@ it("asks for a busy printer's next plate shortly before its start", () => {
     { members: { length: 4 } },
   ]);
 });
+
+it('holds every member if a person stops the plate for good', () => {
+  const shop = newShop().returnPlate(NAMES);
+  shop
+    .do({ type: 'job.start', id: shop.jobOf('Bob'), printer: 'P1' })
+    .do(reportsOf(shop, 'P1').advance('starting'));
+  shop.do({ type: 'print.fail', id: shop.lastPrint().id, retry: false });
+  expect(shop.openJobs().map(({ held }) => held)).toEqual([true, true, true, true]);
+});
+
+it('rejects the object that the printer has skipped, and makes the others ready', () => {
+  const shop = newShop().returnPlate(NAMES);
+  shop
+    .do({ type: 'job.start', id: shop.jobOf('Bob'), printer: 'P1' })
+    .do(reportsOf(shop, 'P1').advance('starting'));
+  const unseen = {
+    plateIndex: null,
+    mark: null,
+    counter: null,
+    seenAt: null,
+    end: null,
+    hasGap: false,
+    inDoubt: false,
+  };
+  const counts = { markSeconds: 0, seconds: 0, earlierSeconds: 0, untimedShare: 0, checkpoints: 0 };
+  const track = { ...unseen, ...counts, stretches: [], skipped: [shop.nameOf('Cy')] };
+  const reading = { usage: [], duration: null, skippedParts: 1, track };
+  shop
+    .advance(HOUR_MS)
+    .do({ ...reportsOf(shop, 'P1').end('done'), reading })
+    .clear();
+  expect(shop.states(NAMES)).toEqual(['ready', 'ready', 'queued', 'ready']);
+});

@@ -76,6 +76,8 @@ async function measure(cwd: string, solid: Solid, flags: readonly string[]) {
   // As the library does it, but on this thread, whose start from the sources would count.
   const library: Work['library'] = {
     scan: () => Promise.resolve(),
+    joinBodies: () => Promise.reject(new Error('The model has one body.')),
+    writePlate: () => Promise.reject(new Error('The plate has one model.')),
     openContent: () => Promise.resolve({ file: task.profile, stream: createReadStream(proven) }),
     writeGeometry: async (_, path, placement) =>
       (await readModel({ path: model, format: 'stl', copy: { ...placement, path } })).outline ?? [],
@@ -91,7 +93,15 @@ async function measure(cwd: string, solid: Solid, flags: readonly string[]) {
     add: () => Promise.resolve({ file: task.profile, created: true }),
   };
   const mesh = { sizeMm: [1, 1, 1], triangles: solid.faces.length, isOpen: false };
-  const work = { task, claim: ofTask(task), mesh, program: 'prusa-slicer', library, cwd, signal };
+  const work = {
+    task,
+    claim: ofTask(task),
+    meshOf: () => mesh,
+    program: 'prusa-slicer',
+    library,
+    cwd,
+    signal,
+  };
   const ours = await timed(() => carryOut(work));
   return {
     Copies: counts.at(-1) ?? 0,

@@ -251,6 +251,11 @@ describe('a started plate', () => {
     expect(reject('Bob').clear().states(ALL)).toEqual(['cancelled', 'toSlice', 'ready']);
   });
 
+  test('goes on if the job that started it is cancelled', () => {
+    shop.do({ type: 'job.cancel', id: shop.jobOf('Ann') });
+    expect(end().clear().states(['Bob', 'Cy'])).toEqual(['ready', 'ready']);
+  });
+
   test('follows an undo of its clearing, of a rejection, and a correction', () => {
     end().clear();
     expect(shop.undo().states(ALL)).toEqual(['printing', 'printing', 'printing']);

@@ -28,7 +28,7 @@ import { postPrints } from './posting.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import { CONTROL_OFF, editConnection, occupyPlate } from '../machines/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
-import { goodObjectsOn, withBadObjects } from './members.ts';
+import { goodObjectsOn, otherJobsOn, withBadObjects } from './members.ts';
 
 /** Returns the requested or only running print, or a refusal. */
 export function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
@@ -329,7 +329,11 @@ function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): Comm
 
 /** A job on connected printers stays Running until they have all stopped. */
 export const cancelJob = command(
-  { permission: 'jobs.submit', summary: 'Cancel a job and its running prints.', sets: ['jobs.status'] },
+  {
+    permission: 'jobs.submit',
+    summary: 'Cancel a job and its running prints, except a mixed plate that other jobs need.',
+    sets: ['jobs.status'],
+  },
   ById.extend({
     /** Filament used by each running print. */
     used: z
@@ -344,7 +348,8 @@ export const cancelJob = command(
     const unknownPrint = body.used.find(({ print }) => !running.some(({ id }) => id === print));
     if (unknownPrint !== undefined)
       return refuse({ code: 'notOfJob', params: { job: job.id, kind: 'print', id: unknownPrint.print } });
-    return cancelWithPrints(draft, job, body.used, meta);
+    const shared = running.filter((print) => otherJobsOn(draft, print).length > 0).map(({ id }) => id);
+    return cancelWithPrints(draft, job, body.used, meta, shared);
   },
 );
 

@@ -56,3 +56,9 @@ export function withBadObjects(print: Print, objects: readonly string[], reason:
   const rejects = [...print.rejects, ...objects.map((object) => ({ parts: 1, reason, object }))];
   return { ...print, rejects, outcome: finishedOutcome({ parts: print.parts, rejects }) };
 }
+
+/** The open jobs of a mixed print's members, without the one that started it. */
+export const otherJobsOn = (draft: Draft, print: Print): Job[] =>
+  print.members
+    .flatMap(({ job }) => (job === print.job ? [] : (draft.get('jobs', job) ?? [])))
+    .filter(({ completedAt }) => completedAt === null);

@@ -13,6 +13,7 @@ import { isUndoneStart } from './lookup.ts';
 import { BadParts } from './rejects.ts';
 import type { Resolution } from './schema.ts';
 import { liftFailureHold } from './trouble.ts';
+import { otherJobsOn } from './members.ts';
 
 /**
  * Whether a printer has reported that the print stopped early, and nobody has answered. Ending a print by hand counts
@@ -58,11 +59,11 @@ function resolveAs(outcome: Resolution['outcome'], summary: string) {
   });
 }
 
-/** Holds the job at once, so that no other copy starts while the print is stopping. */
+/** Holds the job at once, so that no other copy starts while the print is stopping. On a mixed plate, that is every member's. */
 function holdJobOf(draft: Draft, print: Print): void {
-  const job = draft.get('jobs', print.job);
-  if (job?.completedAt === null && (!job.held || keepsFailing(job, draft.settings)))
-    edit(draft, 'jobs', job.id, { ...holdFields(true), heldBy: print.id });
+  for (const job of [draft.get('jobs', print.job), ...otherJobsOn(draft, print)])
+    if (job?.completedAt === null && (!job.held || keepsFailing(job, draft.settings)))
+      edit(draft, 'jobs', job.id, { ...holdFields(true), heldBy: print.id });
 }
 
 export const failPrint = resolveAs(

@@ -53,7 +53,7 @@ export const lineOf = (target: UploadTarget) =>
 export const addToOf = (target: UploadTarget) =>
   typeof target === 'object' && 'addTo' in target ? target.addTo : undefined;
 
-export const recordsOf = (uploads: readonly Upload[]): LibraryFile[] =>
+const recordsOf = (uploads: readonly Upload[]): LibraryFile[] =>
   uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
 
 /** The ids of the library files, once for each copy. */
