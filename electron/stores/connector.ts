@@ -1,8 +1,10 @@
 /** What the connectors have in common. A connector only translates; `shared/domain/stores/` decides. */
 import { z } from 'zod';
+import type { Listing } from '#shared/contract/listings.ts';
 import type { StoreConnection } from '#shared/contract/stores.ts';
 import { Price } from '#shared/domain/quantities.ts';
 import { MAX_TEXT, type StoreOrder } from '#shared/domain/stores/schema.ts';
+import { toLineOfText } from '#shared/domain/stores/values.ts';
 import { MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
@@ -20,6 +22,8 @@ export type Connector = Readonly<{
   waiting: () => Pages;
   /** Returns `deleted` if the order is certainly gone, and null if the store does not show it. */
   find: (ref: string) => Promise<StoreOrder | 'deleted' | null>;
+  /** All its products, including drafts. It rejects with `rejected` if the key may read only orders. */
+  listings: () => Promise<Listing[]>;
   /** Adds a private note or a tag, unless the order has it. It never e-mails the buyer. */
   tell: (ref: string, text: string) => Promise<void>;
 }>;
@@ -74,13 +78,7 @@ export function parse<T>(response: HttpResponse, schema: z.ZodType<T>): T {
   throw fail((status === 401 || status === 403) && json !== undefined ? 'unauthorized' : 'badResponse');
 }
 
-/** Makes a store's text fit `line`. */
-export const clean = (text: string, max = MAX_TEXT): string =>
-  text
-    .replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, ' ')
-    .slice(0, max)
-    .toWellFormed()
-    .trim();
+export const clean = (text: string, max = MAX_TEXT): string => toLineOfText(text, max);
 
 export const toCents = (amount: number): number | null => (amount >= 0 ? Math.round(amount * 100) : null);
 

@@ -114,6 +114,7 @@ export class StoreService {
     const store = shop().stores.get(id);
     if (store === undefined) return this.#answer(noSuchStore(id));
     if (action === 'listOrders') return this.#listOrders(store, () => this.#connectionOf(store), signal);
+    if (action === 'listListings') return this.#listListings(store, signal);
     await this.#poll(store);
     return this.#answer({ ok: true, id });
   }
@@ -168,6 +169,18 @@ export class StoreService {
         }),
       );
       return { ...DONE, orders };
+    } catch (cause) {
+      return { ...DONE, problem: toDeliveryError(cause).problem };
+    }
+  }
+
+  async #listListings(store: Store, signal?: AbortSignal): Promise<StoreResult> {
+    try {
+      const connection = await this.#connectionOf(store);
+      return {
+        ...DONE,
+        listings: await this.#withConnector(connection, ({ listings }) => listings(), signal),
+      };
     } catch (cause) {
       return { ...DONE, problem: toDeliveryError(cause).problem };
     }

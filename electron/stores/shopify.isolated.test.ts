@@ -29,7 +29,7 @@ const money = (amount: string) => ({ shopMoney: { amount } });
 async function start() {
   const orders: Record<string, unknown>[] = [];
   const tags: unknown[] = [];
-  const state = { token: 'first', mayWrite: true, throttles: 0 };
+  const state = { token: 'first', mayWrite: true, throttles: 0, variants: null as object[] | null };
   const present = ({ items, ...order }: Record<string, unknown>, most: number, from = 0) => ({
     ...order,
     lineItems: {
@@ -40,6 +40,12 @@ async function start() {
   function answer(body: string): object {
     const { query, variables } = JSON.parse(body) as { query: string; variables: Record<string, string> };
     if (state.throttles-- > 0) return { errors: [{ extensions: { code: 'THROTTLED' } }] };
+    if (query.includes('productVariants')) {
+      if (!state.variants) return { data: null, errors: [{ extensions: { code: 'ACCESS_DENIED' } }] };
+      const end = Number(variables.after) + 2;
+      const pageInfo = { hasNextPage: end < state.variants.length, endCursor: String(end) };
+      return { data: { result: { pageInfo, nodes: state.variants.slice(end - 2, end) } } };
+    }
     if (query.includes('tagsAdd')) {
       if (!state.mayWrite)
         return { data: { result: null }, errors: [{ extensions: { code: 'ACCESS_DENIED' } }] };
@@ -397,4 +403,36 @@ it('misses nothing in a quiet store, but says when an open order is no longer sh
     ['shopify:#1001, open, 4 LID'],
     [expect.stringContaining('no longer follows the store #1001')],
   ]);
+});
+
+it('reads its listings across pages, and takes orders without the scope for that', async () => {
+  const { connect, connection, place, send, shop, state, poll, orders, today } = await start();
+  await connect(connection);
+  const list = () => send({ action: 'listListings', id: [...shop.stores.keys()][0] });
+  expect(await list()).toMatchObject({ problem: { code: 'rejected' } });
+  place([item('a')]);
+  await poll();
+  expect([orders().length, today()]).toEqual([1, []]);
+
+  const variant = (title: string, name: string, value: string, price: string, status = 'ACTIVE') => ({
+    sku: name === 'Title' ? null : `VASE-${value}`,
+    price,
+    selectedOptions: [{ name, value }],
+    product: { handle: title.toLowerCase(), title, status, isGiftCard: false },
+  });
+  state.variants = [
+    variant('Hook', 'Title', 'Default Title', '3.00', 'DRAFT'),
+    variant('Vase', 'Size', 'S', '8.00'),
+    variant('Vase', 'Size', 'L', '15.50'),
+  ];
+  expect(await list()).toMatchObject({
+    listings: [
+      { key: 'shopify:hook', status: 'draft', skus: [], priceCents: 300, options: [], variants: [] },
+      {
+        status: 'active',
+        options: [{ name: 'Size', values: ['S', 'L'] }],
+        variants: [{ sku: 'VASE-S' }, { sku: 'VASE-L', priceCents: 1_550 }],
+      },
+    ],
+  });
 });

@@ -13,6 +13,7 @@ import { DeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
 import { Cents, clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
+import { readProducts, VariantPage, VARIANTS_QUERY } from './shopify-products.ts';
 
 const API_PATH = '/admin/api/2026-10/graphql.json';
 const THROTTLE_MS = 5 * SECOND_MS;
@@ -54,6 +55,7 @@ const OPERATIONS = {
     }
   }`,
   find: `query ($id: ID!, $after: String) { result: order(id: $id) { ${orderFields(`first: ${LINES_PER_PAGE}, after: $after`)} } }`,
+  variants: VARIANTS_QUERY,
   tag: 'mutation ($id: ID!, $tags: [String!]!) { result: tagsAdd(id: $id, tags: $tags) { userErrors { message } } }',
 };
 
@@ -293,7 +295,7 @@ export const connect: Connect = (request, connection) => {
       const result = schema.safeParse(data?.result);
       if (result.success) return result.data;
       if (codes.includes('ACCESS_DENIED'))
-        throw new DeliveryError(name === 'tag' ? 'rejected' : 'unauthorized');
+        throw new DeliveryError(name === 'tag' || name === 'variants' ? 'rejected' : 'unauthorized');
       if (!codes.includes('THROTTLED')) throw new DeliveryError('badResponse');
       await sleep(THROTTLE_MS);
     }
@@ -335,6 +337,7 @@ export const connect: Connect = (request, connection) => {
       bounded(list(`updated_at:>'${new Date(time).toISOString()}'`), MAX_CHANGED_ORDERS),
     waiting: () => bounded(list('status:open'), MAX_WAITING_ORDERS),
     find,
+    listings: () => readProducts((after) => run('variants', { after }, VariantPage)),
     // A tag that the order has already is not added twice.
     async tell(ref, tag) {
       await run('tag', { id: idOf(ref), tags: [tag] }, z.object({}));

@@ -620,3 +620,37 @@ it('keeps a coupon and a refund on their line, and takes the tax out of every re
     price: { cents: 2_300 },
   });
 });
+
+it('reads its listings across pages, with their variations', async () => {
+  const { store, connect, send, shop } = await start();
+  await connect(store.connection);
+  store.products.push(
+    {
+      name: 'Pot & saucer',
+      sku: 'POT',
+      attributes: { Size: ['Small', 'Large'], Colour: ['Red'] },
+      variations: [
+        { attributes: { Size: 'Small' }, price: 8 },
+        { attributes: { Size: 'Large' }, price: 15.5, sku: 'POT-L' },
+      ],
+    },
+    ...Array.from({ length: 100 }, (_, n) => ({
+      name: `Hook ${n}`,
+      status: 'draft',
+      attributes: { Made: ['Here'] },
+    })),
+  );
+  const answer = await send({ action: 'listListings', id: [...shop.stores.keys()][0] });
+  const listings = (answer.ok && answer.listings) || [];
+  expect(listings[0]).toMatchObject({
+    title: 'Pot & saucer',
+    skus: ['POT'],
+    priceCents: 800,
+    options: [{ name: 'Size' }, { name: 'Colour', values: ['Red'] }],
+    variants: [
+      { sku: null },
+      { sku: 'POT-L', priceCents: 1_550, values: [{ option: 'Size', value: 'Large' }] },
+    ],
+  });
+  expect(listings.slice(100)).toMatchObject([{ title: 'Hook 99', status: 'draft', options: [] }]);
+});

@@ -23,6 +23,7 @@ import type { HttpResponse } from '../printers/drivers/http.ts';
 import { Cents, clean, type Connect, jsonOf, orderFault, parse, SignedCents, toCents } from './connector.ts';
 import { bounded, MAX_CHANGED_ORDERS, MAX_WAITING_ORDERS } from './paging.ts';
 import { Meta, valuesIn } from './woocommerce-meta.ts';
+import { readProducts } from './woocommerce-products.ts';
 
 const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses and a payment link. */
@@ -172,11 +173,11 @@ export const connect: Connect = (sendRequest, connection) => {
   const headers = { authorization: `Basic ${Buffer.from(`${key}:${secret}`).toString('base64')}` };
   let keysInQuery = {};
 
-  async function request(path: string, query: Record<string, string>, json?: object) {
+  async function call(path: string, query: Record<string, string>, json?: object) {
     const send = () =>
       sendRequest(
         json ? 'POST' : 'GET',
-        `/wp-json/wc/v3/orders${path}?${new URLSearchParams({ ...query, ...keysInQuery }).toString()}`,
+        `/wp-json/wc/v3/${path}?${new URLSearchParams({ ...query, ...keysInQuery }).toString()}`,
         { headers, json },
       );
     const response = await send();
@@ -185,6 +186,9 @@ export const connect: Connect = (sendRequest, connection) => {
     keysInQuery = { consumer_key: key, consumer_secret: secret };
     return send();
   }
+
+  const request = (path: string, query: Record<string, string>, json?: object) =>
+    call(`orders${path}`, query, json);
 
   const read = async <T>(path: string, query: Record<string, string>, schema: z.ZodType<T>) =>
     parse(await request(path, query), schema);
@@ -284,6 +288,8 @@ export const connect: Connect = (sendRequest, connection) => {
       yield binned;
     },
     waiting: () => bounded(list('processing', 0), MAX_WAITING_ORDERS),
+    listings: () =>
+      readProducts(async (path, query, schema) => parse(await call(`products${path}`, query), schema)),
     async find(ref) {
       const response = await request(`/${ref}`, { _fields: FIELDS });
       return isGone(response) ? 'deleted' : toOrder(parse(response, Header));

@@ -2,6 +2,7 @@
  * Errors and warnings about an imported file. Each is a code with parameters, so that the UI can translate
  * it. REST and the CLI use the English `FileMessage.message`.
  */
+import { formatListingProblem, type ListingProblem } from './listings.ts';
 import type { z } from 'zod';
 import type { Refusal } from '../domain/results.ts';
 import { ENGLISH, type Translator } from '../i18n/translator.ts';
@@ -119,6 +120,10 @@ type SimpleIssues = Readonly<{
   otherCurrency: Readonly<{ currency: string }>;
   unknownSku: Readonly<{ sku: string }>;
   unknownValue: Readonly<{ name: string }>;
+  listingNoPart: Readonly<{ name: string }>;
+  listingManyParts: Readonly<{ name: string }>;
+  listingNoSku: Readonly<{ name: string }>;
+  listingCurrency: Readonly<{ currency: string }>;
 }>;
 
 /** Why an order, or a line of it, needs no printing. */
@@ -133,6 +138,7 @@ type CompositeIssues = Readonly<{
   /** `id`: the order that an earlier import made of it, which is still open. */
   orderSkipped: Readonly<{ number: string; reason: SkipReason; id?: string }>;
   lineSkipped: Readonly<{ number: string; reason: SkipReason }>;
+  listingSkipped: Readonly<{ name: string; problem: ListingProblem }>;
   shape: Readonly<{ shape: SchemaIssue }>;
   oneOf: Readonly<{ values: readonly string[] }>;
   /** Each entry of `alternatives` is a sufficient set of columns. */
@@ -174,6 +180,11 @@ const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
   },
   lineSkipped: ({ t }, { number, reason }) =>
     t('imports.issues.lineSkipped', { number, state: t(`imports.skipReasons.${reason}`) }),
+  listingSkipped: (translator, { name, problem }) =>
+    translator.t('imports.issues.listingSkipped', {
+      name,
+      reason: formatListingProblem(translator, problem),
+    }),
   shape: (translator, { shape }) => formatSchemaIssue(translator, shape),
   oneOf: ({ t }, { values }) => t('imports.issues.oneOf', { values: values.join(', ') }),
   columnsMissing: ({ t, andList }, { alternatives }) =>

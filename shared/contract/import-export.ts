@@ -5,6 +5,7 @@ import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
 import { MAX_COLUMNS, MAX_ROWS } from './import-limits.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
+import type { Listing } from './listings.ts';
 import { Sha256 } from '../domain/files/schema.ts';
 import { Placement } from '../domain/parts/schema.ts';
 import { Id } from '../domain/text.ts';
@@ -24,7 +25,7 @@ export type FileKind = (typeof FILE_KINDS)[number];
 export const isSheet = (kind: FileKind): kind is SheetName =>
   (SHEET_NAMES as readonly FileKind[]).includes(kind);
 
-/** The shops whose exports of orders are recognised. */
+/** The shops whose exports of orders and of products are recognised. */
 export const ORDER_PRESETS = ['shopify', 'etsy', 'woocommerce'] as const;
 export type OrderPreset = (typeof ORDER_PRESETS)[number];
 
@@ -162,6 +163,8 @@ export type ImportPreview = Readonly<{
   sheets?: readonly string[];
   /** For orders: the shop that exported them, if it was recognised. */
   preset?: OrderPreset;
+  /** For a store's export of products. A person confirms them in a table, so there are no commands. */
+  listings?: readonly Listing[];
   /** All commands, in order. Empty if there are errors. */
   commands: readonly SingleInput[];
 }> &

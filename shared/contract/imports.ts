@@ -37,7 +37,7 @@ export const ImportResponse = z.object({
   preset: z
     .enum(ORDER_PRESETS)
     .optional()
-    .meta({ description: 'Orders only: the shop that exported the file, if it was recognised.' }),
+    .meta({ description: 'Orders and products: the shop that exported the file, if it was recognised.' }),
   applied: z.boolean(),
   counts: z.object({ creates: count, changes: count, same: count, errors: count, warnings: count }),
   creates: z
@@ -53,7 +53,8 @@ export const ImportResponse = z.object({
     .optional()
     .meta({ description: 'Tables only: the field that each column goes to. Change it with `map`.' }),
   left: count.optional().meta({
-    description: 'Full exports only: records still to import. Send the file again with a new key.',
+    description:
+      "Full exports and stores' products: records still to import. Send the file again with a new key.",
   }),
   leftOut: count.optional().meta({
     description: 'Records of a full or Spoolman export that were skipped. See `warnings` for the reasons.',

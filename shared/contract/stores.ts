@@ -8,6 +8,7 @@ import { Id, line, requiredLine } from '../domain/text.ts';
 import { stores } from '../i18n/en/stores.ts';
 import { ENGLISH, type Translator } from '../i18n/translator.ts';
 import { formatDeliveryProblem } from './channels.ts';
+import type { Listing } from './listings.ts';
 import { returns, serviceRequest } from './request-row.ts';
 
 /** Takes what a person may copy from the browser, such as the address of an admin page, for the store's own. */
@@ -69,13 +70,19 @@ export const StoreAction = z.discriminatedUnion('action', [
   /** Without an id, it adds a store, or changes the one with the same address. */
   z.object({ action: z.literal('save'), id: Id.optional(), change: StoreChange }),
   z.object({ action: z.literal('test'), connection: StoreConnection }),
-  z.object({ action: z.enum(['remove', 'poll', 'listOrders']), id: Id }),
+  z.object({ action: z.enum(['remove', 'poll', 'listOrders', 'listListings']), id: Id }),
 ]);
 export type StoreAction = z.output<typeof StoreAction>;
 
-/** `stores` has the one that was saved or polled, or all of them. `problem` is why `orders` could not be listed. */
+/** `stores` has the one that was saved or polled, or all of them. `problem` is why `orders` or `listings` could not be listed. */
 export type StoreResult = Readonly<
-  | { ok: true; stores: readonly Store[]; orders: readonly WaitingOrder[]; problem: DeliveryProblem | null }
+  | {
+      ok: true;
+      stores: readonly Store[];
+      orders: readonly WaitingOrder[];
+      listings?: readonly Listing[];
+      problem: DeliveryProblem | null;
+    }
   | { ok: false; refusal: Refusal }
 >;
 
@@ -109,7 +116,7 @@ export const storesRequest = serviceRequest({
   params: StoreAction,
   result: returns<StoreResult>(),
   permission: 'settings.manage',
-  confirmAdmin: ({ action }) => action !== 'list',
+  confirmAdmin: ({ action }) => action !== 'list' && action !== 'listListings',
   routes(add) {
     add({
       method: 'GET',

@@ -2,6 +2,7 @@
 import { EXPORT_FORMAT } from '../contract/full-export.ts';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import { type FileKind, type ImportOptions, SHEET_NAMES } from '../contract/import-export.ts';
+import { detectListings } from './listings/layouts.ts';
 import { SHEETS } from './sheets/index.ts';
 import { matchHeaders } from './sheets/headers.ts';
 import { detectPreset, PLAIN_ORDERS } from './orders/layouts.ts';
@@ -52,6 +53,7 @@ function detectJson(text: string): DetectedFormat {
 function detectTable(header: readonly string[], options: ImportOptions): DetectedFormat {
   if (isSpoolmanHeader(header)) return { kind: 'spoolman', sure: true };
   if (detectPreset(header) !== undefined) return { kind: 'orders', sure: true };
+  if (detectListings(header) !== undefined) return { kind: 'products', sure: true };
   const [best, second] = ([...SHEET_NAMES, 'orders'] as const)
     .map((kind) => ({ kind, ...rate(kind === 'orders' ? PLAIN_ORDERS : SHEETS[kind], header, options) }))
     .sort(bestFirst);

@@ -23,6 +23,8 @@ import { omitDefaults } from '../domain/omit-defaults.ts';
 import type { State } from '../domain/model.ts';
 import { planSteps } from './plan.ts';
 import { type DetectedFormat, detectFormat, isJson } from './detect-format.ts';
+import { detectListings } from './listings/layouts.ts';
+import { listingSteps } from './listings/plan.ts';
 import { orderSteps } from './orders/plan.ts';
 import { restoreSteps } from './restore.ts';
 import type { JsonPlanOptions } from './json-plan.ts';
@@ -88,12 +90,18 @@ export function* planFileSteps(
   return failedFilePlan([tooLargeMessage(unit, fitting, { max: MAX_CHANGE_BYTES / 1024, of: 'kilobytes' })]);
 }
 
+/** The store that has exported these products, if any. */
+export const listingStoreOf = (kind: FileKind, content: FileContent): OrderPreset | undefined =>
+  kind === 'products' ? detectListings(headerOf(content)) : undefined;
+
 function* contentSteps(
   kind: FileKind,
   content: FileContent,
   state: State,
   options: ImportOptions & Readonly<{ limits: typeof LIMITS }>,
 ) {
+  const store = listingStoreOf(kind, content);
+  if (store) return yield* listingSteps(store, content, state, options);
   if (isSheet(kind)) return yield* planSteps(SHEETS[kind], tableRows(content), state, options);
   if (kind === 'orders') return yield* orderSteps(content, state, options);
   if (kind === 'spoolman' && !isJson(content) && isSpoolmanHeader(headerOf(content)))

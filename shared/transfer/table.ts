@@ -1,6 +1,7 @@
 /** Finds the table in a CSV file or a worksheet, below any title. */
 import { MAX_COLUMNS } from '../contract/import-limits.ts';
 import { type CsvRow, type CsvSyntaxError, type Delimiter, MAX_HEADER, parseCsv } from './csv.ts';
+import { LISTING_LAYOUTS } from './listings/layouts.ts';
 import { ORDER_LAYOUTS } from './orders/layouts.ts';
 import { headerRecogniser } from './sheets/headers.ts';
 import { SHEETS } from './sheets/index.ts';
@@ -14,7 +15,11 @@ const MAX_CANDIDATES = 20;
 /** Excel's way to name the delimiter. */
 const SEPARATOR_LINE = /^\uFEFF?"?sep=([,;\t|])"?[,;\t ]*(?=[\r\n])/i;
 
-const isKnownHeader = headerRecogniser([...Object.values(SHEETS), ...ORDER_LAYOUTS]);
+const isKnownHeader = headerRecogniser([
+  ...Object.values(SHEETS),
+  ...ORDER_LAYOUTS,
+  ...Object.values(LISTING_LAYOUTS),
+]);
 
 const filledCells = (row: Line | undefined) =>
   row?.kind === 'row' ? row.cells.slice(0, MAX_COLUMNS).filter((cell) => cell.trim() !== '') : [];

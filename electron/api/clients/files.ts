@@ -13,7 +13,9 @@ import {
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
-import { detectKindSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
+import { detectKindSteps, failedFilePlan, listingStoreOf } from '#shared/transfer/import-file.ts';
+import { readListings } from '#shared/transfer/listings/read.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { withOptionColumns } from '#shared/transfer/orders/layouts.ts';
 import { SHEETS } from '#shared/transfer/sheets/index.ts';
 import { mappableColumns } from '#shared/transfer/sheets/sheet.ts';
@@ -64,6 +66,13 @@ export async function previewImport(
       ? await runInSlices(detectKindSteps(file.content, params), signal)
       : { kind: params.kind, sure: true };
   if (detected.kind === null) return unreadable(detected);
+  const preset = listingStoreOf(detected.kind, file.content);
+  if (preset) {
+    const steps = readListings(preset, file.content, settingsOf(shop), params);
+    const { listings, errors } = await runInSlices(steps, signal);
+    const summary = toUiSummary({ ...failedFilePlan(errors), preset });
+    return { ...summary, ...detected, ...(sheets && { sheets }), listings, commands: [] };
+  }
   const plan = await planFile(detected.kind, file.content, shop, signal, params);
   const { commands } = plan;
   const layout = isSheet(detected.kind)

@@ -10,7 +10,12 @@ import {
 import { formatErrorCount, problemErrors } from '#shared/contract/imports.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { type State, TABLES } from '#shared/domain/model.ts';
-import { type FilePlan, planFileSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
+import {
+  type FilePlan,
+  planFileSteps,
+  failedFilePlan,
+  listingStoreOf,
+} from '#shared/transfer/import-file.ts';
 import { readRows } from '#shared/transfer/rows.ts';
 import { SHEETS } from '#shared/transfer/sheets/index.ts';
 import { type FileContent, tableRows } from '#shared/transfer/table.ts';
@@ -119,7 +124,7 @@ function* readContents(
   state: State,
 ): Generator<undefined, Contents> {
   const tables = tablesOf(kind);
-  if (!isSheet(kind)) {
+  if (!isSheet(kind) || listingStoreOf(kind, content)) {
     const {
       creates,
       same,
@@ -129,8 +134,11 @@ function* readContents(
       left = 0,
       leftOut,
     } = yield* planFileSteps(kind, content, state, options);
-    // For a full export, anything still to be created belongs to the next part.
-    const [rows, next] = kind === 'everything' ? [same, creates.length + left] : [[...same, ...creates], 0];
+    // For a full export or a store's products, anything still to be created belongs to the next part.
+    const [rows, next] =
+      kind === 'everything' || kind === 'products'
+        ? [same, creates.length + left]
+        : [[...same, ...creates], 0];
     return {
       tables,
       rows: rows.map(({ id, ...position }) => ({ position, id })),

@@ -58,6 +58,7 @@ const schema = {
   description: [
     'Accepts a table as CSV or .xlsx, or an export from PrintRaft, Spoolman, SpoolManager, FilamentManager or the original system.',
     '`orders` also takes the exports of Shopify, WooCommerce and Etsy, and skips orders that were imported before.',
+    '`products` also takes their exports of products. A listing that is not named exactly like one part is left out, with a warning.',
     'Set `what` to `auto` to detect the kind. Each request is atomic.',
     'A large full export is imported in parts: while the response has `left`, send the file again with a new key.',
     'Its rejected records are counted in `leftOut` and listed in `warnings`.',

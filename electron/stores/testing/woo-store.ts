@@ -1,6 +1,6 @@
 /**
  * A stand-in for WooCommerce. It was compared with the real 10.9.1, with both kinds of order storage and New York time.
- * Repeat that when you change either it or the connector. Its tax, shipping and fees have not been compared yet.
+ * Repeat that when you change either it or the connector. Its tax, shipping, fees and products have not been compared yet.
  */
 import { KeyObject } from 'node:crypto';
 import { once } from 'node:events';
@@ -14,6 +14,7 @@ import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { loadX509 } from '../../platform/x509.ts';
+import { productPage, type WooProduct } from './woo-products.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 
@@ -190,6 +191,7 @@ export class WooStore {
   /** Called with each request's method and address, before it is answered. */
   onRequest: (request: string) => unknown = () => undefined;
   readonly orders = new Map<number, WooOrder>();
+  readonly products: WooProduct[] = [];
   #lastId = 100;
 
   /** @param onEnd needed outside a test */
@@ -257,6 +259,8 @@ export class WooStore {
     const hasHeader = this.fault !== 'noHeader' && headers.authorization === `Basic ${btoa(login)}`;
     if (!hasHeader && `${query.get('consumer_key')}:${query.get('consumer_secret')}` !== login)
       return [401, { code: 'woocommerce_rest_cannot_view' }];
+    const products = /^\/wp-json\/wc\/v3\/products(?:\/(\d+)\/variations)?$/.exec(pathname);
+    if (products) return [200, productPage(this.products, products[1], query)];
     const [isKnown, id, part] =
       /^\/wp-json\/wc\/v3\/orders(?:\/(\d+)(?:\/(notes|refunds))?)?$/.exec(pathname) ?? [];
     if (!isKnown) return [404, { code: 'rest_no_route' }];

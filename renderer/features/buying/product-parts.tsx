@@ -12,12 +12,12 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
+import { boughtField } from './bought-field.ts';
 
-/** A form takes dots and brackets in a name for a path. */
-const fieldOf = ({ id }: Part) => `bought-${id.replace(/\W/g, (character) => `_${character.charCodeAt(0)}`)}`;
+const fieldOf = ({ id }: Part) => boughtField(id);
 
 /** Those that there were when the form opened. */
-function useBoughtParts(): readonly Part[] {
+export function useBoughtParts(): readonly Part[] {
   const [parts] = useState(() =>
     [...useReplica.getState().tables.parts.values()]
       .filter(({ bought }) => bought !== null)

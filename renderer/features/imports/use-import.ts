@@ -30,6 +30,7 @@ import {
   mayStoreFile,
   type ImportStep,
 } from './import-steps.ts';
+import { openListings } from '../products/listings/open-listings.ts';
 import { useClients } from '../../store/clients.ts';
 
 export type ImportController = Readonly<{
@@ -81,6 +82,10 @@ export function useImport(): ImportController {
     runningPreview.current = request;
     const result = await request;
     if (previewId !== latestPreviewId.current) return;
+    if (result.ok && result.planned.listings?.length) {
+      if (useUiStore.getState().dialog === dialog) openListings(result.planned.listings);
+      return;
+    }
     // A restored file stays as it is if the workstation did not answer.
     if (result.ok) await saveDraftFile(storedAs, mayStoreFile(result.planned) ? chosen.file : null);
     if (previewId === latestPreviewId.current) setStep(afterPreview(translator, chosen, result, message));

@@ -1,5 +1,6 @@
 import { Archive, ArchiveRestore, Box, Pencil, Warehouse } from 'lucide-react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { isMainColour } from '#shared/domain/catalogue/configure.ts';
 import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -22,6 +23,12 @@ import { Available } from '../stock/figures.tsx';
 import type { ProductColumn, ProductFilter, ProductRow } from './selectors.ts';
 
 const keyOf = ({ product }: ProductRow) => product.id;
+
+const formatRange = (amounts: readonly number[], format: (amount: number) => string) =>
+  amounts.length > 0 &&
+  distinct([Math.min(...amounts), Math.max(...amounts)])
+    .map(format)
+    .join('–');
 
 type ProductTableProps = Readonly<{ rows: readonly ProductRow[]; order: ProductFilter['order'] }>;
 
@@ -65,22 +72,27 @@ function productColumns(
     { ...header('name'), width: '1fr', isRowHeader: true, cell: (row) => <Name {...row} /> },
     {
       ...header('price'),
-      width: '6.7rem',
+      width: '8.5rem',
       align: 'end',
-      cell: ({ product: { priceCents } }) => priceCents !== null && money(priceCents),
+      cell: ({ product }) =>
+        formatRange(
+          [product, ...product.variants].flatMap(({ priceCents }) => priceCents ?? []),
+          money,
+        ),
     },
-    { ...header('stock'), ...count, cell: ({ stock }) => number(stock) },
+    { ...header('stock'), ...count, cell: (row) => !row.isMadeToOrder && number(row.stock) },
     {
       ...header('available'),
       ...count,
-      cell: ({ available, isLow }) => <Available count={available} isLow={isLow} />,
+      cell: (row) => !row.isMadeToOrder && <Available count={row.available} isLow={row.isLow} />,
     },
     {
       ...header('minimum'),
       ...count,
-      cell: ({ product: { minimumStock, colours } }) =>
-        minimumStock > 0 &&
-        (colours.length > 1 ? t('products.each', { number: number(minimumStock) }) : number(minimumStock)),
+      cell: ({ minimums, isMadeToOrder }) => {
+        const range = formatRange(isMadeToOrder ? [] : minimums, (minimum) => number(minimum));
+        return range && minimums.length > 1 ? t('products.each', { number: range }) : range;
+      },
     },
     actionsColumn(translator, 2, ({ product }) => (
       <Allowed needs="product.edit">
@@ -90,12 +102,14 @@ function productColumns(
   ];
 }
 
-function Name({ product, colours }: ProductRow) {
+function Name({ product, colours, isMadeToOrder }: ProductRow) {
   const translator = useTranslator();
   const { t, number } = translator;
   const { name, retired, parts, options } = product;
   const partCount = options.some(({ kind }) => kind === 'parts') ? 0 : sumBy(parts, 'quantity');
-  const offered = options.filter(({ kind }) => kind !== 'nothing').map((option) => option.name);
+  const offered = options
+    .filter((option) => option.kind !== 'nothing' && !(isMainColour(option) && colours.length > 0))
+    .map((option) => option.name);
   return (
     <>
       <div className="product-line">
@@ -109,14 +123,11 @@ function Name({ product, colours }: ProductRow) {
       {offered.length > 0 && <p className="order-line-facts">{joinFacts(...offered)}</p>}
       {colours.length > 0 && (
         <p className="order-line-facts">
-          {colours.map(({ colour, stock, available }) => (
+          {colours.map(({ colour, stock, available, isLow }) => (
             <span key={colour} className="colour-name">
               <NamedSwatch colour={colour} />
               {formatMaterial(translator, { colour })}{' '}
-              <Available
-                count={stock}
-                isLow={!retired && product.colours.includes(colour) && available < product.minimumStock}
-              />
+              {!isMadeToOrder && <Available count={stock} isLow={isLow} />}
               {available < stock && ` ${t('products.available', { number: number(available) })}`}
             </span>
           ))}

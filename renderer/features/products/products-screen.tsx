@@ -1,4 +1,4 @@
-import { Boxes, Plus, SearchX } from 'lucide-react';
+import { Boxes, Plus, SearchX, ShoppingCart } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import { CheckBox } from '../../components/check-box.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
@@ -30,7 +30,12 @@ export function ProductsScreen() {
         <EmptyState
           icon={<Boxes size={32} />}
           title={t('products.empty.title')}
-          action={<NewProductButton />}
+          action={
+            <>
+              <ListingsButton />
+              <NewProductButton />
+            </>
+          }
         >
           {t('products.empty.text')}
         </EmptyState>
@@ -51,6 +56,7 @@ export function ProductsScreen() {
           value={typed.search}
           onChange={(search) => setFilter('products', { search })}
         />
+        <ListingsButton />
         <NewProductButton />
         <ImportExportMenu exports={{ products: t('jobs.export') }} />
       </OrdersHeader>
@@ -71,6 +77,16 @@ function NewProductButton() {
     <DialogButton needs="product.create" className="button primary" dialog={{ form: 'product.create' }}>
       <Plus size={16} />
       {t('products.new')}
+    </DialogButton>
+  );
+}
+
+function ListingsButton() {
+  const { t } = useTranslator();
+  return (
+    <DialogButton needs="data.import" dialog={{ form: 'product.listings' }}>
+      <ShoppingCart size={16} />
+      {t('listings.open')}
     </DialogButton>
   );
 }

@@ -1,7 +1,8 @@
 /** The stock of products, and the rows of their list. */
-import { inColours, inEachColour } from '#shared/domain/catalogue/colours.ts';
+import { inColours } from '#shared/domain/catalogue/colours.ts';
 import { alternativesOf, isMainColour, optionsOf } from '#shared/domain/catalogue/configure.ts';
-import type { Product } from '#shared/domain/catalogue/schema.ts';
+import { type Product, skusOf } from '#shared/domain/catalogue/schema.ts';
+import { isMadeToOrder, stockedVariants } from '#shared/domain/catalogue/stocked.ts';
 import { onHandOf } from '#shared/domain/inventory/levels.ts';
 import type { Part, Shop } from '#shared/domain/model.ts';
 import type { Colours } from '#shared/domain/parts/schema.ts';
@@ -22,9 +23,13 @@ type Units = Readonly<{ stock: number; available: number }>;
 export type ProductRow = Units &
   Readonly<{
     product: Product;
-    colours: readonly (Units & Readonly<{ colour: string }>)[];
-    /** Whether one of the colours that it is kept in has fewer free than its minimum. */
+    colours: readonly (Units & Readonly<{ colour: string; isLow: boolean }>)[];
+    /** Whether one of its variants has fewer free than its minimum. */
     isLow: boolean;
+    /** One for each variant that is kept in stock. */
+    minimums: readonly number[];
+    /** It is personalised, and so has no stock. */
+    isMadeToOrder: boolean;
   }>;
 
 /** A product's parts in one size and colour. Any of a part will do if an option of its own chooses its colour or material. */
@@ -99,6 +104,10 @@ function rowOf(shop: Catalogue & Pick<Shop, 'orders'>, product: Product): Produc
       ),
     ];
   };
+  const lacking = () =>
+    stockedVariants(shop, product).filter(
+      ({ parts, minimum }) => parts.length > 0 && unitsInStock(shop, [parts]) < minimum,
+    );
   let total: Units | undefined;
   let colours: ProductRow['colours'] | undefined;
   const getTotal = () => (total ??= unitsIn(everyColour()));
@@ -112,15 +121,20 @@ function rowOf(shop: Catalogue & Pick<Shop, 'orders'>, product: Product): Produc
     },
     get colours() {
       return (colours ??= soldColoursOf(product)
-        .map((colour) => ({ colour, ...unitsIn([[colour]]) }))
+        .map((colour) => ({
+          colour,
+          ...unitsIn([[colour]]),
+          isLow: lacking().some(({ choices }) => choices.some(({ entry }) => entry.colour === colour)),
+        }))
         .filter(({ colour, stock }) => stock > 0 || product.colours.includes(colour)));
     },
     get isLow() {
-      const { retired, minimumStock } = product;
-      const lacks = (parts: Variant) =>
-        unitsInStock(shop, alternativesOf({ ...product, parts: [...parts] })) < minimumStock;
-      return !retired && minimumStock > 0 && inEachColour(shop, product).some(lacks);
+      return lacking().length > 0;
     },
+    get minimums() {
+      return stockedVariants(shop, product).map(({ minimum }) => minimum);
+    },
+    isMadeToOrder: isMadeToOrder(shop, product),
   };
 }
 
@@ -141,8 +155,14 @@ export function findProducts(
   { search, retired, order }: ProductFilter,
 ): ProductRow[] {
   const words = search.toLowerCase().split(/\s+/);
-  const matches = ({ sku, aliases, name, colours, parts }: Product) => {
-    const text = [sku, ...aliases, name, ...colours, ...parts.map(({ part }) => shop.parts.get(part)?.name)]
+  const matches = (product: Product) => {
+    const { name, colours, parts } = product;
+    const text = [
+      ...skusOf(product),
+      name,
+      ...colours,
+      ...parts.map(({ part }) => shop.parts.get(part)?.name),
+    ]
       .join('\n')
       .toLowerCase();
     return words.every((word) => text.includes(word));

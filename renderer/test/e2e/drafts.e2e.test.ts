@@ -252,7 +252,6 @@ const PRODUCT_INPUTS: Fields = {
   sku: 'SP-2',
   minimumStock: '6',
   aliases: 'S2, SP2',
-  colours: 'Teal, Red',
 };
 
 /** Adds a product unless it exists, and returns its row. */
@@ -272,6 +271,7 @@ type MixForm = 'file.mix';
 /** Confirmations and the import dialog have no text input. */
 type FormsWithoutInput =
   | 'import'
+  | 'product.listings'
   | 'printer.disconnect'
   | 'printer.importHistory'
   | 'printer.record'
@@ -355,7 +355,6 @@ const FORMS: {
     refused: {
       externalId: '#1',
       'linen1-quantity': '7',
-      'linen1-colour': 'Teal',
       'linen1-priceCents': '2.5',
       'linen1-discountCents': '1',
       'linen1-material': 'PETG',
@@ -408,7 +407,7 @@ const FORMS: {
   'product.edit': {
     title: 'Edit Spacer',
     open: async (page) => openByMenu(await productRow(page), 'Spacer', 'Edit', 'Edit Spacer'),
-    refused: { ...PRODUCT_INPUTS, 'line0-quantity': '0', 'line0-colour': 'Teal', 'line0-material': 'PETG' },
+    refused: { ...PRODUCT_INPUTS, 'line0-quantity': '0', 'line0-material': 'PETG' },
     expectedError: /or more/,
   },
   'part.count': {

@@ -89,8 +89,10 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
 
   await page.evaluate(() => (location.hash = '#/products'));
   await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
-  await fill(edit, { Colours: 'Red' });
-  await edit.getByRole('checkbox', { name: 'Lilac' }).check();
+  await button(edit, 'Add an option').click();
+  await page.getByRole('menuitem', { name: 'Colour' }).click();
+  await fill(edit.getByRole('group', { name: 'Value 1' }), { Value: 'Red' });
+  await fill(edit.getByRole('group', { name: 'Value 2' }), { Value: 'Lilac' });
   await submit(edit, 'Save');
   await expectText(row, '3 each', /Red\s+0[^]+Lilac\s+0/);
   await row.getByRole('link', { name: 'Show the stock of Shelf kit' }).click();

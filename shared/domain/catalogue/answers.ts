@@ -127,7 +127,7 @@ export function withAnswers(
 }
 
 /** Saying what a Large mug is does not ask for 3 of them in stock, just because the mug has that minimum. */
-function unstockedSizes(old: Product, product: Product): Variant[] {
+export function unstockedSizes(old: Product, product: Product): Variant[] {
   const isNewPart = (position: number) => position >= old.parts.length;
   return (keepsStock(old) ? product.options : []).flatMap(({ name, values }) => {
     const known = old.options.find((option) => option.name === name)?.values ?? [];

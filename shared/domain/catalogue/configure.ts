@@ -233,6 +233,17 @@ function lackingText(library: Library, options: readonly ProductOption[], parts:
   );
 }
 
+/** A line's own colour is a value of the colour option too, so that its variant is found. */
+function ownColourIn(
+  options: readonly ProductOption[],
+  [colour]: Colours,
+  choices: readonly Choice[],
+): Choice[] {
+  const option = options.find(isMainColour);
+  const entry = option && colour ? listed(option, colour) : undefined;
+  return option && entry && !choices.some((choice) => choice.option === option) ? [{ option, entry }] : [];
+}
+
 export function configure(context: OptionContext, product: Configurable, ordered: Ordered): Configuration {
   const { options, found } = assign(context, product, ordered.values);
   const own = coloursOf(ordered);
@@ -276,7 +287,7 @@ export function configure(context: OptionContext, product: Configurable, ordered
   return {
     unknown,
     values,
-    choices,
+    choices: [...choices, ...ownColourIn(options, own, choices)],
     ...inChosenColours(context, parts, choices, own),
   };
 }

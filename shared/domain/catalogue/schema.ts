@@ -10,6 +10,8 @@ import { ImportedListing, Variant } from './variant-schema.ts';
 
 export const MAX_PRODUCT_PARTS = 20;
 export const MAX_SKU = 255;
+export const MAX_ALIASES = 100;
+export const MAX_COLOURS = 50;
 
 /** A stock-keeping unit. SKUs are compared without regard to letter case. */
 export const Sku = requiredLine(MAX_SKU);
@@ -30,11 +32,11 @@ export const productFields = {
     description: 'The work by hand that one takes, such as cleaning, assembly and packing.',
     csv: ['Labour (minutes)', 'labor (minutes)'],
   }),
-  aliases: input(z.array(Sku).max(100, 'must be at most 100').default([]), {
+  aliases: input(z.array(Sku).max(MAX_ALIASES, `must be at most ${MAX_ALIASES}`).default([]), {
     description: 'Other SKUs that mean this product.',
     csv: ['Other SKUs'],
   }),
-  colours: input(z.array(Colour).max(50, 'must be at most 50').default([]), {
+  colours: input(z.array(Colour).max(MAX_COLOURS, `must be at most ${MAX_COLOURS}`).default([]), {
     description:
       "The colours in which it is sold. A line's colour goes to the parts that have none of their own.",
     csv: ['Colours', 'colors'],

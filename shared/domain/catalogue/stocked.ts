@@ -3,7 +3,14 @@ import { distinctBy } from '../../lib/arrays.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import type { Library } from '../parts/plates.ts';
 import { colourText } from '../parts/schema.ts';
-import { type ChosenPart, combinationsOf, isMainColour, optionsOf, partsFor } from './configure.ts';
+import {
+  type ChosenPart,
+  combinationsOf,
+  isMainColour,
+  mayBeLeftOut,
+  optionsOf,
+  partsFor,
+} from './configure.ts';
 import { inChosenColours } from './option-colours.ts';
 import { isSpelt } from './option-names.ts';
 import type { Choice, ProductOption } from './option-schema.ts';
@@ -45,11 +52,30 @@ const stockedOf = weakMemo((product: Product): Stocked[] =>
   }),
 );
 
+type Sold = Pick<Product, 'parts' | 'options'>;
+
+/** Whether the part at this position is made anew for each buyer. Its own file is then only a sample. */
+function isPersonalisedAt({ parts: library }: Library, { parts, options }: Sold, position: number): boolean {
+  const templates = parts.map(({ part }) => Boolean(library.get(part)?.template));
+  const carries = ({ parts: named }: ProductOption) =>
+    named.length === 0 ? !templates.includes(true) : named.includes(position);
+  return (
+    templates[position] === true ||
+    options.some((option) => option.kind === 'text' && !mayBeLeftOut(option) && carries(option))
+  );
+}
+
+/** Whether nothing of the product can be printed before it is ordered. */
+export const isMadeToOrder = (library: Library, product: Sold): boolean =>
+  product.parts.every((_, position) => isPersonalisedAt(library, product, position));
+
 /** Each combination that has a minimum, with the parts for one. */
 export const stockedVariants = (library: Library, product: Product) =>
   stockedOf(product).map((stocked) => ({
     ...stocked,
-    parts: inChosenColours(library, partsFor(product, stocked.choices), stocked.choices, []).parts,
+    parts: inChosenColours(library, partsFor(product, stocked.choices), stocked.choices, []).parts.filter(
+      ({ position }) => !isPersonalisedAt(library, product, position),
+    ),
   }));
 
 /**

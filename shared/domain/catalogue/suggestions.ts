@@ -20,7 +20,8 @@ const perhaps = <T>(suggestion: T | null): Suggestion<T> => ({ suggestion, certa
 
 const PACK =
   /^(?:(?:pack|set|box|bag) of (\d{1,4})|(\d{1,4})[ -]?(?:x|pack|pk|pcs\.?|pieces?|stück|stk\.?|er[ -]?(?:pack|set)))$/;
-const SIZES = new Map(Object.entries({ s: 'small', m: 'medium', l: 'large', xl: 'extra large' }));
+const PAIR = /^(?:pair|paar)$/i;
+export const SIZES = new Map(Object.entries({ s: 'small', m: 'medium', l: 'large', xl: 'extra large' }));
 
 const isMaterial = (value: string) => materialWords(value).some((word) => POLYMERS.has(word));
 const looseKey = (value: string) => SIZES.get(valueKey(value)) ?? valueKey(value).replace(/[ -]/g, '');
@@ -31,7 +32,7 @@ const wordsOf = (text: string): string[] =>
     .filter(Boolean);
 
 /** `Large (15 cm)` and `Large - 15cm` are Large. */
-const withoutDetail = (value: string) => value.replace(/(?<=\S) ?(?:[([]|[-–,:] ?\d).*$/s, '');
+export const withoutDetail = (value: string) => value.replace(/(?<=\S) ?(?:[([]|[-–,:] ?\d).*$/s, '');
 
 /** Extra Large is no kind of Large. */
 const QUALIFIERS = new Set(['extra', 'x', 'xx', 'super', 'no', 'non', 'not', 'without', 'ohne']);
@@ -99,20 +100,23 @@ export function suggestValue(
   }
   if (kind !== 'quantity') return perhaps(null);
   const [, after, before] = PACK.exec(valueKey(value)) ?? [];
-  const pack = Number(after ?? before);
+  const pack = PAIR.test(value) ? 2 : Number(after ?? before);
   const quantity =
     pack || Number(/\d{1,4}/.exec(value)?.[0]) || (/^(?:single|one|einzeln)$/i.test(value) ? 1 : 0);
   // The product may be a pack already.
   return perhaps(quantity > 0 ? { quantity } : null);
 }
 
-function likelyKind(context: OptionContext, name: string, values: readonly string[]): OptionKind {
+export function likelyKind(context: OptionContext, name: string, values: readonly string[]): OptionKind {
   const key = nameKey(name);
   if (/color|farbe/.test(key) || isColourName(name)) return 'colour';
   if (mayBeText(name) || values.some((value) => value.includes('\n'))) return 'text';
   if (/deliver|shipping|dispatch|wrap|liefer|versand|verpack/.test(key)) return 'nothing';
   if (isMaterialName(name) || values.every(isMaterial)) return 'material';
-  if (/quantity|pack|anzahl|menge/.test(key) || values.some((value) => PACK.test(valueKey(value))))
+  if (
+    /quantity|pack|anzahl|menge/.test(key) ||
+    values.some((value) => PACK.test(valueKey(value)) || PAIR.test(value))
+  )
     return 'quantity';
   return values.every((value) => context.colourNamed(value) !== undefined) ? 'colour' : 'parts';
 }

@@ -29,7 +29,7 @@ const mostSpecificFirst = weakMemo((variants: readonly Variant[]) =>
   variants.toSorted((a, b) => b.values.length - a.values.length),
 );
 
-export const isChosen = (choices: readonly Choice[], { option, value }: Variant['values'][number]): boolean =>
+const isChosen = (choices: readonly Choice[], { option, value }: Variant['values'][number]): boolean =>
   choices.some((choice) => choice.option.name === option && choice.entry.value === value);
 
 /** The variant that sets a field for these values. With prices for Large and for Large / Gold, a gold one has the second. */

@@ -126,3 +126,11 @@ export function splitName(name: string): Readonly<{ title: string; variant: stri
     ? { title: name, variant: '' }
     : { title: name.slice(0, dash), variant: name.slice(dash + 3) };
 }
+
+/** Makes a store's text fit `line`. */
+export const toLineOfText = (text: string, max: number): string =>
+  text
+    .replace(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, ' ')
+    .slice(0, max)
+    .toWellFormed()
+    .trim();

@@ -382,6 +382,11 @@ export const imports: Translation<typeof english> = {
     buyerMessage: '{{number}} hat eine Notiz, die nicht importiert wird: im Onlineshop nachlesen',
     otherCurrency: 'die Preise sind in {{currency}}: sie werden nicht umgerechnet und fehlen in Berichten',
     unknownSku: '„{{sku}}“ ist kein bekanntes Produkt und wartet unter „Heute“',
+    listingSkipped: '„{{name}}“ übersprungen: {{reason}}',
+    listingNoPart: 'kein Teil heißt genau „{{name}}“: Die erste Bestellung fragt unter Heute nach',
+    listingManyParts: 'mehrere Teile passen zu „{{name}}“: Die erste Bestellung fragt unter Heute nach',
+    listingNoSku: '„{{name}}“ hat keine SKU: Bestellungen finden es über den Titel',
+    listingCurrency: 'Die Preise sind in {{currency}} und werden ausgelassen.',
     unknownValue:
       '„{{name}}“ hat eine ungeklärte Option oder einen ungeklärten Wert und wartet unter „Heute“',
     numberSwapped: 'behält die Nummer {{number}}: Spoolman-Clients sehen {{id}} künftig als Spule {{spare}}',

@@ -46,6 +46,7 @@ import { mixed } from './mixed.ts';
 import { personalised } from './personalised.ts';
 import { power } from './power.ts';
 import { printers } from './printers.ts';
+import { listings } from './listings.ts';
 import { products } from './products.ts';
 import { recovery } from './recovery.ts';
 import { refusals } from './refusals.ts';
@@ -115,6 +116,7 @@ export const de = {
   personalised,
   power,
   printers,
+  listings,
   products,
   recovery,
   refusals,

@@ -33,16 +33,17 @@ export const products: Translation<typeof english> = {
     minimumStock: 'Mindestbestand',
     aliases: 'Weitere SKUs',
     parts: 'Teile',
-    colours: 'Farben',
     quantity: 'Anzahl pro Produkt',
   },
   aliasHint: 'Für Shops, die dieses Produkt unter einer anderen SKU führen. Mit Kommas trennen.',
   addPart: 'Teil hinzufügen …',
   openPart: '{{name}} öffnen',
-  ownColour: 'Wie bestellt',
-  coloursHint:
-    'Mehrere Farben mit Kommas trennen. Jede hat ihren eigenen Bestand und gilt für die Teile ohne eigene Farbe.',
-  shopColours: 'Farben der vorhandenen Filamente',
+  fixColour: 'Feste Farbe …',
+  variants: {
+    title: 'Preis, SKU und Bestand je Variante',
+    rows: 'Eine Zeile je',
+    row: 'Variante {{name}}',
+  },
   each: 'je {{number}}',
   available: '({{number}} frei)',
 };

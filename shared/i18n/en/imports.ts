@@ -378,6 +378,11 @@ export const imports = {
     buyerMessage: '{{number}} has a note that is not imported: read it in your online shop',
     otherCurrency: 'prices are in {{currency}}: they are not converted, and reports leave them out',
     unknownSku: '“{{sku}}” is not a known product: it will wait in Today',
+    listingSkipped: 'skipped “{{name}}”: {{reason}}',
+    listingNoPart: 'no part is called exactly “{{name}}”: its first order will ask in Today',
+    listingManyParts: 'several parts fit “{{name}}”: its first order will ask in Today',
+    listingNoSku: '“{{name}}” has no SKU: orders find it by its title',
+    listingCurrency: 'Prices are in {{currency}}, and are left out.',
     unknownValue: '“{{name}}” has an option or a value to explain: it will wait in Today',
     numberSwapped: 'keeps its number {{number}}: Spoolman clients will see {{id}} as spool {{spare}}',
     numberInUse:

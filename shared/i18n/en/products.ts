@@ -31,16 +31,17 @@ export const products = {
     minimumStock: 'Minimum stock',
     aliases: 'Other SKUs',
     parts: 'Parts',
-    colours: 'Colours',
     quantity: 'Quantity per product',
   },
   aliasHint: 'For shops that know this product by another SKU. Separate them with commas.',
   addPart: 'Add a part…',
   openPart: 'Open {{name}}',
-  ownColour: 'As ordered',
-  coloursHint:
-    'If you sell it in several, list them with commas. Each has its own stock, and goes to the parts without a colour.',
-  shopColours: 'Colours of your filaments',
+  fixColour: 'Fixed colour…',
+  variants: {
+    title: 'Price, SKU and stock of each variant',
+    rows: 'A row for each',
+    row: 'Variant {{name}}',
+  },
   each: '{{number}} each',
   available: '({{number}} free)',
 } as const;

@@ -2,7 +2,6 @@
  * Format 12 answered `MUG (Size:Large)` with another product, and format 13 gave MUG an option with that product's parts.
  * The value now gets that product's terms as a variant.
  */
-import { canonical } from '../../domain/canonical.ts';
 import type { OldShop } from '../old-shop.ts';
 
 type Value = Readonly<{ value: string; parts: readonly number[]; skus: readonly string[] }>;
@@ -18,7 +17,7 @@ type Product = Readonly<{
 }>;
 
 const contentsOf = (parts: Product['parts']) =>
-  canonical(parts.map(({ part, quantity }) => `${part} ${quantity}`).sort());
+  JSON.stringify(parts.map(({ part, quantity }) => `${part} ${quantity}`).sort());
 
 const partsWith = ({ parts }: Product, option: Option, value: Value) =>
   parts.filter((_, position) => !option.parts.includes(position) || value.parts.includes(position));

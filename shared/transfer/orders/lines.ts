@@ -5,6 +5,7 @@ import { type ProductOption, WITHHELD } from '../../domain/catalogue/option-sche
 import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Settings } from '../../domain/settings/schema.ts';
 import type { Draft } from '../../domain/state/draft.ts';
+import { bySku } from '../../domain/state/keys.ts';
 import { productOf, toOrderLine, withKeptValues } from '../../domain/stores/lines.ts';
 import type { StoreLine } from '../../domain/stores/schema.ts';
 import { withoutPrices } from '../../domain/stores/surcharges.ts';
@@ -25,11 +26,13 @@ const OPTION_COLUMNS: Readonly<Record<string, string>> = {
 /**
  * @param row has a SKU or an item name
  * @param options those of its product that mean something
+ * @param isWholeTitle whether the item's name is a listing's, so that what follows its dash is no variant
  */
 function toStoreLine(
   row: OrderRow,
   preset: OrderPreset | undefined,
   options: readonly ProductOption[] = [],
+  isWholeTitle = false,
 ): StoreLine {
   const decode = preset === 'etsy' || preset === 'woocommerce' ? decodeEntities : String;
   const item = decode(row.item ?? '');
@@ -41,7 +44,7 @@ function toStoreLine(
   // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
   const hasVariant =
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
-  const named = hasVariant ? split : { title: item, variant: '' };
+  const named = hasVariant && !isWholeTitle ? split : { title: item, variant: '' };
   const kindOf = (name: string) => options.find((option) => isCalled(option, name))?.kind;
   const isText = (name: string) => kindOf(name) === 'text';
   const chosen =
@@ -69,12 +72,13 @@ function toStoreLine(
 
 /** Shopify's file lacks the buyer's text. An empty one makes the line wait, where it would be made without it. */
 export function orderLineOf(draft: Draft, row: OrderRow, preset: OrderPreset | undefined) {
-  const read = toStoreLine(row, preset);
+  const isWholeTitle = preset === 'shopify' && draft.find('products', bySku(row.item ?? '')).length > 0;
+  const read = toStoreLine(row, preset, [], isWholeTitle);
   const options = productOf(draft, read)?.options.filter(({ kind }) => kind !== 'nothing') ?? [];
   const texts = options.filter(({ kind }) => kind === 'text');
   const line = toOrderLine(
     draft,
-    withKeptValues(draft, options.length > 0 ? toStoreLine(row, preset, options) : read),
+    withKeptValues(draft, options.length > 0 ? toStoreLine(row, preset, options, isWholeTitle) : read),
   );
   const lacking = preset === 'shopify' && row.personalised === undefined ? texts : [];
   return {

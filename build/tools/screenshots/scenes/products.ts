@@ -38,6 +38,15 @@ export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] 
   { type: 'product.retire', id: 'OLD' },
 ];
 
+const LISTINGS = `Handle,Title,Option1 Name,Option1 Value,Option2 Name,Option2 Value,Variant SKU,Variant Price,Status
+clips,Cable Clips,Color,Black,,,CC-BLK,4.00,active
+clips,,,Orange,,,CC-ORA,4.50,
+vase,Spiral Vase,Format,S,Color,White,SV-S,8.00,active
+vase,,,XL,,Teal,SV-XL,15.50,
+topper,Personalised Cake Topper,,,,,,9.00,active
+bracket,Corner Bracket,,,,,CB,2.00,draft
+`;
+
 const onList = { stage: 'orders', screen: 'products' } as const;
 
 const onStock = { stage: 'orders', screen: 'stock' } as const;
@@ -58,11 +67,38 @@ export const PRODUCTS: readonly Scene[] = [
       await page.locator('.option-trial').scrollIntoViewIfNeeded();
     },
   },
+  {
+    name: 'products-variants',
+    ...onList,
+    async act({ page, menu, press, item, field }) {
+      await menu(BOX, 'Edit');
+      await press('Add an option');
+      await item('Pack size').click();
+      await field('Value').first().fill('Duo');
+      await field('Value').last().fill('Trio');
+      await page.locator('details:has(.variant-rows) summary').click();
+      await page.locator('.variant-row').last().scrollIntoViewIfNeeded();
+    },
+  },
+  {
+    name: 'products-listings',
+    ...onList,
+    async act({ page, press }) {
+      await press('From your store');
+      const chooser = page.waitForEvent('filechooser');
+      await press('Choose an export…');
+      await (
+        await chooser
+      ).setFiles({ name: 'products.csv', mimeType: 'text/csv', buffer: Buffer.from(LISTINGS) });
+      await page.locator('.listings table').waitFor();
+    },
+  },
   { name: 'products-empty', stage: 'library', screen: 'products' },
 ];
 
 export const PRODUCT_FORMS = {
   'product.create': { name: 'products-new', ...onList, act: press('New product') },
+  'product.listings': { name: 'products-sources', ...onList, act: press('From your store') },
   'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
   'bought.create': { name: 'bought-new', ...onStock, act: press('New bought part') },
   'bought.edit': { name: 'bought-edit', ...onStock, act: menu(MAGNET, 'Edit') },

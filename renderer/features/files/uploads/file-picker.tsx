@@ -2,6 +2,7 @@ import { FileUp } from 'lucide-react';
 import { PRINTABLE_EXTENSIONS } from '#shared/contract/library.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
+import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { addFiles } from './upload-context.ts';
 import { lineOf, takesAttachments, type UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -40,7 +41,15 @@ export function usePickFiles(onPick?: () => void): (target: UploadTarget) => voi
       takesAttachments(target) ? '' : EXTENSIONS,
       (files) => {
         onPick?.();
-        void addFiles(uploader, files, target, folder);
+        // A store's export may be among the files for the Library.
+        const table = target === 'library' ? files.find(isImportable) : undefined;
+        void addFiles(
+          uploader,
+          files.filter((file) => file !== table),
+          target,
+          folder,
+        );
+        if (table) openImport(table);
       },
       !lineOf(target),
     );

@@ -130,7 +130,8 @@ export function WindowDrop() {
     if (target === 'whichLine' || isTooMany) {
       if (sliced.length > 0) showMessage('page', t('personalised.oneFile'));
     } else if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
-    const opened = useUiStore.getState().dialog === null ? tables.shift() : undefined;
+    const opened =
+      form === 'product.listings' || useUiStore.getState().dialog === null ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');

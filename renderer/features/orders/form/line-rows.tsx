@@ -1,8 +1,10 @@
 /** The lines of the order form and the product form. */
 import { X } from 'lucide-react';
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { inColours } from '#shared/domain/catalogue/colours.ts';
+import { termsOf } from '#shared/domain/catalogue/variants.ts';
 import { type Order, shippedUnits } from '#shared/domain/orders/schema.ts';
 import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
@@ -71,7 +73,6 @@ export function LineRows({ suggestedCents, ...props }: LineRowsProps) {
   const partIds = parts.join();
   useEffect(() => keepOneLine(), [partIds]);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;
-  const openColour = props.inProduct && values.colours ? t('products.ownColour') : undefined;
   const nameOf = (part?: string) => findPart(shop, part)?.name;
   const hasNamesake = (part?: string) =>
     parts.some((other) => other !== part && nameOf(other) === nameOf(part));
@@ -83,7 +84,6 @@ export function LineRows({ suggestedCents, ...props }: LineRowsProps) {
           key={key}
           line={key}
           texts={lineTexts(values, key)}
-          openColour={openColour}
           hasNamesake={hasNamesake(parts[position])}
           suggested={suggestedCents?.[position] ?? null}
           {...props}
@@ -97,14 +97,12 @@ type LineProps = LineRowsProps &
   Readonly<{
     line: string;
     texts: LineTexts;
-    /** What a blank colour means, if not the plate's. */
-    openColour: string | undefined;
     /** Another line's part has the same name, so this one shows its printer models. */
     hasNamesake: boolean;
     suggested: number | null;
   }>;
 
-function LineRow({ line, texts, openColour, hasNamesake, suggested, order, inProduct, ...props }: LineProps) {
+function LineRow({ line, texts, hasNamesake, suggested, order, inProduct, ...props }: LineProps) {
   const { t, number, modelName } = useTranslator();
   const { setFocus } = useFormContext<Values>();
   const setValues = useSetValues();
@@ -117,9 +115,11 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, inPro
   const hasColour = product === undefined || hasColourField(context, product, stored);
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
-  const parts = product
-    ? configureLine(context, product, hasColour ? texts : { ...texts, colour: '' }).parts
-    : inColours(shop, uncoloured, texts.colour.trim() ? [texts.colour.trim()] : []);
+  const configured = product && configureLine(context, product, hasColour ? texts : { ...texts, colour: '' });
+  const parts =
+    configured?.parts ?? inColours(shop, uncoloured, texts.colour.trim() ? [texts.colour.trim()] : []);
+  const { decimal } = useSchemas();
+  const listPrice = product && configured && !stored ? termsOf(product, configured.choices).priceCents : null;
   const part = findPart(shop, choice?.part);
   const name = stored?.name ?? product?.name ?? part?.name ?? t('jobFiles.deleted');
   const plates = hasNamesake && choice ? platesFor(shop, choice) : [];
@@ -135,6 +135,13 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, inPro
   const scale = useScaledPart('page');
   const scaleLine = (percent: number) =>
     part && void scale(part, percent, (id) => setValues((values) => withPart(values, line, id)));
+  // A product's colours are its option's. Few parts keep one whatever the buyer chooses, such as a black base.
+  const [showsColour, setShowsColour] = useState(!inProduct);
+  if (!showsColour && texts.colour !== '') setShowsColour(true);
+  const fixColour = () => {
+    flushSync(() => setShowsColour(true));
+    setFocus(lineField(line, 'colour'));
+  };
   const remove = () => {
     setValues((values) => removeLine(values, line));
     setFocus(ADD_FIELD);
@@ -169,19 +176,24 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, inPro
             label={t(inProduct ? 'products.fields.quantity' : 'orderScreens.quantity')}
             numeric
           />
-          {hasColour && (
-            <ColourField
-              name={lineField(line, 'colour')}
-              parts={uncoloured}
-              offered={product?.colours}
-              placeholder={openColour}
-            />
+          {!showsColour && (
+            <button type="button" className="button quiet fixed-colour" onClick={fixColour}>
+              {t('products.fixColour')}
+            </button>
+          )}
+          {hasColour && showsColour && (
+            <ColourField name={lineField(line, 'colour')} parts={uncoloured} offered={product?.colours} />
           )}
         </>
       )}
       {!inProduct && (
         <Allowed needs="jobs.manage">
-          <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
+          <TextField
+            name={lineField(line, 'priceCents')}
+            label={t('orderScreens.unitPrice')}
+            placeholder={formatPriceInput(listPrice, decimal)}
+            numeric
+          />
         </Allowed>
       )}
       {!isLocked && (

@@ -134,7 +134,10 @@ export const hasColourOption = ({ options }: Product) => options.some(({ kind })
 export const lineForProduct = (product: Product, decimal: DecimalSeparator): NewLine => ({
   sku: product.sku,
   quantity: '1',
-  priceCents: formatPriceInput(product.priceCents, decimal),
+  // A blank price follows the variant that is chosen.
+  priceCents: product.variants.some(({ priceCents }) => priceCents !== null)
+    ? ''
+    : formatPriceInput(product.priceCents, decimal),
   colour: hasColourOption(product) ? '' : (product.colours[0] ?? ''),
 });
 

@@ -1,13 +1,12 @@
 import { useId, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
-import { configure, optionsOf } from '#shared/domain/catalogue/configure.ts';
+import { configure } from '#shared/domain/catalogue/configure.ts';
 import { toOption } from '#shared/domain/catalogue/option-input.ts';
 import { isSpelt } from '#shared/domain/catalogue/option-names.ts';
 import type { OrderedValue } from '#shared/domain/catalogue/option-schema.ts';
-import { type Product, productFields } from '#shared/domain/catalogue/schema.ts';
+import type { Product } from '#shared/domain/catalogue/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { formSchema } from '../../../components/forms/entity-form.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -28,9 +27,8 @@ export function Combination({ parts }: Pick<Product, 'parts'>) {
   const title = useId();
   const [tried, setTried] = useState<readonly OrderedValue[]>([]);
   const form = useWatch<Values>();
-  const colours = formSchema(productFields, decimal).shape.colours.safeParse(form.colours).data ?? [];
-  const product = { parts, colours, options: parseOptions(form, decimal).options.map(toOption) };
-  const options = optionsOf(product);
+  const product = { parts, colours: [], options: parseOptions(form, decimal).options.map(toOption) };
+  const options = product.options;
   const values = options.flatMap(({ name, kind, values: listed }) => {
     const own = tried.find(({ option }) => option === name)?.value;
     const fits =

@@ -29,7 +29,8 @@ export const OPTIONS_FIELD = 'optionKeys';
 /** `spare` parts are those that it chooses between, but that none of its values has yet. */
 type OptionField = 'name' | 'kind' | 'parts' | 'spare' | 'aliases' | 'parameter' | 'values' | 'isOptional';
 /** `isDefault` allows a blank value. With `isOwn`, a blank meaning stands for the parts' own colour or material. */
-type ValueField = 'value' | 'meaning' | 'parts' | 'aliases' | 'skus' | 'argument' | 'isDefault' | 'isOwn';
+type ValueField =
+  'value' | 'meaning' | 'parts' | 'aliases' | 'skus' | 'argument' | 'isDefault' | 'isOwn' | 'isUnstocked';
 
 export const optionField = (option: string, field: OptionField) => `option${option}-${field}`;
 export const valueField = (option: string, value: string, field: ValueField) =>
@@ -54,7 +55,7 @@ const named = <F extends string>(nameOf: (field: F) => string, texts: Readonly<R
 function valueValues(option: string, key: string, kind: OptionKind, entry: OptionValue): Values {
   const { value, parts, aliases, skus, argument } = entry;
   const meaning = kind !== 'parts' && kind !== 'text' && kind !== 'nothing' ? entry[kind] : '';
-  return named((field: ValueField) => valueField(option, key, field), {
+  return named((field: Exclude<ValueField, 'isUnstocked'>) => valueField(option, key, field), {
     value,
     meaning: meaning === value ? '' : String(meaning ?? ''),
     parts: parts.join(),
@@ -114,7 +115,7 @@ export function addOption(values: Partial<Values>, name: string, purpose: Purpos
     [optionField(key, 'kind')]: formatPurpose(purpose),
     [OPTIONS_FIELD]: keys,
   };
-  if (!hasValues(purpose.kind) || purpose.kind === 'colour') return added;
+  if (!hasValues(purpose.kind)) return added;
   const first = { ...added, ...addValue(added, key) };
   return { ...first, ...addValue(first, key) };
 }

@@ -1,0 +1,127 @@
+/** Reads the listings in a store's export of products. */
+import { fileMessage } from '../../contract/file-issues.ts';
+import type { FileNote, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
+import { MAX_ROWS } from '../../contract/import-limits.ts';
+import type { Listing } from '../../contract/listings.ts';
+import { nameKey } from '../../domain/catalogue/option-names.ts';
+import type { Settings } from '../../domain/settings/schema.ts';
+import type { Steps } from '../../domain/steps.ts';
+import { decodeEntities } from '../../domain/stores/values.ts';
+import { MAX_ERRORS } from '../limits.ts';
+import { readSheet } from '../sheets/read.ts';
+import { type FileContent, tableRows } from '../table.ts';
+import { etsyListing, shopifyListing, wooListing } from './from-stores.ts';
+import { LISTING_LAYOUTS, type ListingRow, OPTION_NUMBERS } from './layouts.ts';
+
+type Row = ListingRow & Readonly<{ line: number }>;
+
+/** The options that `named` names, each with the cell that the row has for it. */
+const optionCells = (row: Row, named: Row = row) =>
+  OPTION_NUMBERS.flatMap((n) => {
+    const option = named[`name${n}`] ?? named[`type${n}`];
+    return option === undefined ? [] : { option, value: row[`value${n}`] ?? '' };
+  });
+
+const variantOf = (row: Row, named?: Row) => ({
+  values: optionCells(row, named),
+  sku: row.code ?? null,
+  priceCents: row.price ?? null,
+});
+
+const isTrue = (cell = '') => /^(?:true|wahr)$/i.test(cell);
+
+/** Only a product's first row has its title and its options' names. Further pictures have rows of their own. */
+function fromShopify(rows: readonly Row[]): Listing[] {
+  return [...Map.groupBy(rows, ({ ref, heading = '' }) => ref ?? heading)].flatMap(([handle, own]) => {
+    const first = own.find(({ heading }) => heading !== undefined);
+    if (first === undefined) return [];
+    const sold = own.filter((row) => (row.code ?? row.price ?? row['value1']) !== undefined);
+    const isShipped = sold.length === 0 || sold.some(({ ships }) => ships === undefined || isTrue(ships));
+    return shopifyListing({
+      handle,
+      title: first.heading ?? '',
+      line: first.line,
+      status: first.state ?? '',
+      isPhysical: isShipped && !isTrue(first.giftCard),
+      // Shopify puts an apostrophe before a SKU of digits, so that a spreadsheet keeps its zeros.
+      variants: sold.map((row) => variantOf({ ...row, code: row.code?.replace(/^'(?=\d)/, '') }, first)),
+    });
+  });
+}
+
+const typesOf = ({ types = '' }: Row) => types.toLowerCase().split(/, */);
+const withoutEscapes = (value: string) => value.replaceAll('\\,', ',');
+
+/** A variation names its parent by its SKU, or else as `id:12`. An attribute that no variation has only describes the product. */
+function fromWoo(rows: readonly Row[]): Listing[] {
+  const isVariation = (row: Row) => typesOf(row).includes('variation');
+  const byParent = Map.groupBy(rows.filter(isVariation), ({ parent = '' }) => parent);
+  return rows.flatMap((row) => {
+    if (isVariation(row)) return [];
+    const variations = [`id:${row.ref}`, row.code].flatMap((name) => (name && byParent.get(name)) || []);
+    const chosen = new Set(
+      variations.flatMap((own) => optionCells(own)).map(({ option }) => nameKey(option)),
+    );
+    const isChoice = (name: string) =>
+      variations.length > 0 ? chosen.has(nameKey(name)) : typesOf(row).includes('variable');
+    return wooListing({
+      id: row.ref ?? row.code ?? row.heading ?? '',
+      title: row.heading ?? '',
+      line: row.line,
+      sku: row.code ?? '',
+      types: typesOf(row),
+      // 0 is a private product, -1 a draft, and 2 one that waits for review.
+      isPublished: (row.state ?? '1') === '1',
+      priceCents: row.price ?? null,
+      options: optionCells(row)
+        .filter(({ option }) => isChoice(option))
+        .map(({ option, value }) => ({ name: option, values: value.split(/(?<!\\),/).map(withoutEscapes) })),
+      variants: variations
+        .map((own) => variantOf(own))
+        .map((variant) => ({
+          ...variant,
+          values: variant.values.map(({ option, value }) => ({ option, value: withoutEscapes(value) })),
+        })),
+    });
+  });
+}
+
+/** Etsy writes no space after the commas between values, so "Red, matte" is one. */
+const fromEtsy = (rows: readonly Row[]): Listing[] =>
+  rows
+    .filter(({ heading }) => heading !== undefined)
+    .map((row) =>
+      etsyListing({
+        title: row.heading ?? '',
+        line: row.line,
+        skus: row.code?.split(',') ?? [],
+        priceCents: row.price ?? null,
+        currency: row.currency?.toUpperCase() ?? null,
+        options: optionCells(row).map(({ option, value }) => ({
+          name: decodeEntities(option),
+          values: decodeEntities(value).split(/,(?! )/),
+        })),
+      }),
+    );
+
+const READERS = { shopify: fromShopify, woocommerce: fromWoo, etsy: fromEtsy };
+
+/** `listings` is empty if there are errors. */
+export function* readListings(
+  store: OrderPreset,
+  content: FileContent,
+  settings: Settings,
+  options: ImportOptions,
+): Steps<Readonly<{ listings: readonly Listing[]; errors: readonly FileNote[] }>> {
+  const rows: Row[] = [];
+  const errors: FileNote[] = [];
+  for (const item of readSheet(LISTING_LAYOUTS[store], tableRows(content), options, settings)) {
+    if (item.kind === 'error') errors.push(item.error);
+    if (item.kind === 'given') rows.push({ ...(item.given as ListingRow), line: item.line });
+    if (rows.length > MAX_ROWS)
+      return { listings: [], errors: [fileMessage('tooManyRows', { max: MAX_ROWS })] };
+    if (errors.length >= MAX_ERRORS) break;
+    yield;
+  }
+  return { listings: errors.length > 0 ? [] : READERS[store](rows), errors };
+}
