@@ -74,7 +74,7 @@ const MODULES = {
   'files/library': ['api', 'files/models', 'files/slicer', 'files/usage', 'cluster/transport/channel'],
   'files/models': ['files/slicer', 'files/usage/picture'],
   'files/slicing': ['api', 'files/library', 'files/slicer', 'files/usage/outlines'],
-  'files/templates': ['api', 'files/library', 'files/slicer', 'files/slicing'],
+  'files/templates': ['api', 'files/library', 'files/models', 'files/slicer', 'files/slicing'],
   'files/slicer': [],
   'files/usage': ['api', 'files/slicer'],
   'cluster/secrets': ['api', 'cluster/membership/identity/permissions', 'cluster/transport/channel'],

@@ -200,7 +200,7 @@ export function authorize(
     },
     library: {
       async add(name, source, options) {
-        demand('files.upload');
+        demand(options?.template ? 'settings.manage' : 'files.upload');
         return library().add(name, source, { ...options, ...author(options?.operator) });
       },
       async attach(name, source, options) {

@@ -32,6 +32,8 @@ export type AddOptions = Author &
     unpack?: boolean;
     /** With `unpack`, stores its other files as attachments. */
     attachRest?: boolean;
+    /** It is a template's ZIP file, which is kept whole. */
+    template?: boolean | undefined;
   }>;
 
 /** `created` is false if the library already had these contents. The file then keeps its name and tags. For a ZIP file, it is the first one in it. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { usualPaths, workingCommand } from './installed-slicers.ts';
+import { usualPaths, workingCommand, workingFolder } from './installed-slicers.ts';
 
 it('runs the slicer in a Flatpak itself, with access to its folder', () => {
   const command = workingCommand('/var/lib/flatpak/exports/bin/com.prusa3d.PrusaSlicer', '/srv/a:b');
@@ -41,4 +41,19 @@ it("looks among the computer's and the person's programs on Windows", () => {
   expect(usualPaths('PrusaSlicer', { ...computer, env: {} })).toEqual([
     'C:\\Program Files\\Prusa3D\\PrusaSlicer\\prusa-slicer.exe',
   ]);
+});
+
+it("looks for OpenSCAD's snapshot too", () => {
+  const paths = usualPaths('OpenSCAD', { system: 'linux', env: { PATH: '/usr/bin' }, home: '/home/ada' });
+  expect(paths.slice(0, 2)).toEqual(['/usr/bin/openscad', '/usr/bin/openscad-nightly']);
+});
+
+it('gives a snap a folder that it can read, one for each workstation', () => {
+  const folderOf = (program: string, data = 'a') =>
+    workingFolder(program, `/home/ada/.local/${data}`, '/home/ada');
+  expect(folderOf('/usr/bin/openscad')).toBe('/home/ada/.local/a');
+  expect(folderOf('/snap/bin/openscad-nightly')).toMatch(
+    /^\/home\/ada\/snap\/openscad-nightly\/common\/[^./]+$/,
+  );
+  expect(folderOf('/snap/bin/openscad')).not.toBe(folderOf('/snap/bin/openscad', 'b'));
 });

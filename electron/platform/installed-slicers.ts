@@ -1,4 +1,5 @@
 /** Finds slicers and OpenSCAD on the PATH, and where each system's installers put them. */
+import { hash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
@@ -57,7 +58,11 @@ export function usualPaths(name: ProgramName, { system, env, home }: Computer): 
     ),
     linux: ['/var/lib', join(home, '.local/share')].map((root) => join(root, 'flatpak/exports/bin', flatpak)),
   };
-  const onPath = (env['PATH'] ?? '').split(rules.delimiter).map((directory) => join(directory, program));
+  // OpenSCAD's snapshots install beside its release.
+  const programs = name === 'OpenSCAD' && system === 'linux' ? [program, `${program}-nightly`] : [program];
+  const onPath = (env['PATH'] ?? '')
+    .split(rules.delimiter)
+    .flatMap((directory) => programs.map((file) => join(directory, file)));
   // A relative entry would run whatever lies in the working directory.
   return distinct([...onPath, ...installed[system]]).filter((path) => rules.isAbsolute(path));
 }
@@ -82,6 +87,13 @@ export function workingCommand(program: string, directory: string): [string, ...
     '--env=LC_ALL=C.UTF-8',
     flatpak,
   ];
+}
+
+/** The folder that stands in for `directory`. A snap cannot read hidden folders such as `~/.local`, but has one of its own. */
+export function workingFolder(program: string, directory: string, home = homedir()): string {
+  const snap = /\/snap\/bin\/([^/.]+)[^/]*$/.exec(program)?.[1];
+  if (snap === undefined) return directory;
+  return posix.join(home, 'snap', snap, 'common', `printraft-${hash('sha256', directory).slice(0, 12)}`);
 }
 
 /** An AppImage is not installed, but most people keep it in one of these folders. */

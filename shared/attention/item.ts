@@ -12,6 +12,7 @@ import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
 import { NoticeReason } from '../domain/stores/schema.ts';
+import { ModelDoubts } from '../domain/parts/template-schema.ts';
 import { FillState } from '../domain/templates/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 import { Submission } from './submission.ts';
@@ -338,6 +339,7 @@ export const ITEM_SCHEMAS = [
         .array(z.string())
         .optional()
         .meta({ description: 'For a personalised part: what the buyer typed.' }),
+      doubts: ModelDoubts.optional().meta({ description: 'What looks wrong with a model from a template.' }),
       submission: Submission.extend({ order: z.string() })
         .nullable()
         .meta({ description: "For a submitter's order that needs approval, which has an item of its own." }),

@@ -1,7 +1,7 @@
 /** Puts what orders, stores and parts need into words. */
 import { formatMaterial } from '../contract/blocker-messages.ts';
 import { formatStoreItem } from './store-messages.ts';
-import { formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
+import { formatDoubt, formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
 import { titleOf } from '../domain/catalogue/title.ts';
@@ -103,11 +103,14 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
 
 function formatToSlice(
   translator: Translator,
-  { state, material, orders, submission, texts }: ItemOf<'toSlice'>,
+  { state, material, orders, submission, texts, doubts = [] }: ItemOf<'toSlice'>,
 ): [string, string] {
   const { t } = translator;
   const isSliced = state.code === 'review';
-  const progress = formatSlicingState(translator, state, material);
+  const progress = [
+    ...doubts.map((doubt) => formatDoubt(translator, doubt)),
+    formatSlicingState(translator, state, material),
+  ].join(' ');
   if (submission === null)
     return [
       t(isSliced ? (texts ? 'personalised.checkPicture' : 'slicing.toReview') : 'slicing.toSlice'),
@@ -119,7 +122,10 @@ function formatToSlice(
     ];
   return [
     t(isSliced ? 'attention.titles.approval' : 'slicing.toSlice'),
-    joinFacts(formatSubmission(translator, submission), (!isSliced || state.doubt !== undefined) && progress),
+    joinFacts(
+      formatSubmission(translator, submission),
+      (!isSliced || state.doubt !== undefined || doubts.length > 0) && progress,
+    ),
   ];
 }
 

@@ -44,6 +44,7 @@ function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
       material: first.material,
       state,
       ...(first.part.personal && first.order && { texts: textsFor(first.order, first.part.id) }),
+      ...(first.part.model.doubts && !first.part.model.reviewed && { doubts: first.part.model.doubts }),
       submission: submissionOf(shop, first, sumBy(demands, 'quantity')),
       orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
         id,

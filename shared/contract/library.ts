@@ -12,6 +12,12 @@ export const MAX_LIBRARY_FILE_BYTES = 2_000_000_000;
 /** The `tooManyInZip` message states it. */
 export const MAX_ZIP_FILES = 200;
 
+/** The most that a template's ZIP file holds, unpacked. The `templateZipTooLarge` message states it. */
+export const MAX_TEMPLATE_ZIP = { files: 2_000, bytes: 100_000_000 } as const;
+
+/** Folders, and what macOS and Windows put into them. */
+export const ZIP_CLUTTER = /\/$|(?:^|\/)(?:__macosx\/|\._|\.ds_store$|thumbs\.db$|desktop\.ini$)/i;
+
 export const PRINTABLE_EXTENSIONS = '.gcode .gco .g .bgcode .3mf .ufp .stl .obj .step .stp'.split(' ');
 
 export const isPrintableName = (name: string): boolean =>

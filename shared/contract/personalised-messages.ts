@@ -1,4 +1,5 @@
 /** Says what a personalised part waits for. */
+import type { ModelDoubt } from '../domain/parts/template-schema.ts';
 import type { FillState } from '../domain/templates/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { formatSliceProblem } from './slicing-messages.ts';
@@ -12,6 +13,9 @@ export function formatFillState(translator: Translator, state: FillState): strin
   if (hasOwnWords) return t(`personalised.problems.${code}`);
   return formatSliceProblem(translator, { ...state.problem, code: code === 'failed' ? 'template' : code });
 }
+
+export const formatDoubt = ({ t, isolate }: Translator, { code, detail }: ModelDoubt): string =>
+  t(`personalised.doubts.${code}`, { detail: isolate(detail) });
 
 /** Such as "Name keychain: Emma". */
 export const formatPersonalised = ({ isolate }: Translator, name: string, texts: readonly string[]): string =>

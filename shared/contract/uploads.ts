@@ -21,6 +21,7 @@ export const UploadStep = z.discriminatedUnion('step', [
     sizeBytes: z.int().nonnegative(),
     operator: line(80).optional(),
     attach: Attach.optional(),
+    template: z.boolean().optional(),
   }),
   z.object({
     step: z.literal('chunk'),

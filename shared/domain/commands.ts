@@ -78,7 +78,7 @@ import {
   saveStore,
 } from './stores/handlers.ts';
 import { syncOrder } from './stores/sync.ts';
-import { addTemplate, finishRender, setTemplate } from './templates/handlers.ts';
+import { addTemplate, finishRender, finishSample, setTemplate } from './templates/handlers.ts';
 import { deleteOrderFiles } from './orders/old-files.ts';
 import { fillOrder } from './orders/fill.ts';
 import { undoActivity } from './undo/undo.ts';
@@ -314,6 +314,7 @@ const INTERNAL_COMMANDS = {
   'slice.finish': slicing.finishSlice,
   'renderer.report': slicing.reportProgram('renderers'),
   'render.finish': finishRender,
+  'render.finishSample': finishSample,
   'folder.watch': folder.watchFolder,
   'folder.skip': folder.skipFiles,
   'folder.report': folder.reportFolder,

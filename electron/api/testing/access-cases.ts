@@ -48,6 +48,7 @@ const CASES: Cases = {
   'part.slice': ['submitter', { id }],
   'slicer.report': ['nobody', { id, version: null }],
   'renderer.report': ['nobody', { id, version: null }],
+  'render.finishSample': ['nobody', { ...aboutSlice, file: file('a.stl') }],
   'render.finish': ['nobody', { ...aboutSlice, file: file('a.stl') }],
   'order.fill': ['submitter', { id, line: 1, fileId: id }],
   'part.addTemplate': ['admin', { name: id, source: 'cube(1);' }],

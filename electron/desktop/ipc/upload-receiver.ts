@@ -27,14 +27,14 @@ export function createUploadReceiver(library: Pick<Library, 'add' | 'attach'>, l
   let current: Upload | null = null;
   let busy = false;
 
-  const begin = ({ name, sizeBytes, operator, attach }: Extract<UploadStep, { step: 'begin' }>): Upload => {
+  const begin = ({ name, sizeBytes, operator, attach, template }: Extract<UploadStep, { step: 'begin' }>): Upload => {
     // Errors reach the page through `result`.
     const source = new PassThrough().on('error', () => undefined);
     const options = { sizeBytes, operator };
     const added: Promise<Readonly<{ file: { id: string }; zip?: ZipContents }>> =
       attach === 'file'
         ? library.attach(name, source, options).then((file) => ({ file }))
-        : library.add(name, source, { ...options, unpack: true, attachRest: attach === 'rest' });
+        : library.add(name, source, { ...options, template, unpack: true, attachRest: attach === 'rest' });
     const result = added.then(
       ({ file, zip }): UploadResult => ({ ok: true, id: file.id, ...(zip && { zip }) }),
       (cause: unknown): UploadResult => {

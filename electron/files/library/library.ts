@@ -52,6 +52,7 @@ import { readLayout } from '../slicer/plate-layout.ts';
 import { openBgcodeText, openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
+import { parseTemplateZip } from './template-zip.ts';
 import { blameUpload, checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import { addZip } from './zip.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
@@ -139,10 +140,12 @@ export class FileLibrary implements Library {
     const fileName = parseFileName(name);
     const { sizeBytes } = options;
     await this.#admit(sizeBytes);
-    if (options.unpack && /\.zip$/i.test(fileName)) return this.#addZip(fileName, source, options);
+    if (options.unpack && !options.template && /\.zip$/i.test(fileName)) return this.#addZip(fileName, source, options);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
-        const sliced = await this.#parse(upload.path, personOf(options));
+        const sliced = await (options.template
+          ? parseTemplateZip(upload.path)
+          : this.#parse(upload.path, personOf(options)));
         await options.check?.({ ...upload, ...sliced.metadata });
         return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
       })
@@ -313,7 +316,7 @@ export class FileLibrary implements Library {
     const { format } = file;
     if (format === 'gcode') return { sizeBytes: file.sizeBytes, stream };
     stream.destroy();
-    if (isModel(file)) throw new LibraryError('notSliced');
+    if (file.plates.length === 0) throw new LibraryError('notSliced');
     if (format === 'bgcode') return { sizeBytes: null, stream: openBgcodeText(this.#store.path(id)) };
     return openPlateGcode(this.#store.path(id), format, plateIndex);
   }

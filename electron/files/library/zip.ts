@@ -3,6 +3,7 @@ import {
   type LibraryErrorCode,
   MAX_ZIP_FILES,
   isPrintableName,
+  ZIP_CLUTTER,
   type ZipContents,
 } from '#shared/contract/library.ts';
 import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
@@ -13,8 +14,6 @@ import { blameUpload } from './upload.ts';
 
 type Store<R> = (name: string, source: AsyncIterable<Uint8Array>, sizeBytes: number) => Promise<R>;
 
-/** Folders, and what macOS and Windows put into them. */
-const CLUTTER = /\/$|(?:^|\/)(?:__macosx\/|\._|\.ds_store$|thumbs\.db$|desktop\.ini$)/;
 /** These are not the fault of one file. */
 const FATAL: readonly LibraryErrorCode[] = ['diskFull', 'fileUnavailable', 'fileNotFound'];
 const MAX_SHOWN_NAME = 255;
@@ -24,7 +23,7 @@ async function addEntries(
   add: Store<AddedFile>,
   attach?: Store<Attachment>,
 ): Promise<AddedFile> {
-  const entries = archive.names.filter((entry) => !CLUTTER.test(entry));
+  const entries = archive.names.filter((entry) => !ZIP_CLUTTER.test(entry));
   if (entries.length > MAX_ZIP_FILES) throw new LibraryError('tooManyInZip');
   const added = new Map<string, AddedFile>();
   const repeats: string[] = [];

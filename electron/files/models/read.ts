@@ -1,6 +1,6 @@
 /** What the worker does with a model. See docs/development/orders-and-parts.md#slicing. */
 import { appendFileSync, writeFileSync } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { open, readFile } from 'node:fs/promises';
 import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
@@ -14,6 +14,7 @@ import { readObj } from './obj.ts';
 import { drawModel } from './picture.ts';
 import { copyStep } from './step.ts';
 import { encodeStl, place, readStl } from './stl.ts';
+import { type Survey, survey } from './survey.ts';
 import { read3mfModel } from './three-mf.ts';
 import { type Geometry, measure, outlineOf } from './triangles.ts';
 import { type ProjectModel, type ProjectOptions, writeProject } from './write-project.ts';
@@ -116,4 +117,16 @@ export async function readModel(request: ModelRequest | ProjectRequest): Promise
   } finally {
     await file.close();
   }
+}
+
+/** The paths of STL files that are printed as one model. */
+export type SurveyRequest = Readonly<{ bodies: readonly string[] }>;
+
+/** Blocks its thread and throws like `readModel`. */
+export async function surveyModel({ bodies }: SurveyRequest): Promise<Survey> {
+  const read = async (path: string) => {
+    const bytes = await readFile(path);
+    return readStl([bytes], bytes, bytes.length);
+  };
+  return survey(await Promise.all(bodies.map(read)));
 }

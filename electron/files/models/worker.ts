@@ -1,5 +1,7 @@
 /** The thread that reads models. An error reaches the parent with its name and code. */
 import { serveRequests } from '../../platform/serve-requests.ts';
-import { readModel } from './read.ts';
+import { type ModelRequest, readModel, surveyModel, type SurveyRequest } from './read.ts';
 
-serveRequests(readModel);
+serveRequests((request: ModelRequest | SurveyRequest) =>
+  'bodies' in request ? surveyModel(request) : readModel(request),
+);

@@ -96,14 +96,22 @@ export class Archive {
     return { path: entry?.fileNameRaw.toString() ?? name, isCompressed: entry?.compressionMethod !== 0 };
   }
 
-  /** An entry's name without its folders. macOS does not mark its UTF-8, and Windows uses an old code page. */
+  /** An entry's name without its folders. */
   fileName(name: string): string {
+    return this.path(name).at(-1) ?? '';
+  }
+
+  /** An entry's folders, and then its name. macOS does not mark its UTF-8, and Windows uses an old code page. */
+  path(name: string): string[] {
     const entry = this.#entries.get(name);
     const path =
       entry === undefined || isUtf8(entry.fileNameRaw)
         ? this.describe(name).path
         : yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
-    return path.split(/[/\\]/).at(-1) ?? '';
+    const names = path.split(/[/\\]/);
+    // An extra field can state another path than the one that was checked.
+    if (names.includes('..')) throw unsafe(PATH_OUTSIDE);
+    return names;
   }
 
   size(name: string): number {

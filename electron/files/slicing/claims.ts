@@ -13,6 +13,7 @@ import { errorMessage } from '#shared/contract/error-message.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { makeDirectory, removeDirectory } from '../../platform/files.ts';
+import { workingFolder } from '../../platform/installed-slicers.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { FileLibrary } from '../library/library.ts';
 import { oneLine } from './arguments.ts';
@@ -47,7 +48,8 @@ export type ClaimPorts = Readonly<{
 /** A task that this workstation holds. `cwd` is empty. */
 export type Claimed<T> = RunOptions &
   Pick<ClaimPorts, 'library'> &
-  Readonly<{ task: T; claim: TaskKey & Readonly<{ holder: string }>; program: string }>;
+  Installed &
+  Readonly<{ task: T; claim: TaskKey & Readonly<{ holder: string }> }>;
 
 /** What one program does for the shop. */
 export type Trade<T> = Readonly<{
@@ -160,7 +162,7 @@ export class ClaimService<T> {
     const installed = await this.#findProgram();
     if (installed === null) return;
     // A workstation that was killed has left its task's folder behind.
-    if (!this.#isSwept) await removeDirectory(this.#ports.directory);
+    if (!this.#isSwept) await removeDirectory(workingFolder(installed.program, this.#ports.directory));
     this.#isSwept = true;
     while (this.#hasFreeLane() && !this.#stopping.signal.aborted) {
       const task = this.#nextTask(installed);
@@ -221,8 +223,9 @@ export class ClaimService<T> {
   }
 
   /** Claims a task and carries it out. Returns whether to go on at once. */
-  async #attempt(task: T, { program }: Installed, abort: AbortController): Promise<boolean> {
-    const { self: holder, shop, submit, library, directory, limits } = this.#ports;
+  async #attempt(task: T, installed: Installed, abort: AbortController): Promise<boolean> {
+    const { self: holder, shop, submit, library, limits } = this.#ports;
+    const directory = workingFolder(installed.program, this.#ports.directory);
     const claim = { ...this.#trade.keyOf(task), holder };
     const replaces = attemptFor(shop(), claim)?.renewedAt ?? null;
     if (!(await submit({ type: 'slice.claim', ...claim, percent: 0, replaces })).ok) return false;
@@ -242,7 +245,10 @@ export class ClaimService<T> {
       await removeDirectory(cwd);
       await makeDirectory(cwd);
       const onProgress = (value: number) => (percent = value);
-      await this.#trade.carryOut({ task, claim, program, library, cwd, signal, limits, onProgress }, shop());
+      await this.#trade.carryOut(
+        { task, claim, ...installed, library, cwd, signal, limits, onProgress },
+        shop(),
+      );
       return true;
     } catch (error) {
       clearInterval(renewals);

@@ -1,5 +1,5 @@
 /** Measures and ends a slicer. On Linux it may be a descendant of what was started, as in a Flatpak or behind a script. */
-import { type ChildProcess, execFile } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { sumBy } from '#shared/lib/arrays.ts';
@@ -31,6 +31,24 @@ export function killFamily(child: ChildProcess): void {
   const descendants = isRunning && child.pid !== undefined ? descendantsOf(child.pid) : [];
   child.kill('SIGKILL');
   for (const pid of descendants) unlessEnded(() => process.kill(pid, 'SIGKILL'));
+}
+
+/** Waits for its input to close, and then kills a process and its descendants. */
+const WATCHDOG =
+  'end() { for child in $(pgrep -P "$1"); do end "$child"; done; kill -9 "$1"; }; read -r _; end "$1"';
+
+/**
+ * Has a program end if this process is killed, and its limits with it. Returns the function to call once it has ended.
+ * On Windows, Node.js sees to that for the program itself.
+ */
+export function tieToThisProcess(pid: number): () => void {
+  if (process.platform === 'win32') return () => undefined;
+  const watchdog = spawn('/bin/sh', ['-c', WATCHDOG, 'sh', String(pid)], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
+  // The program can do its work without it.
+  watchdog.on('error', () => undefined);
+  return () => void watchdog.kill('SIGKILL');
 }
 
 const query = async (program: string, ...args: string[]) =>

@@ -9,7 +9,7 @@ import { compareNatural } from '#shared/lib/strings.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { findSlicer, type ProgramName, workingCommand } from '../../platform/installed-slicers.ts';
 import { percentIn, versionIn } from './arguments.ts';
-import { killFamily, residentBytes } from './processes.ts';
+import { killFamily, residentBytes, tieToThisProcess } from './processes.ts';
 
 export type Limits = Readonly<{ ms: number; bytes: number }>;
 const LIMITS: Limits = { ms: 30 * MINUTE_MS, bytes: Math.min(totalmem() / 2, 8e9) };
@@ -53,6 +53,7 @@ export async function runProgram(program: string, args: readonly string[], optio
     stdio: ['ignore', 'pipe', 'pipe'],
     windowsHide: true,
   });
+  if (child.pid !== undefined) child.once('exit', tieToThisProcess(child.pid));
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text: string) => {

@@ -1,39 +1,73 @@
 /**
  * Has OpenSCAD make a model from a template. It exits with 0 after making many a wrong part, so cheap runs first show that
- * the values arrive and that the text can be drawn. The values travel only in a parameter file.
+ * the values arrive and that the text can be drawn. The buyer's values travel only in a parameter file.
  */
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
-import { parametersOf } from '#shared/domain/templates/parameters.ts';
-import type { Recipe } from '#shared/domain/templates/recipe.ts';
-import { pathExists } from '../../platform/files.ts';
-import { oneLine } from '../slicing/arguments.ts';
-import { runProgram, type RunOptions, SliceError } from '../slicing/program.ts';
+import { readFile, realpath, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { MAX_TEMPLATE_WARNINGS, type ModelDoubt } from '#shared/domain/parts/template-schema.ts';
+import { isFont, parametersOf } from '#shared/domain/templates/parameters.ts';
+import type { Recipe, RecipeValue } from '#shared/domain/templates/recipe.ts';
+import { pathExists, removeFile } from '../../platform/files.ts';
+import { blameUpload } from '../library/upload.ts';
+import { surveyInWorker } from '../models/run-worker.ts';
+import type { Survey } from '../models/survey.ts';
+import { type Installed, runProgram, type RunOptions, SliceError } from '../slicing/program.ts';
+import { doubtsAbout } from './doubts.ts';
+import {
+  checkDependencies,
+  checkImports,
+  type Folder,
+  layOut,
+  ownFile,
+  TEMPLATE_FILE,
+  usingFonts,
+} from './folder.ts';
 import { checkLettering } from './lettering.ts';
-import { complaintIn, isSameValue, type Lettering, letteringIn, readsFile, valuesIn } from './output.ts';
+import {
+  dependenciesIn,
+  failure,
+  importsIn,
+  isSameValue,
+  type Lettering,
+  letteringIn,
+  messagesIn,
+  valuesIn,
+} from './output.ts';
 
-type Run = RunOptions & Readonly<{ program: string }>;
+type Run = RunOptions & Installed & Folder;
 
-const WITH_VALUES = ['-p', 'values.json', '-P', 'order', 'template.scad'];
+const VALUES_FILE = ownFile('values.json');
+const DEPENDENCIES_FILE = ownFile('dependencies.txt');
+/** OpenSCAD would take the cheap runs for previews, in which a template may draw something else. */
+const WITH_VALUES = ['-D', '$preview=false', '-p', VALUES_FILE, '-P', 'order', TEMPLATE_FILE];
 
-const failure = (code: SliceProblem['code'], detail = '') =>
-  new SliceError({ code, detail: oneLine(detail) });
-
-/** Resolves with the path of the file that it has written. */
-async function produce(run: Run, name: string, args: readonly string[]): Promise<string> {
-  const path = join(run.cwd, name);
-  const { stderr, hasFailed } = await runProgram(run.program, ['--hardwarnings', '-o', path, ...args], run);
-  // A result that is not a solid gets only a warning.
-  const complaint = complaintIn(stderr);
-  if (hasFailed || complaint !== null || !(await pathExists(path)))
-    throw failure('template', complaint ?? '');
-  return path;
+/** All paths are relative, since OpenSCAD 2021.01 on Windows cannot open one that is not ASCII, as a user's folder may be. */
+async function produce(run: Run, name: string, args: readonly string[]) {
+  const [path, listPath] = [join(run.cwd, ownFile(name)), join(run.cwd, DEPENDENCIES_FILE)];
+  await Promise.all([path, listPath].map((old) => removeFile(old)));
+  const output = ['-o', ownFile(name), '-d', DEPENDENCIES_FILE];
+  const { stderr, hasFailed } = await runProgram(run.program, [...output, ...args], run);
+  const dependencies = dependenciesIn(await readFile(listPath, 'utf8').catch(() => ''));
+  // This comes first, since a message could quote what has been read.
+  checkDependencies(run, dependencies);
+  const { problem, warnings } = messagesIn(stderr.replaceAll(run.root, '').replaceAll(ownFile(''), ''));
+  if (problem) throw new SliceError(problem);
+  if (hasFailed || !(await pathExists(path))) throw failure('template', warnings[0]);
+  return { path, warnings, dependencies };
 }
 
-const produceText = async (...args: Parameters<typeof produce>) => readFile(await produce(...args), 'utf8');
+const produceText = async (...args: Parameters<typeof produce>) =>
+  readFile((await produce(...args)).path, 'utf8');
 
-/** OpenSCAD ignores a parameter file or a value that it cannot use, and later versions cut a text short. */
+function writeValues({ cwd }: Run, values: readonly RecipeValue[]): Promise<void> {
+  const order = Object.fromEntries(values.map(({ parameter, value }) => [parameter, String(value)]));
+  return writeFile(
+    join(cwd, VALUES_FILE),
+    JSON.stringify({ fileFormatVersion: '1', parameterSets: { order } }),
+  );
+}
+
+/** OpenSCAD ignores a parameter file or a value that it cannot use. */
 async function checkValues(run: Run, { values }: Recipe): Promise<void> {
   const arrived = valuesIn(await produceText(run, 'template.ast', WITH_VALUES));
   const lost = values.find(({ parameter, value }) => !isSameValue(value, arrived.get(parameter)));
@@ -53,35 +87,75 @@ function drawnSample({ source, values }: Recipe, lettering: readonly Lettering[]
   });
 }
 
+/** Works out the shapes without drawing them, which is when OpenSCAD would read the files that they come from. */
+async function plan(run: Run, values: readonly RecipeValue[]) {
+  await writeValues(run, values);
+  const { path, dependencies } = await produce(run, 'template.csg', WITH_VALUES);
+  const csg = await readFile(path, 'utf8');
+  await checkImports(run, importsIn(csg));
+  return { csg, fonts: dependencies.filter(isFont).map((font) => resolve(run.cwd, font)) };
+}
+
 /** Rejects if the template would draw the sample text of a parameter that nothing fills, or a wrong letter. */
-async function checkShapes(run: Run, recipe: Recipe): Promise<void> {
-  const csg = await produceText(run, 'template.csg', WITH_VALUES);
-  if (readsFile(csg)) throw failure('readsFile');
-  const lettering = letteringIn(csg);
+async function checkTexts(run: Run, recipe: Recipe, csg: string, fonts: readonly string[]): Promise<void> {
+  const lettering = letteringIn(csg, run.version);
   if (lettering === null) throw failure('glyph', '↵');
   const sample = drawnSample(recipe, lettering);
   if (sample) throw failure('unfilled', sample.name);
   const problem = await checkLettering(lettering, async (sheet) => {
-    await writeFile(join(run.cwd, 'sheet.scad'), sheet);
-    return produceText(run, 'sheet.svg', ['sheet.scad']);
+    await writeFile(join(run.cwd, ownFile('sheet.scad')), [...usingFonts(run.cwd, fonts), sheet].join('\n'));
+    return produceText(run, 'sheet.svg', [ownFile('sheet.scad')]);
   });
   if (problem) throw new SliceError(problem);
 }
 
-/** Resolves with the path of a binary STL. Rejects with SliceError, or with the signal's reason. `cwd` must be empty. */
-export async function render(run: Run, given: Recipe): Promise<string> {
+/** Draws what has last been planned. */
+async function draw(run: Run, name: string) {
+  const { path, warnings } = await produce(run, `${name}.stl`, ['--export-format', 'binstl', ...WITH_VALUES]);
+  return { path, warnings, survey: await surveyInWorker([path], run.signal).catch(blameUpload) };
+}
+
+/** Returns a function that draws the template with other values, and draws no shapes twice. */
+function comparisons(run: Run, csg: string, model: Survey) {
+  const known = new Map([[csg, model]]);
+  return async (values: readonly RecipeValue[]): Promise<Survey | null> => {
+    try {
+      const other = (await plan(run, values)).csg;
+      const survey = known.get(other) ?? (await draw(run, 'other')).survey;
+      known.set(other, survey);
+      return survey;
+    } catch (error) {
+      const isRefused = error instanceof SliceError && ['template', 'lacksFile'].includes(error.problem.code);
+      if (isRefused) return null;
+      throw error;
+    }
+  };
+}
+
+/** `path` is that of a binary STL. */
+export type Rendered = Readonly<{ path: string; doubts: readonly ModelDoubt[]; warnings: readonly string[] }>;
+
+/**
+ * Rejects with SliceError, or with the signal's reason.
+ * @param zipPath a copy of the recipe's ZIP file, if it has one
+ */
+export async function render(
+  options: RunOptions & Installed,
+  given: Recipe,
+  zipPath?: string,
+): Promise<Rendered> {
   // Many fonts have a letter with an accent, but not the accent alone.
-  const values = given.values.map((one) =>
-    typeof one.value === 'string' ? { ...one, value: one.value.normalize() } : one,
+  const values = given.values.map((entry) =>
+    typeof entry.value === 'string' ? { ...entry, value: entry.value.normalize() } : entry,
   );
   const recipe = { ...given, values };
-  const order = Object.fromEntries(values.map(({ parameter, value }) => [parameter, String(value)]));
-  await writeFile(join(run.cwd, 'template.scad'), recipe.source);
-  await writeFile(
-    join(run.cwd, 'values.json'),
-    JSON.stringify({ fileFormatVersion: '1', parameterSets: { order } }),
-  );
+  // OpenSCAD lists the files that it reads by their real paths.
+  const root = join(await realpath(options.cwd), 'template');
+  const run = { ...options, ...(await layOut(root, recipe.source, zipPath)) };
+  const { csg, fonts } = await plan(run, values);
   await checkValues(run, recipe);
-  await checkShapes(run, recipe);
-  return produce(run, 'model.stl', ['--export-format', 'binstl', ...WITH_VALUES]);
+  await checkTexts(run, recipe, csg, fonts);
+  const { path, warnings, survey } = await draw(run, 'model');
+  const doubts = await doubtsAbout(survey, recipe, comparisons(run, csg, survey));
+  return { path, doubts, warnings: warnings.slice(0, MAX_TEMPLATE_WARNINGS) };
 }

@@ -47,6 +47,7 @@ export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   damagedFile: 422,
   unsafeArchive: 422,
   nothingInZip: 422,
+  templateZipTooLarge: 422,
   tooManyInZip: 422,
   fileUnavailable: 503,
   diskFull: 507,
@@ -112,6 +113,9 @@ function registerUploads(app: ZodApp): void {
           .enum(['true', 'false'])
           .optional()
           .meta({ description: "Keeps a ZIP file's other files, for an order's `attachments`." }),
+        template: z.enum(['true', 'false']).optional().meta({
+          description: 'Keeps a ZIP file whole, as the `zip` of a template. Needs an admin.',
+        }),
       }),
       headers: OperatorHeaders,
       body: Binary,
@@ -134,6 +138,7 @@ function registerUploads(app: ZodApp): void {
           sizeBytes: declaredSize(raw),
           unpack: true,
           attachRest: query.attach === 'true',
+          template: query.template === 'true',
         });
         reply.code(201).header('location', locationOf('files', file.id));
         return { id: file.id, created, entity: presentFile(workstation.shop, file), zip };

@@ -287,6 +287,12 @@ describe('validation', () => {
     expect(await post('/printers/%00/clear')).toMatchObject(problem(400, { errors: [{ path: 'id' }] }));
   });
 
+  it('takes a template of 100,000 characters, and names that limit for a longer one', async () => {
+    const add = (length: number) => post('/parts/T/addTemplate', { name: 'Tag', source: 'ä'.repeat(length) });
+    expect(await add(100_001)).toMatchObject(problem(400, { detail: text(/100000 characters/) }));
+    expect(await add(100_000)).toMatchObject({ status: 201 });
+  });
+
   it('rejects oversized bodies, other media types and invalid JSON', async () => {
     expect(await post('/printers', { ...PRINTER, note: 'x'.repeat(65_536) })).toMatchObject(problem(413, {}));
     expect(await post('/printers', 'a=b', { 'content-type': 'text/plain' })).toMatchObject(problem(415, {}));

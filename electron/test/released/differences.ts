@@ -363,6 +363,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     ...['lots', 'hasHistory'].map(unchecked),
     set('missing', []),
     set('onHandAtMerge', null),
+    set('templateZip', null),
+    set('samples', []),
     set('adjustments', []),
     derived('scrapped', (part) => (isCondemned(part) ? part['stock'] : [])),
     derived('stock', (part) => (isCondemned(part) ? [] : part['stock'])),

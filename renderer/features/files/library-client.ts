@@ -29,6 +29,8 @@ import type { Transport } from '../../net/transport.ts';
 type UploadOptions = Readonly<{
   operator?: string;
   attach?: Attach | undefined;
+  /** It is a template's ZIP file, which is kept whole. */
+  template?: true;
   signal: AbortSignal;
   onProgress: (sentBytes: number) => void;
 }>;
@@ -87,11 +89,11 @@ async function downloadFrom(url: string, name: string, translator: Translator): 
 
 /** The client for a browser. */
 export const httpLibraryClient: LibraryClient = {
-  upload: (file, { operator, attach, signal, onProgress }) =>
+  upload: (file, { operator, attach, template, signal, onProgress }) =>
     new Promise((resolve) => {
       // `fetch` does not report upload progress.
       const request = new XMLHttpRequest();
-      const query = new URLSearchParams({ name: file.name, ...(attach === 'rest' && { attach: 'true' }) });
+      const query = new URLSearchParams({ name: file.name, ...(attach === 'rest' && { attach: 'true' }), ...(template && { template: 'true' }) });
       request.open('POST', `/api/v2/${attach === 'file' ? 'attachments' : 'files'}?${query.toString()}`);
       request.responseType = 'json';
       request.setRequestHeader('content-type', 'application/octet-stream');
@@ -134,13 +136,14 @@ export function createDesktopLibraryClient(
       () => formatTransferError(translator, 'internal'),
     );
   return {
-    async upload(file, { operator, attach, signal, onProgress }) {
+    async upload(file, { operator, attach, template, signal, onProgress }) {
       let result = await bridge.upload({
         step: 'begin',
         name: file.name,
         sizeBytes: file.size,
         operator,
         attach,
+        template,
       });
       for (let sent = 0; result === null; sent = Math.min(file.size, sent + UPLOAD_CHUNK_BYTES)) {
         onProgress(sent);

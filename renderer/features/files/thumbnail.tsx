@@ -44,7 +44,7 @@ export function PartThumbnail({ part, colour }: Coloured & Readonly<{ part: stri
   const shown = platesOf(library, found).find(({ plate }) => plate.thumbnail);
   return (
     <Thumbnail
-      file={shown?.file ?? library.files.get(found?.model?.fileId)}
+      file={shown?.file ?? library.files.get(found?.model?.fileId ?? found?.samples[0]?.fileId)}
       plateIndex={shown?.plateIndex}
       colour={colour}
     />

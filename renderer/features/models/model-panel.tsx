@@ -1,5 +1,6 @@
 /** A part's model with its settings and slices, on the part's page and in the dialog that approves them. */
 import { z } from 'zod';
+import { formatDoubt } from '#shared/contract/personalised-messages.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Order, Shop } from '#shared/domain/model.ts';
 import { partsToSlice } from '#shared/domain/orders/schema.ts';
@@ -79,7 +80,8 @@ export function ModelPanel({
   inDialog = false,
   inForm,
 }: ModelProps & InForm & Readonly<{ inDialog?: boolean }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const { id, model } = part;
   const shop = useReplica(({ tables }) => tables);
   const demands = demandsOf(shop).filter((demand) => demand.part.id === id);
@@ -104,6 +106,9 @@ export function ModelPanel({
         <p className="model-size">
           <ModelSize part={part} />
         </p>
+        {model.doubts?.map((doubt) => (
+          <Warning key={doubt.code + doubt.detail} text={formatDoubt(translator, doubt)} />
+        ))}
         <ModelWarnings part={part} onScale={onScale} />
         <SliceSettingsFields
           part={part}

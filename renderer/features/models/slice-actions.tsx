@@ -17,6 +17,7 @@ import { useRecord } from '../../store/replica/replica-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
 import { partHref } from '../files/parts.ts';
 import { DeclineButton } from '../jobs/approval.tsx';
+import { FixModel } from '../personalised/fill-actions.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 import { DownloadPlate } from '../mixed/download-plate.tsx';
@@ -80,10 +81,12 @@ type ItemProps = Readonly<{ item: ItemOf<'toSlice'> }>;
 /** The buttons of a row on Today. A submitter's model can be declined at any step, and approved once it is sliced. */
 export function ToSliceAction({ item }: ItemProps) {
   const order = item.submission?.order;
+  const part = useRecord('parts', item.subject.id);
   return (
     <>
       {order && <ApproveSlice item={item} order={order} />}
       <SlicingCure item={item} />
+      {item.doubts && part && <FixModel part={part} />}
       <Allowed needs="jobs.approve">{order && <DeclineButton form="order.decline" id={order} />}</Allowed>
     </>
   );
@@ -93,7 +96,7 @@ export function ToSliceAction({ item }: ItemProps) {
 function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<{ order: string }>) {
   const { t } = useTranslator();
   const part = useRecord('parts', subject.id);
-  if (!hasModel(part) || state.code !== 'review' || state.doubt) return null;
+  if (!hasModel(part) || state.code !== 'review' || state.doubt || part.model.doubts) return null;
   if (part.plates.some((plate) => awaitsReview(part, plate) && plate.slice?.warnings.length)) return null;
   const command = {
     type: 'part.approve' as const,

@@ -7,7 +7,7 @@ import { isWithheld } from '#shared/domain/catalogue/option-schema.ts';
 import type { Order } from '#shared/domain/model.ts';
 import { ownItems } from '#shared/domain/orders/own-parts.ts';
 import { neededParts, type OrderLine } from '#shared/domain/orders/schema.ts';
-import { awaitsFile } from '#shared/domain/parts/schema.ts';
+import { awaitsFile, type Part } from '#shared/domain/parts/schema.ts';
 import type { FillState } from '#shared/domain/templates/schema.ts';
 import { fillState } from '#shared/domain/templates/tasks.ts';
 import { Allowed } from '../../components/allowed.tsx';
@@ -15,9 +15,10 @@ import { DialogButton } from '../../components/dialog-button.tsx';
 import { settingsHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
+import { partHref } from '../files/parts.ts';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { Runs } from '../today/buttons.tsx';
-import { type FillTarget, takesFile, zoneOf } from './fill-target.ts';
+import { type FillTarget, takesFile, targetOfPart, zoneOf } from './fill-target.ts';
 
 type TargetProps = Readonly<{ target: FillTarget }>;
 
@@ -39,6 +40,26 @@ function StartAgain({ target: { order, line, own }, label }: TargetProps & Reado
     <Runs needs="jobs.manage" command={{ type: 'order.fill', id: order, line, part: own, fileId: null }}>
       {label}
     </Runs>
+  );
+}
+
+function EditOrder({ target }: TargetProps) {
+  return (
+    <DialogButton needs="order.edit" dialog={{ form: 'order.edit', id: target.order }}>
+      {useTranslator().t('personalised.editOrder')}
+    </DialogButton>
+  );
+}
+
+/** The ways to another model, for a personalised part whose model looks wrong. */
+export function FixModel({ part }: Readonly<{ part: Part }>) {
+  const target = targetOfPart({ orders: useReplica(({ tables }) => tables.orders) }, part);
+  if (target === undefined) return null;
+  return (
+    <>
+      <EditOrder target={target} />
+      <PickFile target={target} replaces />
+    </>
   );
 }
 
@@ -72,11 +93,13 @@ const OF_PRODUCT = [
   'ignored',
 ];
 const OF_TEXT = ['empty', 'withheld', 'control', 'tooLong', 'glyph', 'direction', 'template'];
+const OF_TEMPLATE = ['readsFile', 'lacksFile', 'noZip', 'font'];
 
 type CureProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
 
 function Cure({ target, state, product }: CureProps) {
   const { t } = useTranslator();
+  const template = useRecord('parts', target.own ?? null)?.personal?.of;
   if (state.code === 'noProgram')
     return (
       <a className="button" href={settingsHref('slicing')}>
@@ -93,10 +116,11 @@ function Cure({ target, state, product }: CureProps) {
     );
   return (
     <>
-      {OF_TEXT.includes(cause) && (
-        <DialogButton needs="order.edit" dialog={{ form: 'order.edit', id: target.order }}>
-          {t('personalised.editOrder')}
-        </DialogButton>
+      {OF_TEXT.includes(cause) && <EditOrder target={target} />}
+      {OF_TEMPLATE.includes(cause) && template && (
+        <a className="button" href={partHref(template)}>
+          {t('personalised.template.open')}
+        </a>
       )}
       {state.code === 'badValue' && cause === 'withheld' && (
         <LeaveOut target={target} option={state.problem.option} />

@@ -2,8 +2,8 @@
 import { useWatch } from 'react-hook-form';
 import type { OptionKind } from '#shared/domain/catalogue/option-schema.ts';
 import type { Library } from '#shared/domain/parts/plates.ts';
-import { parametersOf } from '#shared/domain/templates/parameters.ts';
-import { distinctBy } from '#shared/lib/arrays.ts';
+import { likelyText, parametersOf } from '#shared/domain/templates/parameters.ts';
+import { distinct, distinctBy } from '#shared/lib/arrays.ts';
 import { CheckboxField, SelectField, SuggestField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -16,16 +16,19 @@ import { useLibrary } from '../files/parts.ts';
 import { addLines, lineKeys, lineTexts, splitKeys } from '../orders/form/lines.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
 import { addOption, OPTIONS_FIELD, optionField, valueField } from '../products/options/option-values.ts';
-import { PickTemplateButton } from './template.tsx';
+import { type PickedTemplate, PickTemplateButton } from './pick-template.tsx';
+import { TemplateTrial } from './trial.tsx';
 
 const SCOPE = 'template';
 
 const templatesIn = ({ parts }: Library, values: Partial<Values>) =>
-  lineKeys(values).flatMap((key) => parts.get(lineTexts(values, key).part)?.template ?? []);
+  distinct(lineKeys(values).flatMap((key) => parts.get(lineTexts(values, key).part) ?? [])).filter(
+    ({ template }) => template !== null,
+  );
 
-/** Returns the form values that give a template's first free text to the product's text option, or to a new one. */
+/** Returns the form values that give a template's likeliest text to the product's text option, or to a new one. */
 function withTextOption(values: Partial<Values>, source: string, name: string): Values {
-  const parameter = parametersOf(source).find(({ value, choices }) => typeof value === 'string' && !choices);
+  const parameter = likelyText(source);
   if (parameter === undefined) return {};
   const own = splitKeys(values[OPTIONS_FIELD]).find((key) => values[optionField(key, 'kind')] === 'text');
   const added = own === undefined ? addOption(values, name, { kind: 'text', filament: 0 }) : {};
@@ -40,14 +43,14 @@ export function TemplateFields() {
   const { commandClient } = useClients();
   const library = useLibrary();
   const setValues = useSetValues();
-  const hasTemplate = templatesIn(library, useWatch<Values>()).length > 0;
-  const add = async (name: string, source: string) => {
+  const templates = templatesIn(library, useWatch<Values>());
+  const add = async (template: PickedTemplate) => {
     const deps = { commandClient, translator, unconfirmedStorage: unconfirmedCommands };
-    const outcome = await runCommand(deps, { type: 'part.addTemplate', name, source }, SCOPE, newKey());
+    const outcome = await runCommand(deps, { type: 'part.addTemplate', ...template }, SCOPE, newKey());
     if (outcome.kind !== 'accepted') return;
     setValues((values) => ({
       ...addLines(values, [{ part: outcome.id, quantity: '1' }]),
-      ...withTextOption(values, source, t('optionScreens.usualNames.text')),
+      ...withTextOption(values, template.source, t('optionScreens.usualNames.text')),
     }));
   };
   return (
@@ -55,9 +58,14 @@ export function TemplateFields() {
       <PickTemplateButton
         label={t('personalised.template.add')}
         scope={SCOPE}
-        onPick={(name, source) => void add(name, source)}
+        onPick={(template) => void add(template)}
       />
-      {hasTemplate && <CheckboxField name="checkPictures" label={t('personalised.template.checkPictures')} />}
+      {templates.length > 0 && (
+        <CheckboxField name="checkPictures" label={t('personalised.template.checkPictures')} />
+      )}
+      {templates.map((template) => (
+        <TemplateTrial key={template.id} template={template} scope={SCOPE} />
+      ))}
       <InlineNotice scope={SCOPE} />
     </div>
   );
@@ -72,7 +80,7 @@ export function ParameterFields({ option, kind }: Readonly<{ option: string; kin
   const name = optionField(option, 'parameter');
   const chosen = values[name] ?? '';
   const parameters = distinctBy(
-    templates.flatMap((source) => parametersOf(source)),
+    templates.flatMap(({ template }) => parametersOf(template ?? '')),
     (one) => one.name,
   );
   const parameter = parameters.find((one) => one.name === chosen);

@@ -158,7 +158,9 @@ export type Mesh = z.output<typeof Mesh>;
 
 /** What a file says about itself. Null means that the file does not say. */
 export const FileMetadata = z.strictObject({
-  format: z.enum([...FILE_FORMATS, ...MODEL_FORMATS]),
+  format: z
+    .enum([...FILE_FORMATS, ...MODEL_FORMATS, 'zip'])
+    .meta({ description: "A `zip` is a template's." }),
   slicer: requiredLine(80).nullable(),
   slicerVersion: requiredLine(80).nullable(),
   /** The printer model as the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
@@ -251,7 +253,8 @@ export type StoredFile = Pick<
   'id' | 'name' | 'sizeBytes' | 'holders' | 'createdAt' | 'thumbnails' | 'plates' | 'mesh'
 >;
 
-export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
+export const isModel = ({ plates, format }: Pick<LibraryFile, 'plates' | 'format'>): boolean =>
+  plates.length === 0 && format !== 'zip';
 
 export const isUnread = ({ mesh }: StoredFile): boolean => mesh?.loses === 'unread';
 

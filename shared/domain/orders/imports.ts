@@ -29,8 +29,8 @@ import {
   Personal,
   scaleOf,
   Slice,
-  TemplateSource,
 } from '../parts/schema.ts';
+import { TemplateSource, TemplateZip } from '../parts/template-schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from '../catalogue/bought-parts.ts';
 import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
@@ -137,6 +137,7 @@ export const importPart = command(
     model: PartModel.nullable().default(null),
     supersededBy: Id.nullable().default(null),
     template: TemplateSource.nullable().default(null),
+    templateZip: TemplateZip.default(null),
     personal: Personal.extend({ of: Id.nullable() }).nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     lots: ImportedLots,

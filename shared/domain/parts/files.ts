@@ -205,7 +205,16 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
   const isVersion = [...draft.all('parts')].some(
     ({ id, supersededBy }) => supersededBy && [id, supersededBy].includes(part.id),
   );
-  if (last || model || part.personal || stock.length > 0 || hasHistory || isSold || isVersion)
+  if (
+    last ||
+    model ||
+    part.personal ||
+    part.template ||
+    stock.length > 0 ||
+    hasHistory ||
+    isSold ||
+    isVersion
+  )
     edit(draft, 'parts', part.id, { plates, model });
   else draft.remove('parts', part.id);
   // Otherwise the part would have files, but none that can be printed.

@@ -6,6 +6,7 @@ import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 import { Bought } from './bought-schema.ts';
 import { Adjustment, Lot } from './lot-schema.ts';
+import { ModelDoubts, TemplateSample, TemplateZip } from './template-schema.ts';
 
 export const MAX_PART_PLATES = 100;
 
@@ -57,6 +58,10 @@ export const PartModel = z.strictObject({
   }),
   settings: SliceSettings,
   reviewed: z.boolean().meta({ description: 'A person has approved a slice with these settings.' }),
+  doubts: ModelDoubts.optional().meta({
+    description:
+      'Present if it was made from a template and looks wrong, so that a person has to approve it.',
+  }),
   withdrawn: z.literal(true).optional().meta({
     description:
       'It is the old design, since another scale has a new version without a model. It is not sliced.',
@@ -139,14 +144,6 @@ export type MadeOf = Readonly<z.output<typeof MadeOf>>;
 export const StockEntry = MadeOf.extend({ quantity: Count }).readonly();
 export type StockEntry = z.output<typeof StockEntry>;
 
-export const MAX_TEMPLATE_LENGTH = 100_000;
-
-export const TemplateSource = z
-  .string()
-  .regex(/\S/, 'must not be empty')
-  .max(MAX_TEMPLATE_LENGTH, `must be at most ${MAX_TEMPLATE_LENGTH} characters`)
-  .meta({ description: 'The text of an OpenSCAD file.' });
-
 export const Personal = z.strictObject({
   of: z.string().nullable().meta({ description: "The product's part that it stands for, if any." }),
   position: Count.meta({ description: "Of that part in the product's `parts`." }),
@@ -166,6 +163,11 @@ export const partFields = {
   model: managed(PartModel.nullable().default(null)),
   template: managed(z.string().nullable().default(null), {
     description: 'The OpenSCAD source from which each order line gets a part of its own.',
+  }),
+  templateZip: managed(TemplateZip.default(null)),
+  samples: managed(z.array(TemplateSample).default([]), {
+    description: 'The models that its template has made of a short and a long text.',
+    derived: true,
   }),
   personal: managed(Personal.nullable().default(null), {
     description: 'Null unless it belongs to one order line. It is then never shared or stocked.',
@@ -248,6 +250,10 @@ export const awaitsFile = (part: Part | undefined): boolean =>
 /** The library files of a part: its model's, and then its plates'. */
 export const fileIdsIn = ({ model, plates }: Part): string[] =>
   distinct([model?.fileId ?? [], model?.meshId ?? [], ...plates.map(({ fileId }) => fileId)].flat());
+
+/** The library files that a template needs or has made. They are not its designs, so lists leave them out. */
+export const templateFilesIn = ({ templateZip, samples }: Part): string[] =>
+  [templateZip ?? [], samples.map(({ fileId }) => fileId)].flat();
 
 /** Whether a plate was sliced from the part's model with settings that have been changed since. */
 export const isOutdated = ({ model }: Part, { slice, member }: PartPlate): boolean =>

@@ -202,7 +202,10 @@ export const STALE = refuse({ code: 'staleReport', params: NO_PARAMS });
 /** Returns the part with the task's attempt and its other current ones, unless the task is for a model or settings of the past. */
 function findTask(draft: Draft, { part: id, profile, source }: OfTask) {
   const part = draft.get('parts', id);
-  if (part === undefined || !(part.model ? sourceOf(part.model) === source : awaitsFile(part)))
+  if (
+    part === undefined ||
+    !(part.model ? sourceOf(part.model) === source : awaitsFile(part) || part.template)
+  )
     return undefined;
   const current = slicingOf(draft, id).attempts.filter((one) => one.source === source);
   const attempt = current.find((one) => one.profile === profile);

@@ -22,6 +22,8 @@ const TEMPLATE_PROBLEMS = [
   'ignored',
   'unfilled',
   'readsFile',
+  'lacksFile',
+  'noZip',
   'font',
   'glyph',
   'direction',

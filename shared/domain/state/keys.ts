@@ -4,7 +4,7 @@ import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
 import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
 import { skusOf } from '../catalogue/schema.ts';
-import { fileIdsIn } from '../parts/schema.ts';
+import { fileIdsIn, templateFilesIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
@@ -61,7 +61,7 @@ export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] =
 
 export type KeyedTable = 'orders' | 'products' | 'parts' | 'archivedParts' | 'jobs' | 'prints';
 
-const fileKeys = (part: Entities['parts']) => fileIdsIn(part).map(byFile);
+const fileKeys = (part: Entities['parts']) => [...fileIdsIn(part), ...templateFilesIn(part)].map(byFile);
 
 const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {
   orders: (order) => [...orderKeys(order), ...order.items.map(({ part }) => byItem(part))],

@@ -2,26 +2,52 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { addFile, NewFile } from '../files/handlers.ts';
-import { accept, ById, command, duplicateId, edit, isResult, refuse } from '../handler.ts';
+import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
 import { requirePart } from '../parts/handlers.ts';
-import { AS_DRAWN, Name, partFields, TemplateSource } from '../parts/schema.ts';
+import { AS_DRAWN, Name, type Part, partFields } from '../parts/schema.ts';
+import {
+  type ModelDoubt,
+  ModelDoubts,
+  type TemplateSample,
+  TemplateSource,
+  TemplateWarnings,
+  TemplateZip,
+} from '../parts/template-schema.ts';
+import type { CommandResult } from '../results.ts';
 import { saveSlicing } from '../slicing/attempts.ts';
 import { findClaim, OfTask, STALE } from '../slicing/handlers.ts';
-import { byPart } from '../state/keys.ts';
+import type { Draft } from '../state/draft.ts';
+import { byFile, byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
+import { sourceOfRecipe } from './recipe.ts';
+import { isHarmless, trialsOf } from './trial.ts';
+
+const lacksZip = (draft: Draft, zip: string | null | undefined): CommandResult | null =>
+  zip && draft.get('files', zip)?.format !== 'zip' ? notFound('files', zip) : null;
+
+/** Deletes the models of the samples that it replaces. */
+function saveSamples(draft: Draft, template: Part, samples: readonly TemplateSample[]): CommandResult {
+  edit(draft, 'parts', template.id, { samples });
+  for (const { fileId } of template.samples)
+    if (draft.get('files', fileId) && draft.find('parts', byFile(fileId)).length === 0)
+      draft.remove('files', fileId);
+  return saveSlicing(draft, template.id, { attempts: [] });
+}
 
 export const addTemplate = command(
   {
     permission: 'settings.manage',
-    summary: "Add a part that is an OpenSCAD template. A product's options fill its parameters.",
+    summary: "Add a part that is an OpenSCAD template, and try it. A product's options fill its parameters.",
     route: { creates: true },
   },
-  z.object({ id: Id.optional(), name: Name, source: TemplateSource }),
-  (draft, { id: requestedId, name, source: template }, { at: createdAt }) => {
+  z.object({ id: Id.optional(), name: Name, source: TemplateSource, zip: TemplateZip.default(null) }),
+  (draft, { id: requestedId, name, source: template, zip: templateZip }, { at: createdAt }) => {
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
+    const refusal = lacksZip(draft, templateZip);
+    if (refusal) return refusal;
     const id = requestedId ?? draft.newId('parts');
-    draft.put('parts', newRecord(partFields, { id, name, plates: [], template, createdAt }));
+    draft.put('parts', newRecord(partFields, { id, name, plates: [], template, templateZip, createdAt }));
     return accept(id);
   },
 );
@@ -29,23 +55,59 @@ export const addTemplate = command(
 export const setTemplate = command(
   {
     permission: 'settings.manage',
-    summary: "Replace a part's template. The lines that have no model yet use the new one.",
-    sets: ['parts.template'],
+    summary:
+      "Change a part's template, and try it again. What is left out stays. The lines that have no model yet use the new one.",
+    sets: ['parts.template', 'parts.templateZip'],
   },
-  ById.extend({ source: TemplateSource }),
-  (draft, { id, source: template }) => {
+  ById.extend({ source: TemplateSource.optional(), zip: TemplateZip.optional() }),
+  (draft, { id, source, zip }) => {
     const part = requirePart(draft, id);
     if (isResult(part)) return part;
     if (part.template === null) return refuse({ code: 'noTemplate', params: { name: part.name } });
-    return edit(draft, 'parts', part.id, { template });
+    const refusal = lacksZip(draft, zip);
+    if (refusal) return refusal;
+    saveSamples(draft, part, []);
+    return edit(draft, 'parts', part.id, {
+      template: source ?? part.template,
+      templateZip: zip === undefined ? part.templateZip : zip,
+    });
   },
 );
 
-/** Makes what OpenSCAD has drawn the model of a line's part. Its first slice waits for a person, unless its product says not to. */
+const Rendered = OfTask.extend({
+  file: NewFile,
+  doubts: ModelDoubts.default([]),
+  warnings: TemplateWarnings.default([]),
+});
+
+/** Keeps what OpenSCAD has drawn of a trial's text with the template. */
+export const finishSample = command(
+  { permission: null },
+  Rendered,
+  (draft, { file, doubts, warnings, ...task }, meta) => {
+    const template = findClaim(draft, task)?.part;
+    const trials = template?.template ? trialsOf(template, draft.all('products')) : [];
+    const tried = trials.find(({ recipe }) => sourceOfRecipe(recipe) === task.source);
+    if (template === undefined || tried === undefined) return STALE;
+    draft.event = 'unlogged';
+    addFile.handle(draft, file, meta);
+    const made = { source: task.source, fileId: file.id, doubts, warnings };
+    return saveSamples(
+      draft,
+      template,
+      trials.flatMap((trial) => (trial === tried ? made : (trial.sample ?? []))),
+    );
+  },
+);
+
+/**
+ * Makes what OpenSCAD has drawn the model of a line's part. Its first slice waits for a person, unless its product says
+ * not to and nothing about it is in doubt.
+ */
 export const finishRender = command(
   { permission: null },
-  OfTask.extend({ file: NewFile }),
-  (draft, { file, ...task }, meta) => {
+  Rendered,
+  (draft, { file, doubts: found, warnings, ...task }, meta) => {
     const { id = '', personal, model } = findClaim(draft, task)?.part ?? {};
     const [order] = draft.find('orders', byPart(id));
     if (!personal || model !== null || order === undefined) return STALE;
@@ -54,10 +116,21 @@ export const finishRender = command(
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
     saveSlicing(draft, id, { attempts: [] });
-    const reviewed = product?.checkPictures === false;
+    // The product may have replaced the part that the line was sold with by a template.
+    const templates = [personal.of, ...(product?.parts.map(({ part }) => part) ?? [])].flatMap(
+      (part) => draft.get('parts', part) ?? [],
+    );
+    const doubts = [
+      ...found,
+      ...warnings
+        .filter((warning) => !templates.some((template) => isHarmless(template, warning)))
+        .map((detail): ModelDoubt => ({ code: 'warning', detail })),
+    ];
+    const isInDoubt = doubts.length > 0;
+    const reviewed = product?.checkPictures === false && !isInDoubt;
     return edit(draft, 'parts', id, {
       personal: { ...personal, isRendered: true },
-      model: { fileId: file.id, meshId: file.id, settings: AS_DRAWN, reviewed },
+      model: { fileId: file.id, meshId: file.id, settings: AS_DRAWN, reviewed, ...(isInDoubt && { doubts }) },
     });
   },
 );

@@ -85,6 +85,33 @@ function readParameters(source: string): readonly Parameter[] {
   return [...parameters.values()];
 }
 
+const INCLUSION = new RegExp(`\\b(?:include|use)\\s*<([^>]*)>|${TOKEN.source}`, 'gs');
+
+/** The `include` and `use` statements, with the files that they name. */
+export const inclusionsIn = (source: string): Readonly<{ statement: string; name: string }>[] =>
+  source
+    .matchAll(INCLUSION)
+    .flatMap(([statement, name]) =>
+      name === undefined ? [] : [{ statement, name: name.replace(/[\t\r\n]/g, '') }],
+    )
+    .toArray();
+
+export const isFont = (path: string): boolean => /\.[ot]tf$/i.test(path);
+
+export const takesText = ({ value, choices }: Parameter): boolean =>
+  typeof value === 'string' && choices === null;
+
+const NOT_A_TEXT = /font|schrift|colou?r|farbe|style|align|file|path/i;
+const LIKE_A_TEXT = /name|text|line|label|word/i;
+
+/** The parameter that most likely takes the buyer's text: `name_text`, and not the `font_name` before it. */
+export function likelyText(source: string): Parameter | undefined {
+  const texts = parametersOf(source).filter(
+    (parameter) => takesText(parameter) && !NOT_A_TEXT.test(parameter.name),
+  );
+  return texts.find(({ name, value }) => value !== '' && LIKE_A_TEXT.test(name)) ?? texts[0];
+}
+
 type Checked = Readonly<{ value: ParameterValue } | Pick<ValueProblem, 'fault'>>;
 
 const SWITCH = new Map(

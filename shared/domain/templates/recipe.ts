@@ -2,14 +2,28 @@
 import { configure, mayBeLeftOut, type OptionContext } from '../catalogue/configure.ts';
 import type { OrderLine } from '../orders/schema.ts';
 import type { Product } from '../catalogue/schema.ts';
+import { memoize } from '../memoize.ts';
 import type { Part } from '../parts/schema.ts';
-import { parametersOf, type ParameterValue, valueFor } from './parameters.ts';
+import { fnv1a } from '../state/fnv.ts';
+import { parametersOf, type ParameterValue, takesText, valueFor } from './parameters.ts';
 import type { ValueProblem } from './schema.ts';
 
-export type Recipe = Readonly<{
-  source: string;
-  values: readonly Readonly<{ parameter: string; value: ParameterValue }>[];
-}>;
+/** `option` is present if the value is a text that the buyer has typed. */
+export type RecipeValue = Readonly<{ parameter: string; value: ParameterValue; option?: string }>;
+
+export type Recipe = Readonly<{ source: string; zip: string | null; values: readonly RecipeValue[] }>;
+
+export const recipeOf = ({ template, templateZip }: Part, values: readonly RecipeValue[]): Recipe => ({
+  source: template ?? '',
+  zip: templateZip,
+  values,
+});
+
+const hashOf = memoize(fnv1a);
+
+/** Identifies what is made. Another template or other values make another task, so correcting either leaves a failure behind. */
+export const sourceOfRecipe = ({ source, ...rest }: Recipe): string =>
+  `${hashOf(source)}/${fnv1a(JSON.stringify(rest))}`;
 
 /**
  * It follows the product and the template as they are now, so that correcting either helps the lines that wait. A text that
@@ -17,12 +31,12 @@ export type Recipe = Readonly<{
  */
 export function recipeFor(
   context: OptionContext,
-  source: string,
+  template: Part,
   product: Product | undefined,
   line: OrderLine,
   { personal }: Part,
 ): Recipe | ValueProblem {
-  if (product === undefined) return { source, values: [] };
+  if (product === undefined) return recipeOf(template, []);
   const chosen = configure(context, product, { ...line, quantity: 1 }).parts.filter(
     ({ part }) => part === personal?.of,
   );
@@ -37,8 +51,8 @@ export function recipeFor(
   const needed = texts.find((option) => part.texts.length > 0 || !mayBeLeftOut(option));
   if (needed && typed.length === 0) return { fault: 'empty', option: needed.name };
 
-  const parameters = parametersOf(source);
-  const values: Recipe['values'][number][] = [];
+  const parameters = parametersOf(template.template ?? '');
+  const values: RecipeValue[] = [];
   for (const { name: option, kind, parameter: name } of options) {
     const [given, second] = part.parameters.filter((one) => one.name === name);
     if (name === null || (given === undefined && kind !== 'text')) continue;
@@ -48,7 +62,7 @@ export function recipeFor(
     if (second && second.value !== given?.value) return { fault: 'unbound', option };
     const checked = valueFor(parameter, given?.value ?? '');
     if ('fault' in checked) return { ...checked, option };
-    values.push({ parameter: name, ...checked });
+    values.push({ parameter: name, ...checked, ...(kind === 'text' && takesText(parameter) && { option }) });
   }
-  return { source, values };
+  return recipeOf(template, values);
 }

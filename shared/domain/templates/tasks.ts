@@ -1,5 +1,5 @@
-/** What has to be made from templates follows from the open orders, like what has to be sliced. */
-import { memoize } from '../memoize.ts';
+/** What has to be made from templates follows from the templates and the open orders, like what has to be sliced. */
+import { distinct } from '../../lib/arrays.ts';
 import type { Order, Part, Shop } from '../model.ts';
 import { byUrgency } from '../inventory/booking.ts';
 import { configure, optionContext } from '../catalogue/configure.ts';
@@ -8,10 +8,10 @@ import { ownItems } from '../orders/own-parts.ts';
 import { type OrderItem, type OrderLine, partsToSlice } from '../orders/schema.ts';
 import { awaitsFile } from '../parts/schema.ts';
 import { attemptFor, hasFailed, type TaskKey } from '../slicing/schema.ts';
-import { fnv1a } from '../state/fnv.ts';
 import type { Id } from '../text.ts';
-import { type Recipe, recipeFor } from './recipe.ts';
+import { type Recipe, recipeFor, sourceOfRecipe } from './recipe.ts';
 import type { FillState } from './schema.ts';
+import { trialsOf } from './trial.ts';
 
 type Records = Pick<
   Shop,
@@ -28,9 +28,17 @@ export const unfilledIn = ({ parts }: Pick<Shop, 'parts'>, order: Order): Unfill
     return part && line ? { order, line, item, part } : [];
   });
 
-export type Rendering = Readonly<{ part: Part; order: Id; recipe: Recipe; key: TaskKey }>;
+/** The model for an order's part, or without an order a sample for the template itself. */
+export type Rendering = Readonly<{ part: Part; order: Id | null; recipe: Recipe; key: TaskKey }>;
 
-const hashOf = memoize(fnv1a);
+const rendering = (part: Part, order: Id | null, recipe: Recipe): Rendering => ({
+  part,
+  order,
+  recipe,
+  key: { part: part.id, profile: null, source: sourceOfRecipe(recipe) },
+});
+
+export const templateIdOf = ({ part }: Rendering): Id => part.personal?.of ?? part.id;
 
 /** If the product has replaced the part that a line was sold with by a template, the line's part is made from that. */
 function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part {
@@ -45,25 +53,19 @@ function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part
   return { ...part, personal: { ...personal, of: template.part, position: template.position } };
 }
 
-/** Another template or other values make another task, so correcting either leaves a failure behind. */
 function renderingOf(shop: Records, unfilled: Unfilled): Rendering | FillState {
   const { order, line } = unfilled;
   const part = withPresentOrigin(shop, unfilled);
-  const source = shop.parts.get(part.personal?.of)?.template;
+  const template = shop.parts.get(part.personal?.of);
   const texts = buyersTexts(line);
   const withheld = texts.find(isWithheld);
   if (withheld) return { code: 'badValue', problem: { fault: 'withheld', option: withheld.option } };
-  if (!source && texts[0] && texts.every(({ value }) => value.trim() === ''))
+  if (!template?.template && texts[0] && texts.every(({ value }) => value.trim() === ''))
     return { code: 'badValue', problem: { fault: 'empty', option: texts[0].option } };
-  if (!source) return { code: 'byHand' };
-  const recipe = recipeFor(optionContext(shop), source, shop.products.get(line.product), line, part);
+  if (!template?.template) return { code: 'byHand' };
+  const recipe = recipeFor(optionContext(shop), template, shop.products.get(line.product), line, part);
   if ('fault' in recipe) return { code: 'badValue', problem: recipe };
-  const key = {
-    part: part.id,
-    profile: null,
-    source: `${hashOf(source)}/${fnv1a(JSON.stringify(recipe.values))}`,
-  };
-  return { part, order: order.id, recipe, key };
+  return rendering(part, order.id, recipe);
 }
 
 /** What can be made now, the most urgent first. Tasks that have failed are left out. */
@@ -77,15 +79,40 @@ export function renderingsOf(shop: Shop): Rendering[] {
     });
 }
 
-/** @param isOnline whether the workstation with this id can be reached */
-export function fillState(
-  shop: Records,
-  unfilled: Unfilled,
-  isOnline: (workstation: Id) => boolean,
-): FillState {
-  const task = renderingOf(shop, unfilled);
-  if ('code' in task) return task;
+/** The template's next sample. Undefined once it has them all. */
+function nextSample(shop: Records, template: Part): Rendering | undefined {
+  const next = trialsOf(template, shop.products.values()).find(({ sample }) => sample === undefined);
+  return next && rendering(template, null, next.recipe);
+}
+
+/** The samples and the orders' models. A template's samples come before its orders, since they say which warnings are harmless. */
+export function templateTasksOf(shop: Shop): Rendering[] {
+  const samples = [...shop.parts.values()].flatMap((part) => {
+    const task = part.template === null ? undefined : nextSample(shop, part);
+    return task === undefined || hasFailed(attemptFor(shop, task.key)) ? [] : task;
+  });
+  const forOrders = renderingsOf(shop).map(
+    (task) => samples.find(({ part }) => part.id === templateIdOf(task)) ?? task,
+  );
+  return distinct([...forOrders, ...samples]);
+}
+
+type IsOnline = (workstation: Id) => boolean;
+
+function stateOf(shop: Records, task: Rendering, isOnline: IsOnline): FillState {
   const problem = attemptFor(shop, task.key)?.problem;
   if (problem) return { code: 'failed', problem };
   return { code: [...shop.renderers.keys()].some(isOnline) ? 'rendering' : 'noProgram' };
+}
+
+/** @param isOnline whether the workstation with this id can be reached */
+export function fillState(shop: Records, unfilled: Unfilled, isOnline: IsOnline): FillState {
+  const task = renderingOf(shop, unfilled);
+  return 'code' in task ? task : stateOf(shop, task, isOnline);
+}
+
+/** What a template's next sample waits for. Null once it has them all. */
+export function trialState(shop: Records, template: Part, isOnline: IsOnline): FillState | null {
+  const task = nextSample(shop, template);
+  return task ? stateOf(shop, task, isOnline) : null;
 }

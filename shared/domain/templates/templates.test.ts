@@ -1,11 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { formatDoubt } from '../../contract/personalised-messages.ts';
+import { ENGLISH } from '../../i18n/translator.ts';
 import { partItems } from '../../attention/parts.ts';
 import { personalisedItems } from '../../attention/personalised.ts';
 import { model } from '../testing/files.ts';
 import { BOX, LID, order, product } from '../testing/orders.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
 import { ModelShop } from '../testing/slicing.ts';
-import { renderingsOf } from './tasks.ts';
+import { renderingsOf, templateTasksOf, trialState } from './tasks.ts';
 
 const source = 'name = "Alex";\nback = "Sample";\nlength = 70; // [40:150]\n/* [Hidden] */\nmargin = 3;\n';
 const NAME = { name: 'Name', kind: 'text', parameter: 'name' } as const;
@@ -35,8 +37,7 @@ const values = () =>
   );
 const states = () => personalisedItems(shop, null).map(({ state }) => state);
 
-function claim(holder = 'node-1') {
-  const [task] = renderingsOf(shop);
+function claim([task] = renderingsOf(shop), holder = 'node-1') {
   if (task === undefined) throw new Error('nothing to render');
   shop.do({ type: 'slice.claim', ...task.key, holder, percent: 0, replaces: null });
   return { ...task.key, holder };
@@ -218,5 +219,112 @@ describe('a product with a template', () => {
       expect(shop.as(OPERATOR).refusal(command)).toMatchObject({ code: 'forbidden' });
       shop.as(ADMIN).do(command);
     }
+  });
+});
+
+const TWICE = 'size was assigned on line 3 but was overwritten in file template.scad, line 4';
+const IN_AIR = { code: 'inAir', detail: '' } as const;
+
+function makeSample(found: Readonly<{ warnings?: string[]; doubts?: (typeof IN_AIR)[] }> = {}) {
+  const held = claim(templateTasksOf(shop));
+  return shop.do({
+    type: 'render.finishSample',
+    ...held,
+    ...found,
+    file: model(`${held.source.slice(-6)}.stl`),
+  });
+}
+const tasks = () => templateTasksOf(shop).map(({ order: id, recipe }) => [id, recipe.values[0]?.value]);
+const template = () => shop.parts.get('T') ?? expect.unreachable();
+
+describe('a template', () => {
+  it('is tried with a short and a long text before its orders, and its samples become no parts', () => {
+    buy({ Name: 'Emma' });
+    const parts = shop.parts.size;
+    expect(tasks()).toEqual([[null, 'Ida']]);
+    makeSample();
+    expect(tasks()).toEqual([[null, 'Maximiliane']]);
+    makeSample();
+    expect([tasks(), shop.parts.size]).toEqual([[['O', 'Emma']], parts]);
+    expect([template().samples.length, trialState(shop, template(), () => true)]).toEqual([2, null]);
+  });
+
+  it('is tried again when its text goes to another parameter, and drops the old samples', () => {
+    makeSample();
+    makeSample();
+    const old = template().samples.map(({ fileId }) => fileId);
+    shop.do({ type: 'product.edit', id: 'PD', options: [{ ...NAME, parameter: 'back' }] });
+    expect(templateTasksOf(shop)).toMatchObject([
+      { recipe: { values: [{ parameter: 'back', value: 'Ida' }] } },
+    ]);
+    makeSample();
+    expect(old.filter((id) => shop.files.has(id))).toEqual([]);
+  });
+
+  it('is tried without a product, with the likeliest text and no more letters than that takes', () => {
+    shop.do({ type: 'product.retire', id: 'PD' });
+    shop.do({ type: 'part.setTemplate', id: 'T', source: 'font_name = "Lobster";\nword = "Sam"; // 8' });
+    makeSample();
+    expect(tasks()).toEqual([[null, 'Maximili']]);
+  });
+
+  it('says why its trial has failed, holds no order for that, and is tried again on request', () => {
+    buy({ Name: 'Emma' });
+    const problem = { code: 'font', detail: 'Lobster' } as const;
+    shop.do({ type: 'slice.fail', ...claim(templateTasksOf(shop)), problem });
+    expect([trialState(shop, template(), () => true), tasks()]).toEqual([
+      { code: 'failed', problem },
+      [['O', 'Emma']],
+    ]);
+    shop.do({ type: 'part.setTemplate', id: 'T' });
+    expect([tasks(), template().template]).toEqual([[[null, 'Ida']], source]);
+  });
+
+  it('takes only a ZIP file as its ZIP file, and keeps it when only the source is replaced', () => {
+    const { metadata, ...file } = model('tag.zip');
+    const { mesh: _, ...unknown } = metadata;
+    const parts = shop.parts.size;
+    shop.do({ type: 'file.add', ...file, metadata: { ...unknown, format: 'zip' } });
+    expect(shop.refusal({ type: 'part.setTemplate', id: 'T', zip: LID })).toMatchObject({ code: 'notFound' });
+    shop.do(
+      { type: 'part.setTemplate', id: 'T', zip: file.id },
+      { type: 'part.setTemplate', id: 'T', source },
+    );
+    expect([templateTasksOf(shop)[0]?.recipe.zip, shop.parts.size]).toEqual([file.id, parts]);
+  });
+});
+
+describe('a model whose picture is not checked', () => {
+  beforeEach(() => void shop.do({ type: 'product.edit', id: 'PD', checkPictures: false }));
+  const waitsFor = () =>
+    partItems(shop).flatMap((item) =>
+      item.kind === 'toSlice' ? (item.doubts ?? []).map((doubt) => formatDoubt(ENGLISH, doubt)) : [],
+    );
+
+  it('waits if it looks wrong, and prints once a person has accepted it', () => {
+    buy({ Name: 'Maximiliane' });
+    const done = { ...finish(), doubts: [IN_AIR] };
+    shop.do(done).sliceAll();
+    expect([waitsFor(), shop.openJobs()]).toEqual([['Some of it would be printed in the air.'], []]);
+    shop.do({ type: 'part.approve', id: done.part });
+    expect([partItems(shop), shop.openJobs()]).toMatchObject([[], [{ order: 'O' }]]);
+  });
+
+  it.each([
+    ['that its trial showed', { warnings: [TWICE] }, TWICE, 1],
+    [
+      'that its trial showed for another letter',
+      { warnings: ['No "I" at 0, line 4'] },
+      'No "E" at 12, line 4',
+      1,
+    ],
+    ['from another line', { warnings: ['No "I" at 0, line 4'] }, 'No "I" at 0, line 14', 0],
+    ['that is new', {}, TWICE, 0],
+    ['that came with a wrong sample', { warnings: [TWICE], doubts: [IN_AIR] }, TWICE, 0],
+  ])('with a warning %s', (_, found, warning, jobs) => {
+    makeSample(found);
+    buy({ Name: 'Emma' });
+    shop.do({ ...finish(), warnings: [warning] }).sliceAll();
+    expect([shop.openJobs().length, waitsFor().length]).toEqual([jobs, 1 - jobs]);
   });
 });

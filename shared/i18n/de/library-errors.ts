@@ -20,6 +20,8 @@ export const libraryErrors: Translation<typeof english> = {
   nothingInZip: 'Diese ZIP-Datei enthält kein lesbares Modell und keine geslicte Datei.',
   tooManyInZip:
     'Diese ZIP-Datei enthält mehr als 200 Dateien. Bitte entpacken und die benötigten hinzufügen.',
+  templateZipTooLarge:
+    'Die ZIP-Datei einer Vorlage darf 2.000 Dateien und 100 MB enthalten. Bitte weglassen, was sie nicht braucht.',
   diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
   fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',

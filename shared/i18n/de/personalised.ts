@@ -40,6 +40,18 @@ export const personalised: Translation<typeof english> = {
     outOfMemory: 'Die Vorlage hat zu viel Arbeitsspeicher gebraucht und wurde abgebrochen.',
     unavailable: 'Das Modell lässt sich gerade nicht erzeugen. PrintRaft versucht es weiter.',
   },
+  doubts: {
+    pieces: 'Es würde in {{detail}} Stücke zerfallen.',
+    inAir: 'Ein Teil davon würde in die Luft gedruckt.',
+    notDrawn: 'Der Text für {{detail}} fehlt oder ist abgeschnitten.',
+    warning: 'OpenSCAD warnt: {{detail}}',
+  },
+  trial: {
+    noProgram: 'Zum Ausprobieren OpenSCAD auf einem Computer der Werkstatt installieren.',
+    rendering: 'OpenSCAD probiert sie aus.',
+    waits: 'Eine solche Bestellung wartet auf eine Prüfung.',
+    harmless: 'Stimmt das Bild, ist das harmlos. Es hält keine Bestellung auf.',
+  },
   template: {
     title: 'OpenSCAD-Vorlage',
     add: 'Vorlage hinzufügen…',
@@ -48,6 +60,9 @@ export const personalised: Translation<typeof english> = {
       'Jede Bestellposition erhält daraus ihr eigenes Teil. Die Optionen eines Produkts füllen die Parameter.',
     parameters: 'Parameter: {{names}}',
     noParameters: 'Sie hat keine Parameter.',
+    noSource: 'Diese ZIP-Datei enthält keine lesbare .scad-Datei.',
+    which: 'Welche Datei ist die Vorlage?',
+    open: 'Vorlage öffnen',
     tooLong: 'Eine Vorlage darf höchstens {{max}} Zeichen haben.',
     parameter: 'Parameter der Vorlage',
     checkPictures: 'Jedes Bild vor dem Druck prüfen',

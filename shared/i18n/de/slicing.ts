@@ -108,8 +108,12 @@ export const slicing: Translation<typeof english> = {
     ignored: 'OpenSCAD hat den Wert für diesen Parameter nicht übernommen:',
     unfilled:
       'Es würde den Beispieltext der Vorlage zeigen. Diesen Parameter aus einer Option füllen oder in der Vorlage verbergen:',
-    readsFile: 'Die Vorlage liest eine andere Datei, was nicht erlaubt ist.',
-    font: 'Dem Computer mit OpenSCAD fehlt diese Schrift:',
+    readsFile:
+      'Die Vorlage darf nur die Dateien ihrer ZIP-Datei und installierte Bibliotheken lesen, nicht aber diese:',
+    lacksFile:
+      'Die Vorlage braucht diese Datei. Mit der Vorlage in einer ZIP-Datei hinzufügen oder die Zeile entfernen, die sie nennt:',
+    noZip: 'Die ZIP-Datei der Vorlage ist nicht mehr in der Bibliothek. Die Vorlage damit ersetzen.',
+    font: 'Diese Schrift auf dem Computer mit OpenSCAD installieren oder mit der Vorlage in einer ZIP-Datei hinzufügen:',
     glyph: 'Die Schrift der Vorlage kann dies nicht darstellen:',
     direction: 'Der Text läuft in zwei Richtungen, und OpenSCAD würde einen Teil umkehren.',
     tooLarge: 'Es passt nicht auf den Drucker. Skalieren oder auf eine andere Seite legen.',

@@ -15,6 +15,8 @@ export const libraryErrors = {
     'The archive was refused because it has unsafe paths or more than 64 plates, or unpacks to more than 8 GB or 200 times its size.',
   nothingInZip: 'This ZIP file holds no model or sliced file that can be read.',
   tooManyInZip: 'This ZIP file holds more than 200 files. Unpack it, and add those that you need.',
+  templateZipTooLarge:
+    'A template’s ZIP file can hold 2,000 files and 100 MB. Leave out what it does not need.',
   diskFull: 'There is not enough disk space for this file on this computer.',
   uploadInterrupted: 'The upload was interrupted. Add the file again.',
   fileNotFound: 'This file is not in the library.',

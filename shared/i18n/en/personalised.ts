@@ -37,6 +37,18 @@ export const personalised = {
     outOfMemory: 'The template needed too much memory and was stopped.',
     unavailable: 'Its model cannot be made at the moment. PrintRaft keeps trying.',
   },
+  doubts: {
+    pieces: 'It would fall into {{detail}} pieces.',
+    inAir: 'Some of it would be printed in the air.',
+    notDrawn: 'The text for {{detail}} is missing or cut off.',
+    warning: 'OpenSCAD warns: {{detail}}',
+  },
+  trial: {
+    noProgram: 'Install OpenSCAD on one of the shop’s computers to try it.',
+    rendering: 'OpenSCAD is trying it.',
+    waits: 'An order like this waits for you.',
+    harmless: 'If the picture is right, you can ignore that. It holds no order.',
+  },
   template: {
     title: 'OpenSCAD template',
     add: 'Add a template…',
@@ -44,6 +56,9 @@ export const personalised = {
     description: 'Each order line gets its own part from it. A product’s options fill its parameters.',
     parameters: 'Parameters: {{names}}',
     noParameters: 'It has no parameters.',
+    noSource: 'This ZIP file holds no .scad file that can be read.',
+    which: 'Which file is the template?',
+    open: 'Open template',
     tooLong: 'A template can have at most {{max}} characters.',
     parameter: 'Template parameter',
     checkPictures: 'Check each picture before it prints',

@@ -102,8 +102,12 @@ export const slicing = {
     ignored: 'OpenSCAD did not take the value for this parameter:',
     unfilled:
       'It would show the template’s sample text. Fill this parameter from an option, or hide it in the template:',
-    readsFile: 'The template reads another file, which is not allowed.',
-    font: 'The computer with OpenSCAD lacks this font:',
+    readsFile:
+      'The template may read only the files in its ZIP file and installed libraries, and not this one:',
+    lacksFile:
+      'The template needs this file. Add it in a ZIP file with the template, or remove the line that names it:',
+    noZip: 'The template’s ZIP file is no longer in the library. Replace the template with it.',
+    font: 'Install this font on the computer with OpenSCAD, or add it in a ZIP file with the template:',
     glyph: 'The template’s font cannot draw this:',
     direction: 'The text runs in two directions, so OpenSCAD would reverse some of it.',
     tooLarge: 'It does not fit the printer. Scale it, or lay it on another side.',

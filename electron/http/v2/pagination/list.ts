@@ -98,7 +98,7 @@ function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
 /** Whether only personalised parts have a file. It belongs to their order lines, and not to the library. */
 function isPersonalFile({ index, parts }: State, id: string): boolean {
   const owners = [...index.find('parts', byFile(id))];
-  return owners.length > 0 && owners.every((part) => parts.get(part)?.personal);
+  return owners.length > 0 && owners.every((part) => parts.get(part)?.personal ?? parts.get(part)?.template);
 }
 
 /** Null for a scan that cannot find anything, or that an index replaces. That spares a client its empty pages. */

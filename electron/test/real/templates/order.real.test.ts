@@ -6,7 +6,6 @@ import { z } from 'zod';
 import { RECORDS } from '#shared/contract/v2.ts';
 import { STL } from '../../../files/slicer/model-format.ts';
 import { slicerScript } from '../../../files/slicing/testing/slicing-shop.ts';
-import { render } from '../../../files/templates/render.ts';
 import { WooStore } from '../../../stores/testing/woo-store.ts';
 import { createTempDir } from '../../support/fixtures.ts';
 import { fetchAsOwner } from '../../support/owner.ts';
@@ -15,7 +14,7 @@ import { until } from '../../support/until.ts';
 import { startKlipperPrinter } from '../moonraker/moonraker.ts';
 import { managePrograms } from '../program.ts';
 import { lacksSlicer, provenFile, PRUSA_SLICER } from '../slicing/prusa-slicer.ts';
-import { lacksOpenScad, NAME_TAG, OPENSCAD } from './openscad.ts';
+import { lacksOpenScad, NAME_TAG, OPENSCAD, renderAlone } from './openscad.ts';
 
 /** Klipper prints in real time, so the tags are small, thin and hollow. */
 const source = NAME_TAG.replace('text_size = 10', 'text_size = 4')
@@ -123,8 +122,7 @@ describe.skipIf(lacksSlicer || lacksOpenScad)(
           { parameter: 'name', value: name },
           { parameter: 'length', value: LENGTHS[size] },
         ];
-        const run = { program: OPENSCAD, cwd: await createTempDir(), signal: new AbortController().signal };
-        const expected = readFileSync(await render(run, { source, values })).subarray(STL.headerBytes);
+        const expected = readFileSync((await renderAlone({ source, values })).path).subarray(STL.headerBytes);
         expect([shape.equals(expected), stock]).toEqual([true, []]);
         shapes.add(shape.toString('base64'));
       }

@@ -10,12 +10,11 @@ import { binaryStlOf, box } from '../../../files/models/testing/models.ts';
 import { SliceError } from '../../../files/slicing/program.ts';
 import { slicerScript, SlicingShop } from '../../../files/slicing/testing/slicing-shop.ts';
 import { letteringIn } from '../../../files/templates/output.ts';
-import { render } from '../../../files/templates/render.ts';
 import { RENDERING } from '../../../files/templates/trade.ts';
 import { listDirectory } from '../../../platform/files.ts';
 import { createTempDir } from '../../support/fixtures.ts';
 import { until } from '../../support/until.ts';
-import { lacksOpenScad, NAME_TAG, OPENSCAD } from './openscad.ts';
+import { lacksOpenScad, NAME_TAG, OPENSCAD, renderAlone } from './openscad.ts';
 
 /** Without a plate, which takes nearly all the time, and without assertions. */
 const LETTERS = `name = "Alex"; font = "Liberation Sans"; size = 10; // [4:20]
@@ -26,12 +25,14 @@ const UNREADABLE = expect.stringContaining('values.json') as string;
 const signal = new AbortController().signal;
 
 async function make(given: Record<string, ParameterValue>, source = LETTERS, program = OPENSCAD) {
-  const cwd = await createTempDir();
   const values = Object.entries(given).map(([parameter, value]) => ({ parameter, value }));
   try {
-    const path = await render({ program, cwd, signal }, { source, values });
+    const { path } = await renderAlone({ source, values }, program);
     const { mesh } = await readModel({ path, format: 'stl' });
-    const texts = letteringIn(await readFile(join(cwd, 'template.csg'), 'utf8'))?.map(({ text }) => text);
+    const texts = letteringIn(
+      await readFile(join(path, '..', 'printraft-template.csg'), 'utf8'),
+      '2021.01',
+    )?.map(({ text }) => text);
     return { sizeMm: mesh?.sizeMm, texts, bytes: await readFile(path) };
   } catch (error) {
     if (error instanceof SliceError) return error.problem;
@@ -46,7 +47,7 @@ describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
     });
   });
 
-  it('that hangs holds up no other, and is stopped with its order', async () => {
+  it('that hangs holds up no other, and is stopped when it is replaced', async () => {
     const shop = new SlicingShop();
     const { directory } = await shop.startProgram(RENDERING, 'node-1', OPENSCAD);
     const endless = 'function f(n) = n < 2 ? 1 : f(n - 1) + f(n - 2);\ncube(f(80));';
@@ -65,7 +66,11 @@ describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
     const models = () => [...shop.parts.values()].flatMap(({ model }) => model?.fileId ?? []);
     await until('the cubes are made', () => new Set(models()).size === 2, 60_000);
     expect(renderingsOf(shop).map((task) => task.order)).toEqual(['A', 'A', 'A']);
-    shop.do({ type: 'order.cancel', id: 'A' });
+    shop.do(
+      { type: 'order.cancel', id: 'A' },
+      { type: 'part.setTemplate', id: 'Endless', source: 'cube(9);' },
+    );
+    await until('it has been tried', () => shop.parts.get('Endless')?.samples.length === 1, 60_000);
     await until('OpenSCAD has ended', async () => (await listDirectory(directory)).length === 0);
   });
 
@@ -108,7 +113,10 @@ describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
   it.each(['import(name);', 'surface(file = name);'])('is refused if it has %s', async (statement) => {
     const name = join(await createTempDir(), 'tall.stl');
     await writeFile(name, binaryStlOf(box(5, 5, 50)));
-    expect(await make({ name }, `name = "a.stl";\n${statement}`)).toEqual({ code: 'readsFile', detail: '' });
+    expect(await make({ name }, `name = "a.stl";\n${statement}`)).toEqual({
+      code: 'readsFile',
+      detail: 'tall.stl',
+    });
   });
 
   it.each([
@@ -146,10 +154,10 @@ describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
   });
 
   it.each([
-    ['is missing', 'rm -f values.json', 'template', UNREADABLE],
-    ['is broken', 'echo { > values.json', 'template', UNREADABLE],
-    ['has another set', 'sed -i s/order/other/ values.json', 'ignored', 'name'],
-    ['is cut short', 'sed -i s/Emma/Em/ values.json', 'ignored', 'name'],
+    ['is missing', 'rm -f printraft-values.json', 'template', UNREADABLE],
+    ['is broken', 'echo { > printraft-values.json', 'template', UNREADABLE],
+    ['has another set', 'sed -i s/order/other/ printraft-values.json', 'ignored', 'name'],
+    ['is cut short', 'sed -i s/Emma/Em/ printraft-values.json', 'ignored', 'name'],
   ])('never makes the sample if the parameter file %s', async (_, damage, code, detail) => {
     const program = await slicerScript(`${damage}; exec ${OPENSCAD} "$@"`);
     expect(await make({ name: 'Emma' }, LETTERS, program)).toEqual({ code, detail });
@@ -168,8 +176,6 @@ describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
     ['no shape', 'a = 1;', /empty/],
     ['a flat shape', 'square(5);', /not a 3D object/],
     ['an unknown module', 'cube(5); sphear(5);', /sphear/],
-    ['a missing include', 'include <nowhere.scad>\ncube(5);', /nowhere/],
-    ['a result that is no solid', 'cube(5); translate([5, 5, 0]) cube(5);', /manifold/],
   ])('fails with %s', async (_, source, detail) => {
     expect(await make({}, source)).toEqual({
       code: 'template',
