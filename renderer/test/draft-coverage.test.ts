@@ -25,6 +25,7 @@ const EXEMPT = [
   'features/jobs/job-toolbar.tsx',
   'features/labels/print-labels.tsx',
   'features/models/slice-settings.tsx',
+  'features/personalised/colours.tsx',
   'features/printers/printer-filters.tsx',
   'features/reports/profit-table.tsx',
   'features/reports/reports-screen.tsx',

@@ -27,7 +27,13 @@ export function createUploadReceiver(library: Pick<Library, 'add' | 'attach'>, l
   let current: Upload | null = null;
   let busy = false;
 
-  const begin = ({ name, sizeBytes, operator, attach, template }: Extract<UploadStep, { step: 'begin' }>): Upload => {
+  const begin = ({
+    name,
+    sizeBytes,
+    operator,
+    attach,
+    template,
+  }: Extract<UploadStep, { step: 'begin' }>): Upload => {
     // Errors reach the page through `result`.
     const source = new PassThrough().on('error', () => undefined);
     const options = { sizeBytes, operator };

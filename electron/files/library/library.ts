@@ -140,7 +140,8 @@ export class FileLibrary implements Library {
     const fileName = parseFileName(name);
     const { sizeBytes } = options;
     await this.#admit(sizeBytes);
-    if (options.unpack && !options.template && /\.zip$/i.test(fileName)) return this.#addZip(fileName, source, options);
+    if (options.unpack && !options.template && /\.zip$/i.test(fileName))
+      return this.#addZip(fileName, source, options);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
         const sliced = await (options.template

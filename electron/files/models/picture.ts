@@ -8,8 +8,22 @@ const SIZE = 466;
 /** The samples that drawing may take: a few seconds. Only a model built for the purpose needs more. */
 const BUDGET = 5e8;
 
-/** Changes the triangles. */
-export function drawModel(triangles: Triangles): Promise<Thumbnail> {
+/** A second body stands out, whichever colours it will be printed in. */
+const FILAMENTS = [null, '#e8762c'].map((colourHex, tool) => ({
+  tool,
+  colourHex,
+  material: null,
+  weightMg: null,
+  lengthMm: null,
+}));
+
+type Samples = Readonly<{ depths: Float32Array; lights: Float32Array; tools: Float32Array }>;
+
+/**
+ * Changes the triangles.
+ * @param bodies the number of triangles in each colour, if it has several
+ */
+export function drawModel(triangles: Triangles, bodies: readonly number[] = []): Promise<Thumbnail> {
   // To the right, upwards and towards the camera.
   move(triangles, ([x, y, z]) => {
     const away = y * TURN.cos - x * TURN.sin;
@@ -19,20 +33,22 @@ export function drawModel(triangles: Triangles): Promise<Thumbnail> {
   const scale = (SIZE - 1) / Math.max(size[0], size[1], size[2] / SIZE);
   move(triangles, ([x, y, z]) => [(x - low[0]) * scale, (y - low[1]) * scale, (z - low[2]) * scale + 1]);
 
-  const depths = new Float32Array(SIZE * SIZE);
-  const lights = new Float32Array(SIZE * SIZE);
+  const blank = () => new Float32Array(SIZE * SIZE);
+  const samples = { depths: blank(), lights: blank(), tools: blank() };
+  const secondAt = 9 * (bodies[0] ?? Infinity);
   let work = 0;
   for (let at = 0; at < triangles.length && work < BUDGET; at += 9)
-    work += fill(triangles, at, depths, lights);
+    work += fill(triangles, at, Number(at >= secondAt), samples);
 
   const read = (values: Float32Array) => (column: number, row: number) =>
     column >= 0 && column < SIZE ? (values[row * SIZE + column] ?? 0) : 0;
   const box = { left: 0, right: size[0] * scale, bottom: 0, top: size[1] * scale };
-  return paint({ ...box, heightAt: read(depths), lightAt: read(lights), toolAt: () => 0 }, []);
+  const { depths, lights, tools } = samples;
+  return paint({ ...box, heightAt: read(depths), lightAt: read(lights), toolAt: read(tools) }, FILAMENTS);
 }
 
 /** Draws a triangle row by row, wherever it is the nearest so far. Returns the work that it took. */
-function fill(triangles: Triangles, at: number, depths: Float32Array, lights: Float32Array): number {
+function fill(triangles: Triangles, at: number, tool: number, { depths, lights, tools }: Samples): number {
   const value = (offset: number) => triangles[at + (offset % 9)] ?? 0;
   const [x, y, z] = normalAt(triangles, at);
   if (z === 0) return 0;
@@ -58,6 +74,7 @@ function fill(triangles: Triangles, at: number, depths: Float32Array, lights: Fl
       if (depth <= (depths[index] ?? 0)) continue;
       depths[index] = depth;
       lights[index] = light;
+      tools[index] = tool;
     }
     work += 10 + Math.max(0, right - left);
   }

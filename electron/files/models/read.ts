@@ -1,6 +1,6 @@
 /** What the worker does with a model. See docs/development/orders-and-parts.md#slicing. */
 import { appendFileSync, writeFileSync } from 'node:fs';
-import { open, readFile } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
 import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
@@ -107,7 +107,7 @@ export async function readModel(request: ModelRequest | ProjectRequest): Promise
     if (!copy)
       return {
         mesh: { ...measure(triangles), ...project },
-        picture: await drawModel(triangles),
+        picture: await drawModel(triangles, project.bodies),
       };
     place(triangles, copy);
     writeFileSync(copy.path, encodeStl(triangles));
@@ -120,13 +120,10 @@ export async function readModel(request: ModelRequest | ProjectRequest): Promise
 }
 
 /** The paths of STL files that are printed as one model. */
-export type SurveyRequest = Readonly<{ bodies: readonly string[] }>;
+export type SurveyRequest = Readonly<{ surveyed: readonly string[] }>;
 
 /** Blocks its thread and throws like `readModel`. */
-export async function surveyModel({ bodies }: SurveyRequest): Promise<Survey> {
-  const read = async (path: string) => {
-    const bytes = await readFile(path);
-    return readStl([bytes], bytes, bytes.length);
-  };
-  return survey(await Promise.all(bodies.map(read)));
+export async function surveyModel({ surveyed }: SurveyRequest): Promise<Survey> {
+  const bodies = await Promise.all(surveyed.map((path) => openGeometry({ path, format: 'stl' })));
+  return survey(bodies.map(({ triangles }) => triangles));
 }

@@ -13,11 +13,14 @@ export const readModelInWorker = (request: ModelRequest | ProjectRequest, signal
   inWorker<ModelSummary>(request, signal);
 
 /** Like `surveyModel`, in another thread. */
-export const surveyInWorker = (bodies: readonly string[], signal: AbortSignal) =>
-  inWorker<Survey>({ bodies }, signal);
+export const surveyInWorker = (surveyed: readonly string[], signal: AbortSignal) =>
+  inWorker<Survey>({ surveyed }, signal);
 
 /** A model that takes too much time or memory is `tooComplex`. */
-async function inWorker<T>(request: ModelRequest | ProjectRequest | SurveyRequest, signal: AbortSignal): Promise<T> {
+async function inWorker<T>(
+  request: ModelRequest | ProjectRequest | SurveyRequest,
+  signal: AbortSignal,
+): Promise<T> {
   // A shop without models never loads the script.
   const { WORKER_SCRIPT } = await import('./worker-script.ts');
   try {

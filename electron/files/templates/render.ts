@@ -7,6 +7,7 @@ import { join, resolve } from 'node:path';
 import { MAX_TEMPLATE_WARNINGS, type ModelDoubt } from '#shared/domain/parts/template-schema.ts';
 import { isFont, parametersOf } from '#shared/domain/templates/parameters.ts';
 import type { Recipe, RecipeValue } from '#shared/domain/templates/recipe.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { pathExists, removeFile } from '../../platform/files.ts';
 import { blameUpload } from '../library/upload.ts';
 import { surveyInWorker } from '../models/run-worker.ts';
@@ -41,9 +42,19 @@ const DEPENDENCIES_FILE = ownFile('dependencies.txt');
 /** OpenSCAD would take the cheap runs for previews, in which a template may draw something else. */
 const WITH_VALUES = ['-D', '$preview=false', '-p', VALUES_FILE, '-P', 'order', TEMPLATE_FILE];
 
+/** The arguments that draw each body. The selector may be hidden, and a parameter file sets no such variable. */
+function bodiesOf({ colours }: Recipe): Readonly<{ name: string; args: readonly string[] }>[] {
+  if (colours === null) return [{ name: '', args: WITH_VALUES }];
+  return colours.values.map((value) => ({
+    name: String(value),
+    args: ['-D', `${colours.parameter}=${JSON.stringify(value)}`, ...WITH_VALUES],
+  }));
+}
+
 /** All paths are relative, since OpenSCAD 2021.01 on Windows cannot open one that is not ASCII, as a user's folder may be. */
 async function produce(run: Run, name: string, args: readonly string[]) {
-  const [path, listPath] = [join(run.cwd, ownFile(name)), join(run.cwd, DEPENDENCIES_FILE)];
+  const path = join(run.cwd, ownFile(name));
+  const listPath = join(run.cwd, DEPENDENCIES_FILE);
   await Promise.all([path, listPath].map((old) => removeFile(old)));
   const output = ['-o', ownFile(name), '-d', DEPENDENCIES_FILE];
   const { stderr, hasFailed } = await runProgram(run.program, [...output, ...args], run);
@@ -88,12 +99,17 @@ function drawnSample({ source, values }: Recipe, lettering: readonly Lettering[]
 }
 
 /** Works out the shapes without drawing them, which is when OpenSCAD would read the files that they come from. */
-async function plan(run: Run, values: readonly RecipeValue[]) {
-  await writeValues(run, values);
-  const { path, dependencies } = await produce(run, 'template.csg', WITH_VALUES);
-  const csg = await readFile(path, 'utf8');
+async function plan(run: Run, recipe: Recipe) {
+  await writeValues(run, recipe.values);
+  let csg = '';
+  const fonts: string[] = [];
+  for (const { args } of bodiesOf(recipe)) {
+    const { path, dependencies } = await produce(run, 'template.csg', args);
+    csg += await readFile(path, 'utf8');
+    fonts.push(...dependencies.filter(isFont).map((font) => resolve(run.cwd, font)));
+  }
   await checkImports(run, importsIn(csg));
-  return { csg, fonts: dependencies.filter(isFont).map((font) => resolve(run.cwd, font)) };
+  return { csg, fonts };
 }
 
 /** Rejects if the template would draw the sample text of a parameter that nothing fills, or a wrong letter. */
@@ -110,30 +126,47 @@ async function checkTexts(run: Run, recipe: Recipe, csg: string, fonts: readonly
 }
 
 /** Draws what has last been planned. */
-async function draw(run: Run, name: string) {
-  const { path, warnings } = await produce(run, `${name}.stl`, ['--export-format', 'binstl', ...WITH_VALUES]);
-  return { path, warnings, survey: await surveyInWorker([path], run.signal).catch(blameUpload) };
+async function draw(run: Run, recipe: Recipe, stem: string) {
+  const paths: string[] = [];
+  const warnings: string[] = [];
+  for (const { name, args } of bodiesOf(recipe)) {
+    const file = `${stem}-${paths.length}.stl`;
+    const body = await produce(run, file, ['--export-format', 'binstl', ...args]).catch((error: unknown) => {
+      const isEmpty =
+        error instanceof SliceError && error.problem.detail.includes('top level object is empty');
+      throw isEmpty && recipe.colours ? failure('emptyColour', name) : error;
+    });
+    paths.push(body.path);
+    warnings.push(...body.warnings);
+  }
+  const survey = await surveyInWorker(paths, run.signal).catch(blameUpload);
+  return { paths, warnings: distinct(warnings), survey };
 }
 
 /** Returns a function that draws the template with other values, and draws no shapes twice. */
-function comparisons(run: Run, csg: string, model: Survey) {
+function comparisons(run: Run, recipe: Recipe, csg: string, model: Survey) {
   const known = new Map([[csg, model]]);
   return async (values: readonly RecipeValue[]): Promise<Survey | null> => {
     try {
-      const other = (await plan(run, values)).csg;
-      const survey = known.get(other) ?? (await draw(run, 'other')).survey;
+      const other = (await plan(run, { ...recipe, values })).csg;
+      const survey = known.get(other) ?? (await draw(run, recipe, 'other')).survey;
       known.set(other, survey);
       return survey;
     } catch (error) {
-      const isRefused = error instanceof SliceError && ['template', 'lacksFile'].includes(error.problem.code);
+      const isRefused =
+        error instanceof SliceError && ['template', 'lacksFile', 'emptyColour'].includes(error.problem.code);
       if (isRefused) return null;
       throw error;
     }
   };
 }
 
-/** `path` is that of a binary STL. */
-export type Rendered = Readonly<{ path: string; doubts: readonly ModelDoubt[]; warnings: readonly string[] }>;
+/** `paths` has a binary STL for each colour. */
+export type Rendered = Readonly<{
+  paths: readonly string[];
+  doubts: readonly ModelDoubt[];
+  warnings: readonly string[];
+}>;
 
 /**
  * Rejects with SliceError, or with the signal's reason.
@@ -144,18 +177,22 @@ export async function render(
   given: Recipe,
   zipPath?: string,
 ): Promise<Rendered> {
+  // The parameter file would override the selector.
+  const unselected = given.values.filter(({ parameter }) => parameter !== given.colours?.parameter);
   // Many fonts have a letter with an accent, but not the accent alone.
-  const values = given.values.map((entry) =>
+  const values = unselected.map((entry) =>
     typeof entry.value === 'string' ? { ...entry, value: entry.value.normalize() } : entry,
   );
   const recipe = { ...given, values };
   // OpenSCAD lists the files that it reads by their real paths.
   const root = join(await realpath(options.cwd), 'template');
   const run = { ...options, ...(await layOut(root, recipe.source, zipPath)) };
-  const { csg, fonts } = await plan(run, values);
+  const { csg, fonts } = await plan(run, recipe);
   await checkValues(run, recipe);
   await checkTexts(run, recipe, csg, fonts);
-  const { path, warnings, survey } = await draw(run, 'model');
-  const doubts = await doubtsAbout(survey, recipe, comparisons(run, csg, survey));
-  return { path, doubts, warnings: warnings.slice(0, MAX_TEMPLATE_WARNINGS) };
+  const { paths, warnings, survey } = await draw(run, recipe, 'model');
+  const whole = recipe.colours?.values[survey.shares.indexOf(1)];
+  if (whole !== undefined) throw failure('wholeColour', String(whole));
+  const doubts = await doubtsAbout(survey, recipe, comparisons(run, recipe, csg, survey));
+  return { paths, doubts, warnings: warnings.slice(0, MAX_TEMPLATE_WARNINGS) };
 }

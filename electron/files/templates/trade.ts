@@ -1,9 +1,10 @@
 /** What OpenSCAD does for the shop. */
 import { createReadStream, createWriteStream } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile, writeFile } from 'node:fs/promises';
+import { extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { State } from '#shared/domain/model.ts';
+import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { type Rendering, templateIdOf, templateTasksOf } from '#shared/domain/templates/tasks.ts';
 import type { Claimed, Trade } from '../slicing/claims.ts';
 import { locate, type Search, sliceError } from '../slicing/program.ts';
@@ -30,15 +31,35 @@ async function fetchZip({ task, library, cwd, signal }: Claimed<Rendering>, shop
   return path;
 }
 
+/** Resolves with the path of one file for all colours. Two buyers may ask for the same text, but each part has a file of its own. */
+async function toModelFile({ task, library, cwd, signal }: Claimed<Rendering>, paths: readonly string[]) {
+  const mark = Buffer.from(`PrintRaft ${task.part.id}`).subarray(0, STL.headerBytes - 4);
+  const [only, second] = paths;
+  if (only !== undefined && second === undefined) {
+    // Only the start of the header is written.
+    await writeFile(only, mark, { flag: 'r+' });
+    return only;
+  }
+  const path = join(cwd, 'model.3mf');
+  await library.joinBodies(paths, path, signal);
+  // A ZIP file ends with the length of its comment, in two bytes, and then the comment.
+  await writeFile(path, [(await readFile(path)).subarray(0, -2), Buffer.of(mark.length, 0), mark]);
+  return path;
+}
+
 async function carryOut(claimed: Claimed<Rendering>, shop: State): Promise<void> {
   const { task, claim, library } = claimed;
-  const { path, ...found } = await render(claimed, task.recipe, await fetchZip(claimed, shop));
-  // Two buyers may ask for the same text, but each line has a file of its own. Only the start of the header is written.
-  await writeFile(path, `PrintRaft ${task.part.id}`.slice(0, STL.headerBytes - 4), { flag: 'r+' });
+  const { paths, ...found } = await render(claimed, task.recipe, await fetchZip(claimed, shop));
+  const path = await toModelFile(claimed, paths);
   const type = task.order === null ? 'render.finishSample' : 'render.finish';
-  await library.add(fileName([task.part.name, task.order], 'stl'), createReadStream(path), {
-    register: (file) => ({ type, ...claim, ...found, file }),
-  });
+  const order = shop.orders.get(task.order);
+  await library.add(
+    fileName([task.part.name, order && orderNumberOf(order)], extname(path).slice(1)),
+    createReadStream(path),
+    {
+      register: (file) => ({ type, ...claim, ...found, file }),
+    },
+  );
 }
 
 export const RENDERING: Trade<Rendering> = {

@@ -157,7 +157,9 @@ export function registerWrites(app: ZodApp): void {
       method,
       url: path,
       config: OWN_RECORDS,
-      ...((kind === 'orders' || kind === 'products' || type.endsWith('Template')) && { bodyLimit: MAX_CHANGE_BYTES }),
+      ...((kind === 'orders' || kind === 'products' || type.endsWith('Template')) && {
+        bodyLimit: MAX_CHANGE_BYTES,
+      }),
       schema: {
         summary,
         params,

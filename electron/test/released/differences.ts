@@ -364,6 +364,7 @@ const after13 = ({ name }: Fixture): Differences => ({
     set('missing', []),
     set('onHandAtMerge', null),
     set('templateZip', null),
+    set('templateColours', null),
     set('samples', []),
     set('adjustments', []),
     derived('scrapped', (part) => (isCondemned(part) ? part['stock'] : [])),

@@ -93,7 +93,11 @@ export const httpLibraryClient: LibraryClient = {
     new Promise((resolve) => {
       // `fetch` does not report upload progress.
       const request = new XMLHttpRequest();
-      const query = new URLSearchParams({ name: file.name, ...(attach === 'rest' && { attach: 'true' }), ...(template && { template: 'true' }) });
+      const query = new URLSearchParams({
+        name: file.name,
+        ...(attach === 'rest' && { attach: 'true' }),
+        ...(template && { template: 'true' }),
+      });
       request.open('POST', `/api/v2/${attach === 'file' ? 'attachments' : 'files'}?${query.toString()}`);
       request.responseType = 'json';
       request.setRequestHeader('content-type', 'application/octet-stream');

@@ -31,7 +31,7 @@ export function Thumbnail({ file: given, plateIndex = null, colour }: ThumbnailP
   return (
     <Picture
       source={file ? thumbnailPath(file.id, plate?.index ?? 1) : null}
-      hex={isMulticolour ? null : hex}
+      hex={isMulticolour || file?.mesh?.bodies ? null : hex}
       version={file}
     />
   );

@@ -93,7 +93,7 @@ const OF_PRODUCT = [
   'ignored',
 ];
 const OF_TEXT = ['empty', 'withheld', 'control', 'tooLong', 'glyph', 'direction', 'template'];
-const OF_TEMPLATE = ['readsFile', 'lacksFile', 'noZip', 'font'];
+const OF_TEMPLATE = ['readsFile', 'lacksFile', 'noZip', 'font', 'emptyColour', 'wholeColour'];
 
 type CureProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
 

@@ -27,29 +27,39 @@ export function PickTemplateButton({ label, scope, onPick }: ButtonProps) {
   const [isUploading, setUploading] = useState(false);
   const [offer, setOffer] = useState<Readonly<{ zip: File; sources: readonly SourceFile[] }> | null>(null);
 
-  const take = async ({ path, source }: SourceFile, zip?: File) => {
-    setOffer(null);
-    if (source.length > MAX_TEMPLATE_LENGTH)
-      return showMessage(scope, t('personalised.template.tooLong', { max: number(MAX_TEMPLATE_LENGTH) }));
-    if (zip === undefined) return onPick({ name: stemOf(path), source });
+  const upload = async (template: PickedTemplate, zip: File) => {
     setUploading(true);
     const { signal } = new AbortController();
     const result = await library.upload(zip, { template: true, signal, onProgress: () => undefined });
     setUploading(false);
-    if (result.ok) onPick({ name: stemOf(path), source, zip: result.id });
+    if (result.ok) onPick({ ...template, zip: result.id });
     else showMessage(scope, formatTransferError(translator, result.error));
+  };
+
+  const take = async ({ path, source }: SourceFile, zip?: File) => {
+    setOffer(null);
+    const template = { name: stemOf(path), source };
+    if (source.length > MAX_TEMPLATE_LENGTH)
+      showMessage(scope, t('personalised.template.tooLong', { max: number(MAX_TEMPLATE_LENGTH) }));
+    else if (zip) await upload(template, zip);
+    else onPick(template);
+  };
+
+  const readZip = async (zip: File) => {
+    const sources = templatesInZip(new Uint8Array(await zip.arrayBuffer()));
+    const [first, second] = sources;
+    if (second) setOffer({ zip, sources: sources.slice(0, MAX_OFFERED) });
+    else if (first) await take(first, zip);
+    else showMessage(scope, t('personalised.template.noSource'));
   };
 
   const read = async ([file]: readonly File[]) => {
     if (file === undefined) return;
     clearMessage(scope);
     if (!/\.zip$/i.test(file.name))
-      return take({ path: file.name, source: await file.slice(0, MAX_SOURCE_BYTES).text() });
-    if (file.size > MAX_TEMPLATE_ZIP.bytes) return showMessage(scope, t('libraryErrors.templateZipTooLarge'));
-    const sources = templatesInZip(new Uint8Array(await file.arrayBuffer()));
-    const [first, second] = sources;
-    if (first === undefined) return showMessage(scope, t('personalised.template.noSource'));
-    return second ? setOffer({ zip: file, sources: sources.slice(0, MAX_OFFERED) }) : take(first, file);
+      await take({ path: file.name, source: await file.slice(0, MAX_SOURCE_BYTES).text() });
+    else if (file.size > MAX_TEMPLATE_ZIP.bytes) showMessage(scope, t('libraryErrors.templateZipTooLarge'));
+    else await readZip(file);
   };
 
   return (

@@ -12,6 +12,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { Size, Warning } from '../models/model-facts.tsx';
+import { ColourChoices } from './colours.tsx';
 
 function Sample({ trial: { text, sample } }: Readonly<{ trial: Trial }>) {
   const translator = useTranslator();
@@ -44,6 +45,7 @@ export function TemplateTrial({ template, scope }: Readonly<{ template: Part; sc
   const failed = state?.code === 'failed' && trials.find(({ sample }) => sample === undefined);
   return (
     <div className="template-trial">
+      <ColourChoices template={template} scope={scope} />
       <div className="template-samples">
         {trials.map((trial) => (
           <Sample key={trial.text} trial={trial} />

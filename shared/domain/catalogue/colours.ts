@@ -20,6 +20,12 @@ import type { Product } from './schema.ts';
 
 type Choice = PartChoice | OrderItem;
 
+/** How many colours a part will have that is a template, or is made from one. */
+function bodiesOf({ parts }: Library, choice: Choice): number {
+  const part = parts.get(choice.part);
+  return (parts.get(part?.personal?.of) ?? part)?.templateColours?.values.length ?? 1;
+}
+
 /**
  * The filaments that a choice asks for, main one first and without those of its supports. Where an item allows any
  * colour, the parts that it has got decide.
@@ -30,7 +36,7 @@ export function wantedBy(library: Library, choice: Choice, anyColour: boolean): 
   const colours = coloursOf(choice);
   const item = 'allocated' in choice && choice.colours ? choice : undefined;
   const held = (item?.allocated[0] ?? item?.shipped[0])?.colours ?? [];
-  const count = stated.length || Math.max(1, colours.length);
+  const count = stated.length || Math.max(bodiesOf(library, choice), colours.length);
   return Array.from({ length: count }, (_, position) => {
     const {
       material = null,
@@ -88,8 +94,10 @@ const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library
 /** Blue/Red is two colours if one of the parts shows as many filaments. Otherwise it is the name of a two-tone filament. */
 export function splitFor(library: Library, parts: readonly PartChoice[], colours: Colours): Colours {
   const split = colours.length === 1 ? parseColours(colours[0] ?? '') : [];
+  const isKnown = (choice: PartChoice) =>
+    defaultPlate(library, choice) !== undefined || bodiesOf(library, choice) >= split.length;
   const fits = (choice: PartChoice) => filamentCount(library, withColours(choice, split)) >= split.length;
-  return split.length > 1 && parts.some((one) => defaultPlate(library, one) && fits(one)) ? split : colours;
+  return split.length > 1 && parts.some((one) => isKnown(one) && fits(one)) ? split : colours;
 }
 
 /** A product's parts in the colours of a line. They go to the parts without any of their own, or to all if each has some. */

@@ -30,7 +30,7 @@ import {
   scaleOf,
   Slice,
 } from '../parts/schema.ts';
-import { TemplateSource, TemplateZip } from '../parts/template-schema.ts';
+import { TemplateColours, TemplateSource, TemplateZip } from '../parts/template-schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { BoughtParts } from '../catalogue/bought-parts.ts';
 import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
@@ -138,6 +138,7 @@ export const importPart = command(
     supersededBy: Id.nullable().default(null),
     template: TemplateSource.nullable().default(null),
     templateZip: TemplateZip.default(null),
+    templateColours: TemplateColours.nullable().default(null),
     personal: Personal.extend({ of: Id.nullable() }).nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     lots: ImportedLots,

@@ -6,7 +6,7 @@ import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 import { Bought } from './bought-schema.ts';
 import { Adjustment, Lot } from './lot-schema.ts';
-import { ModelDoubts, TemplateSample, TemplateZip } from './template-schema.ts';
+import { ModelDoubts, TemplateColours, TemplateSample, TemplateZip } from './template-schema.ts';
 
 export const MAX_PART_PLATES = 100;
 
@@ -165,6 +165,7 @@ export const partFields = {
     description: 'The OpenSCAD source from which each order line gets a part of its own.',
   }),
   templateZip: managed(TemplateZip.default(null)),
+  templateColours: managed(TemplateColours.nullable().default(null)),
   samples: managed(z.array(TemplateSample).default([]), {
     description: 'The models that its template has made of a short and a long text.',
     derived: true,

@@ -16,6 +16,21 @@ export const TemplateZip = Sha256.nullable().meta({
     'The ID of the ZIP file with its fonts, pictures and libraries, uploaded with `template=true`.',
 });
 
+export const TemplateColours = z
+  .strictObject({
+    parameter: z.string().regex(/^\w{1,100}$/, 'must be the name of a variable'),
+    values: z
+      .array(z.union([requiredLine(200), z.number()]))
+      .length(2)
+      .refine(([main, second]) => main !== second, 'must differ')
+      .readonly(),
+  })
+  .meta({
+    description:
+      'The parameter that makes it draw one colour at a time, and its value for each, the main one first.',
+  });
+export type TemplateColours = Readonly<z.output<typeof TemplateColours>>;
+
 export const MAX_TEMPLATE_WARNINGS = 10;
 export const TemplateWarnings = z
   .array(requiredLine(500))

@@ -26,7 +26,8 @@ export type WaitingModel = Readonly<{
 
 /** A project that is more than its shapes has to be sliced from the original, and a doubtful model looked at first. */
 function isReady(shop: Records, part: ModelPart, mesh: Mesh): boolean {
-  const awaitsPerson = slicesToReview(shop, part).length > 0;
+  const { doubts, reviewed } = part.model;
+  const awaitsPerson = slicesToReview(shop, part).length > 0 || (doubts !== undefined && !reviewed);
   return (
     !part.model.withdrawn && !awaitsPerson && canBeNamed(part) && (mesh.loses ?? mesh.objects) === undefined
   );

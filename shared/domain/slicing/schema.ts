@@ -24,6 +24,8 @@ const TEMPLATE_PROBLEMS = [
   'readsFile',
   'lacksFile',
   'noZip',
+  'emptyColour',
+  'wholeColour',
   'font',
   'glyph',
   'direction',

@@ -1,6 +1,6 @@
 /** The commands for templates. A template is a program, so only an admin can add or change one. */
 import { z } from 'zod';
-import { newRecord } from '../fields.ts';
+import { newRecord, omitUndefined } from '../fields.ts';
 import { addFile, NewFile } from '../files/handlers.ts';
 import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
 import { requirePart } from '../parts/handlers.ts';
@@ -9,6 +9,7 @@ import {
   type ModelDoubt,
   ModelDoubts,
   type TemplateSample,
+  TemplateColours,
   TemplateSource,
   TemplateWarnings,
   TemplateZip,
@@ -40,14 +41,27 @@ export const addTemplate = command(
     summary: "Add a part that is an OpenSCAD template, and try it. A product's options fill its parameters.",
     route: { creates: true },
   },
-  z.object({ id: Id.optional(), name: Name, source: TemplateSource, zip: TemplateZip.default(null) }),
-  (draft, { id: requestedId, name, source: template, zip: templateZip }, { at: createdAt }) => {
+  z.object({
+    id: Id.optional(),
+    name: Name,
+    source: TemplateSource,
+    zip: TemplateZip.default(null),
+    colours: TemplateColours.nullable().default(null),
+  }),
+  (
+    draft,
+    { id: requestedId, name, source: template, zip: templateZip, colours: templateColours },
+    { at: createdAt },
+  ) => {
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
     const refusal = lacksZip(draft, templateZip);
     if (refusal) return refusal;
     const id = requestedId ?? draft.newId('parts');
-    draft.put('parts', newRecord(partFields, { id, name, plates: [], template, templateZip, createdAt }));
+    draft.put(
+      'parts',
+      newRecord(partFields, { id, name, plates: [], template, templateZip, templateColours, createdAt }),
+    );
     return accept(id);
   },
 );
@@ -57,34 +71,40 @@ export const setTemplate = command(
     permission: 'settings.manage',
     summary:
       "Change a part's template, and try it again. What is left out stays. The lines that have no model yet use the new one.",
-    sets: ['parts.template', 'parts.templateZip'],
+    sets: ['parts.template', 'parts.templateZip', 'parts.templateColours'],
   },
-  ById.extend({ source: TemplateSource.optional(), zip: TemplateZip.optional() }),
-  (draft, { id, source, zip }) => {
+  ById.extend({
+    source: TemplateSource.optional(),
+    zip: TemplateZip.optional(),
+    colours: TemplateColours.nullish(),
+  }),
+  (draft, { id, source, zip, colours }) => {
     const part = requirePart(draft, id);
     if (isResult(part)) return part;
     if (part.template === null) return refuse({ code: 'noTemplate', params: { name: part.name } });
     const refusal = lacksZip(draft, zip);
     if (refusal) return refusal;
     saveSamples(draft, part, []);
-    return edit(draft, 'parts', part.id, {
-      template: source ?? part.template,
-      templateZip: zip === undefined ? part.templateZip : zip,
-    });
+    return edit(
+      draft,
+      'parts',
+      part.id,
+      omitUndefined({ template: source, templateZip: zip, templateColours: colours }),
+    );
   },
 );
 
 const Rendered = OfTask.extend({
   file: NewFile,
-  doubts: ModelDoubts.default([]),
-  warnings: TemplateWarnings.default([]),
+  doubts: ModelDoubts.optional(),
+  warnings: TemplateWarnings.optional(),
 });
 
 /** Keeps what OpenSCAD has drawn of a trial's text with the template. */
 export const finishSample = command(
   { permission: null },
   Rendered,
-  (draft, { file, doubts, warnings, ...task }, meta) => {
+  (draft, { file, doubts = [], warnings = [], ...task }, meta) => {
     const template = findClaim(draft, task)?.part;
     const trials = template?.template ? trialsOf(template, draft.all('products')) : [];
     const tried = trials.find(({ recipe }) => sourceOfRecipe(recipe) === task.source);
@@ -107,7 +127,7 @@ export const finishSample = command(
 export const finishRender = command(
   { permission: null },
   Rendered,
-  (draft, { file, doubts: found, warnings, ...task }, meta) => {
+  (draft, { file, doubts: found = [], warnings = [], ...task }, meta) => {
     const { id = '', personal, model } = findClaim(draft, task)?.part ?? {};
     const [order] = draft.find('orders', byPart(id));
     if (!personal || model !== null || order === undefined) return STALE;

@@ -4,6 +4,7 @@ import type { OrderLine } from '../orders/schema.ts';
 import type { Product } from '../catalogue/schema.ts';
 import { memoize } from '../memoize.ts';
 import type { Part } from '../parts/schema.ts';
+import type { TemplateColours } from '../parts/template-schema.ts';
 import { fnv1a } from '../state/fnv.ts';
 import { parametersOf, type ParameterValue, takesText, valueFor } from './parameters.ts';
 import type { ValueProblem } from './schema.ts';
@@ -11,11 +12,20 @@ import type { ValueProblem } from './schema.ts';
 /** `option` is present if the value is a text that the buyer has typed. */
 export type RecipeValue = Readonly<{ parameter: string; value: ParameterValue; option?: string }>;
 
-export type Recipe = Readonly<{ source: string; zip: string | null; values: readonly RecipeValue[] }>;
+export type Recipe = Readonly<{
+  source: string;
+  zip: string | null;
+  colours: TemplateColours | null;
+  values: readonly RecipeValue[];
+}>;
 
-export const recipeOf = ({ template, templateZip }: Part, values: readonly RecipeValue[]): Recipe => ({
+export const recipeOf = (
+  { template, templateZip, templateColours }: Part,
+  values: readonly RecipeValue[],
+): Recipe => ({
   source: template ?? '',
   zip: templateZip,
+  colours: templateColours,
   values,
 });
 

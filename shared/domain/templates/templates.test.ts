@@ -7,6 +7,7 @@ import { model } from '../testing/files.ts';
 import { BOX, LID, order, product } from '../testing/orders.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
 import { ModelShop } from '../testing/slicing.ts';
+import { selectorsOf } from './selectors.ts';
 import { renderingsOf, templateTasksOf, trialState } from './tasks.ts';
 
 const source = 'name = "Alex";\nback = "Sample";\nlength = 70; // [40:150]\n/* [Hidden] */\nmargin = 3;\n';
@@ -284,7 +285,7 @@ describe('a template', () => {
     const { metadata, ...file } = model('tag.zip');
     const { mesh: _, ...unknown } = metadata;
     const parts = shop.parts.size;
-    shop.do({ type: 'file.add', ...file, metadata: { ...unknown, format: 'zip' } });
+    shop.do({ ...file, metadata: { ...unknown, format: 'zip' } });
     expect(shop.refusal({ type: 'part.setTemplate', id: 'T', zip: LID })).toMatchObject({ code: 'notFound' });
     shop.do(
       { type: 'part.setTemplate', id: 'T', zip: file.id },
@@ -326,5 +327,39 @@ describe('a model whose picture is not checked', () => {
     buy({ Name: 'Emma' });
     shop.do({ ...finish(), warnings: [warning] }).sliceAll();
     expect([shop.openJobs().length, waitsFor().length]).toEqual([jobs, 1 - jobs]);
+  });
+});
+
+describe('a template in two colours', () => {
+  const colours = { parameter: 'part', values: ['plate', 'name'] };
+  beforeEach(() => void shop.do({ type: 'part.setTemplate', id: 'T', colours }));
+
+  it('offers its selectors, also hidden ones, with the likeliest values first', () => {
+    const selecting = `side = 1; // [1:Front, 2:Back]\n/* [Hidden] */\npart = "all";\nn = 3;
+      if (part == "all" || part == "text") text("A"); if (part != "base" && n == 3) cube(1);`;
+    expect(selectorsOf(selecting)).toEqual([
+      { parameter: 'side', values: [1, 2] },
+      { parameter: 'part', values: ['base', 'text', 'all'] },
+    ]);
+  });
+
+  it.each([
+    [{ parts: [{ part: 'T', quantity: 1, colour: 'Black/White' }], options: [NAME] }, {}],
+    [
+      {
+        parts: [{ part: 'T', quantity: 1, colour: 'Black' }],
+        options: [
+          NAME,
+          { name: 'Letters', kind: 'colour', filament: 1, values: [{ value: 'Snow', colour: 'White' }] },
+        ],
+      },
+      { Letters: 'Snow' },
+    ],
+  ])('gets a colour for each body from its product %#', (fields, given) => {
+    shop.do({ type: 'product.edit', id: 'PD', ...fields } as never);
+    const chosen = Object.entries({ Name: 'Emma', ...given }).map(([option, value]) => ({ option, value }));
+    shop.do(order('O', [{ sku: 'TAG', quantity: 1, values: chosen }]));
+    expect(shop.orders.get('O')?.items).toMatchObject([{ colours: ['Black', 'White'] }]);
+    expect(renderingsOf(shop)).toMatchObject([{ recipe: { colours } }]);
   });
 });

@@ -134,6 +134,7 @@ export const fields: Translation<typeof english> = {
     minimumStock: 'Mindestbestand',
     checkPictures: 'Prüfung der Bilder',
     template: 'Vorlage',
+    templateColours: 'Farben der Vorlage',
     templateZip: 'ZIP-Datei der Vorlage',
     personal: 'Personalisierung',
     stock: 'Bestand',

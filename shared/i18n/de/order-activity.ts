@@ -37,7 +37,7 @@ export const orderActivity: Translation<typeof english> = {
     'product.import': 'das Produkt „{{name}}“ importiert',
     'order.fill': 'einer Position der Bestellung für {{name}} ihre eigene Datei gegeben',
     'part.addTemplate': 'die Vorlage „{{name}}“ angelegt',
-    'part.setTemplate': 'die Vorlage „{{name}}“ ersetzt',
+    'part.setTemplate': 'die Vorlage „{{name}}“ geändert',
     'part.create': 'das Teil „{{name}}“ angelegt',
     'part.setPlate': 'die Platten von „{{name}}“ geändert',
     'part.edit': 'das Teil „{{name}}“ bearbeitet',

@@ -46,6 +46,13 @@ export const personalised: Translation<typeof english> = {
     notDrawn: 'Der Text für {{detail}} fehlt oder ist abgeschnitten.',
     warning: 'OpenSCAD warnt: {{detail}}',
   },
+  colours: {
+    title: 'Gedruckt in',
+    single: 'Einer Farbe',
+    by: 'Zwei Farben, nach {{parameter}}',
+    main: 'Hauptfarbe für',
+    second: 'Zweite Farbe für',
+  },
   trial: {
     noProgram: 'Zum Ausprobieren OpenSCAD auf einem Computer der Werkstatt installieren.',
     rendering: 'OpenSCAD probiert sie aus.',

@@ -112,6 +112,8 @@ export const slicing: Translation<typeof english> = {
       'Die Vorlage darf nur die Dateien ihrer ZIP-Datei und installierte Bibliotheken lesen, nicht aber diese:',
     lacksFile:
       'Die Vorlage braucht diese Datei. Mit der Vorlage in einer ZIP-Datei hinzufügen oder die Zeile entfernen, die sie nennt:',
+    emptyColour: 'Die Vorlage zeichnet für diese Farbe nichts:',
+    wholeColour: 'Die Vorlage zeichnet für diese Farbe das ganze Teil und lässt der anderen nichts übrig:',
     noZip: 'Die ZIP-Datei der Vorlage ist nicht mehr in der Bibliothek. Die Vorlage damit ersetzen.',
     font: 'Diese Schrift auf dem Computer mit OpenSCAD installieren oder mit der Vorlage in einer ZIP-Datei hinzufügen:',
     glyph: 'Die Schrift der Vorlage kann dies nicht darstellen:',

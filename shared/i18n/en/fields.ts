@@ -133,6 +133,7 @@ export const fields = {
     minimumStock: 'minimum stock',
     checkPictures: 'checking of pictures',
     template: 'template',
+    templateColours: 'colours of the template',
     templateZip: 'ZIP file of the template',
     personal: 'personalisation',
     stock: 'in stock',

@@ -35,7 +35,7 @@ export const orderActivity = {
     'product.import': 'imported product “{{name}}”',
     'order.fill': 'gave a line of the order for {{name}} its own file',
     'part.addTemplate': 'added template “{{name}}”',
-    'part.setTemplate': 'replaced template “{{name}}”',
+    'part.setTemplate': 'changed template “{{name}}”',
     'part.create': 'added part “{{name}}”',
     'part.setPlate': 'changed the plates of “{{name}}”',
     'part.edit': 'edited part “{{name}}”',

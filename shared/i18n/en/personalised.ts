@@ -43,6 +43,13 @@ export const personalised = {
     notDrawn: 'The text for {{detail}} is missing or cut off.',
     warning: 'OpenSCAD warns: {{detail}}',
   },
+  colours: {
+    title: 'Printed in',
+    single: 'One colour',
+    by: 'Two colours, by {{parameter}}',
+    main: 'Main colour for',
+    second: 'Second colour for',
+  },
   trial: {
     noProgram: 'Install OpenSCAD on one of the shop’s computers to try it.',
     rendering: 'OpenSCAD is trying it.',

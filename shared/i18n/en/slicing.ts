@@ -106,6 +106,8 @@ export const slicing = {
       'The template may read only the files in its ZIP file and installed libraries, and not this one:',
     lacksFile:
       'The template needs this file. Add it in a ZIP file with the template, or remove the line that names it:',
+    emptyColour: 'The template draws nothing for this colour:',
+    wholeColour: 'The template draws the whole part for this colour, and leaves nothing for the other:',
     noZip: 'The template’s ZIP file is no longer in the library. Replace the template with it.',
     font: 'Install this font on the computer with OpenSCAD, or add it in a ZIP file with the template:',
     glyph: 'The template’s font cannot draw this:',

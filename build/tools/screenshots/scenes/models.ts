@@ -78,6 +78,7 @@ export const MODELS: readonly Scene[] = [
       await dialog().locator('.product-option').last().scrollIntoViewIfNeeded();
     },
   },
+  { name: 'personalised-template', stage, screen: 'files/tag', act: ({ see }) => see('.template-trial') },
   { name: 'models-settings', stage, screen: 'settings/slicing' },
   {
     name: 'models-page',

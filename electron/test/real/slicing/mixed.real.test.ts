@@ -13,17 +13,7 @@ import { binaryStlOf, box, type Solid } from '../../../files/models/testing/mode
 import { SlicingShop } from '../../../files/slicing/testing/slicing-shop.ts';
 import { createTempDir } from '../../support/fixtures.ts';
 import { until } from '../../support/until.ts';
-import { lacksSlicer, provenFile, PRUSA_SLICER } from './prusa-slicer.ts';
-
-const TWO_TOOLS = {
-  'nozzle-diameter': '0.4,0.4',
-  'filament-type': 'PLA;PLA',
-  'filament-density': '1.24,1.24',
-  'infill-extruder': 2,
-  'solid-infill-extruder': 2,
-  'wipe-tower': 1,
-  'layer-gcode': 'G92 E0',
-};
+import { lacksSlicer, provenFile, PRUSA_SLICER, TWO_TOOLS } from './prusa-slicer.ts';
 
 async function openShop() {
   const shop = new SlicingShop();

@@ -86,3 +86,14 @@ export async function stockFile(
   const presets = ['--printer-profile', printer, '--print-profile', print, '--material-profile', material];
   return sliceCube(cwd, ['--datadir', cwd, ...presets], settings);
 }
+
+/** The settings of a proven file that has two filaments. */
+export const TWO_TOOLS = {
+  'nozzle-diameter': '0.4,0.4',
+  'filament-type': 'PLA;PLA',
+  'filament-density': '1.24,1.24',
+  'infill-extruder': 2,
+  'solid-infill-extruder': 2,
+  'wipe-tower': 1,
+  'layer-gcode': 'G92 E0',
+};

@@ -23,7 +23,12 @@ export async function renderAlone(recipe: Partial<Recipe>, program = OPENSCAD, z
     cwd: await createTempDir(),
     signal: new AbortController().signal,
   };
-  return render(run, { source: '', zip: null, values: [], ...recipe }, zipPath);
+  const rendered = await render(
+    run,
+    { source: '', zip: null, colours: null, values: [], ...recipe },
+    zipPath,
+  );
+  return { ...rendered, path: rendered.paths[0] ?? '' };
 }
 
 export const readCase = (name: string): string =>

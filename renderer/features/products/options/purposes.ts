@@ -9,12 +9,13 @@ import { formatPurpose, type Purpose } from './option-values.ts';
 
 type Parts = Product['parts'];
 
-/** If a part shows several filaments, each is a choice of its own, and is known by the colour that it was sliced in. */
+/** If a part shows several filaments, each is a choice of its own, and is known by the colour that it was sliced in, or by its template's name for it. */
 export function purposesFor(translator: Translator, library: Library, parts: Parts) {
   const { t } = translator;
   const [filaments = []] = parts
     .map((part) => wantedBy(library, part, false))
     .sort((a, b) => b.length - a.length);
+  const bodies = parts.flatMap(({ part }) => findPart(library, part)?.templateColours?.values ?? []);
   return OPTION_KINDS.flatMap((kind): (Purpose & { label: string })[] =>
     kind === 'colour' && filaments.length > 1
       ? filaments.map(({ colour }, filament) => ({
@@ -22,7 +23,7 @@ export function purposesFor(translator: Translator, library: Library, parts: Par
           filament,
           label: t(filament === 0 ? 'optionScreens.mainColour' : 'optionScreens.otherColour', {
             position: filament + 1,
-            colour: formatMaterial(translator, { colour }) || '?',
+            colour: formatMaterial(translator, { colour }) || String(bodies[filament] ?? '?'),
           }),
         }))
       : [{ kind, filament: 0, label: t(`optionScreens.kinds.${kind}`) }],

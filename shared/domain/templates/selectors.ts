@@ -1,0 +1,40 @@
+/** Finds the parameters with which a template can draw one colour at a time. Their names and values differ in each. */
+import { distinct } from '../../lib/arrays.ts';
+import { memoize } from '../memoize.ts';
+import type { TemplateColours } from '../parts/template-schema.ts';
+import { literalIn, parametersOf } from './parameters.ts';
+
+type Value = TemplateColours['values'][number];
+
+/** `values` begins with the likeliest for the main colour and for the second. */
+export type Selector = Readonly<{ parameter: string; values: readonly Value[] }>;
+
+const COMPARISON = /(\w+)\s*[=!]=\s*("[^"\\\n]*"|\d+\b)/g;
+const LIKE_THE_WHOLE = /all|both|full|whole|beide/i;
+const LIKE_THE_TEXT = /text|name|letter|inlay|schrift/i;
+const LIKE_THE_BASE = /base|plate|body|back/i;
+
+function rankOf(value: Value): number {
+  const word = String(value);
+  if (LIKE_THE_WHOLE.test(word)) return 3;
+  return LIKE_THE_BASE.test(word) ? 0 : LIKE_THE_TEXT.test(word) ? 1 : 2;
+}
+
+/** Those with a list, and those that the template compares with values, also if they are hidden. */
+export const selectorsOf = memoize((source): readonly Selector[] => {
+  const listed = parametersOf(source).flatMap(({ name, choices }) =>
+    (choices ?? []).map(({ value }) => ({ name, value })),
+  );
+  const compared = Array.from(source.matchAll(COMPARISON), ([, name = '', value = '']) => ({
+    name,
+    value: literalIn(value),
+  }));
+  const assigned = new Set(Array.from(source.matchAll(/^(\w+)\s*=(?!=)/gm), ([, name]) => name));
+  const uses = [...listed, ...compared.filter(({ name }) => assigned.has(name))];
+  return [...Map.groupBy(uses, ({ name }) => name)].flatMap(([parameter, all]) => {
+    const values = distinct(
+      all.flatMap(({ value = '' }) => (typeof value === 'boolean' || value === '' ? [] : value)),
+    );
+    return values.length > 1 ? { parameter, values: values.sort((a, b) => rankOf(a) - rankOf(b)) } : [];
+  });
+});
