@@ -8,13 +8,13 @@ import { mixedFile } from '#shared/domain/testing/mixed.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { type Action, pickFrom } from './deed.ts';
 import { shownItem, shownOrder } from './screen.ts';
-import { designOf, dueUnits, MIXED_MM, required, slotsOf, type World } from './world.ts';
+import { designOf, dueParts, MIXED_MM, required, slotsOf, type World } from './world.ts';
 
 /** Each name gets a model if it has none, and those of one colour are downloaded, sliced and uploaded together. */
 export const sliceTogether: Action = ({ world, shop, random, step }) => {
   const waiting = world.orders
     .flatMap(slotsOf)
-    .filter(({ order, line, slot }) => dueUnits(order, line) > 0 && world.designs[slot.design]?.isPersonal)
+    .filter(({ order, line, slot }) => dueParts(order, line, slot) > 0 && world.designs[slot.design]?.isPersonal)
     .map((slot) => ({ ...slot, copies: shownItem(shop, slot.order, slot.line, slot.slot).item.toSlice ?? 0 }))
     .filter(({ copies }) => copies > 0)
     .sort((a, b) => a.slot.design.localeCompare(b.slot.design));
