@@ -109,18 +109,7 @@ it('rejects the object that the printer has skipped, and makes the others ready'
   shop
     .do({ type: 'job.start', id: shop.jobOf('Bob'), printer: 'P1' })
     .do(reportsOf(shop, 'P1').advance('starting'));
-  const unseen = {
-    plateIndex: null,
-    mark: null,
-    counter: null,
-    seenAt: null,
-    end: null,
-    hasGap: false,
-    inDoubt: false,
-  };
-  const counts = { markSeconds: 0, seconds: 0, earlierSeconds: 0, untimedShare: 0, checkpoints: 0 };
-  const track = { ...unseen, ...counts, stretches: [], skipped: [shop.nameOf('Cy')] };
-  const reading = { usage: [], duration: null, skippedParts: 1, track };
+  const reading = { usage: [], duration: null, skippedParts: 1, skipped: [shop.nameOf('Cy')] };
   shop
     .advance(HOUR_MS)
     .do({ ...reportsOf(shop, 'P1').end('done'), reading })

@@ -45,7 +45,8 @@ export function finalReading(track: Track, basis: Basis): Reading {
   const isSure =
     !track.hasGap && !isUncertain(worstSource(reading.usage)) && reading.duration?.source === 'measured';
   if (!basis.isFinal) return { ...reading, track, provisional: true };
-  return isSure ? reading : { ...reading, track };
+  if (!isSure) return { ...reading, track };
+  return track.skipped.length > 0 ? { ...reading, skipped: track.skipped } : reading;
 }
 
 /** The figures so far, for use if the print has to be ended without a final report from the printer. */

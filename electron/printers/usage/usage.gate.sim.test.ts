@@ -90,7 +90,8 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     farm.failOver();
     await farm.wait(90);
     expect([farm.grams, farm.questions]).toEqual([near(60, 0, 0, 0), []]);
-    expect(farm.prints[0]?.reading?.skippedParts).toBe(1);
+    const reading = farm.prints[0]?.reading;
+    expect([reading?.skippedParts, reading?.track?.skipped ?? reading?.skipped]).toEqual([1, ['A']]);
     if (origin === 'job') expect(farm.shop.job('J')).toMatchObject({ goodParts: 1, rejectedParts: 1 });
   });
 

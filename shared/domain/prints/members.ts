@@ -41,7 +41,7 @@ export const ownGoodObjectsOn = (print: Print): string[] =>
 
 /** If the printer has left out an object that cannot be told, any of them may be missing. */
 export function skippedObjectsOn(draft: Draft, print: Print): string[] {
-  const labels = print.reading?.track?.skipped ?? [];
+  const labels = print.reading?.track?.skipped ?? print.reading?.skipped ?? [];
   const file = draft.get('files', print.fileId);
   const labelled = (file && findPlate(file, print.plateIndex)?.labelled) ?? [];
   const names = labels.map(

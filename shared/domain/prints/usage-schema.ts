@@ -140,6 +140,9 @@ export const Reading = z.strictObject({
   usage: Figures,
   duration: Duration.nullable(),
   skippedParts: Count.meta({ description: 'The parts that the printer was told to leave out.' }),
+  skipped: list(reportedText(), 200)
+    .optional()
+    .meta({ description: 'The labels of the objects left out, if the track is not kept.' }),
   isWhole: z
     .literal(true)
     .optional()

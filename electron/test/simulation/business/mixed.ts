@@ -14,7 +14,9 @@ import { designOf, dueParts, MIXED_MM, required, slotsOf, type World } from './w
 export const sliceTogether: Action = ({ world, shop, random, step }) => {
   const waiting = world.orders
     .flatMap(slotsOf)
-    .filter(({ order, line, slot }) => dueParts(order, line, slot) > 0 && world.designs[slot.design]?.isPersonal)
+    .filter(
+      ({ order, line, slot }) => dueParts(order, line, slot) > 0 && world.designs[slot.design]?.isPersonal,
+    )
     .map((slot) => ({ ...slot, copies: shownItem(shop, slot.order, slot.line, slot.slot).item.toSlice ?? 0 }))
     .filter(({ copies }) => copies > 0)
     .sort((a, b) => a.slot.design.localeCompare(b.slot.design));
