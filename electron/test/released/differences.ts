@@ -467,6 +467,8 @@ const ON_OPENING: Record<Fixture['kind'], Differences> = {
 
 /** These depend on the moment of asking, or on the log's length. */
 const IN_ANSWERS: Differences = {
+  // A computer that has OpenSCAD tries the templates at once.
+  '/parts': [unchecked('samples')],
   // The printers are out of reach, which the forecast and their confirmations allow for only briefly.
   '/orders': ['expectedAt', 'approximate', 'late', 'obstacle'].map(unchecked),
   '/printers': ['connection.generation', 'connection.confirmation.voided'].map(unchecked),
