@@ -28,6 +28,8 @@ export type ServerOptions = Readonly<{
   model?: string;
   /** The filament changer, such as `happy-hare`, for protocols that have several. */
   changer?: string;
+  /** How often the printer catches up with real time. With 0, only `printer.advance` moves it, and no answer is delayed. */
+  tickMs?: number;
   /** Returns the current picture as a JPEG. Without it, the printer has no camera. */
   camera?: () => Uint8Array;
 }>;
@@ -89,6 +91,15 @@ export async function listen(
       await new Promise((resolve) => server.close(resolve));
     },
   };
+}
+
+/** Like `setInterval`, but at a random phase, since real printers do not keep step. Returns a function that stops it. */
+export function repeat(ms: number, run: () => void): () => void {
+  let timer = setTimeout(() => {
+    timer = setInterval(run, ms);
+    run();
+  }, Math.random() * ms);
+  return () => clearTimeout(timer);
 }
 
 export type HttpCall = Readonly<{

@@ -10,7 +10,7 @@ import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
 import { serveOctoPrint } from '../drivers/octoprint/simulator/octoprint.ts';
 import { type PrinterSettings, SimulatedPrinter } from './printer.ts';
 import { servePrusaLink } from '../drivers/prusalink/simulator/prusalink.ts';
-import type { PrinterServer, Serve, ServerOptions } from './server.ts';
+import { type PrinterServer, repeat, type Serve, type ServerOptions } from './server.ts';
 
 const SERVERS: Record<DriverKind, Serve> = {
   moonraker: serveMoonraker,
@@ -26,8 +26,6 @@ const SERVERS: Record<DriverKind, Serve> = {
 export type SimulationOptions = Partial<
   ServerOptions &
     PrinterSettings & {
-      /** How often the printer catches up with real time. With 0, only `printer.advance` moves it. */
-      tickMs: number;
       /** Serves an existing printer, as after a restart of its server. */
       printer: SimulatedPrinter;
     }
@@ -65,9 +63,9 @@ export async function servePrinter<S extends PrinterServer>(
     last += ms;
     printer.advance(ms);
   };
-  const timer = tickMs > 0 ? setInterval(tick, tickMs) : undefined;
+  const stop = tickMs > 0 ? repeat(tickMs, tick) : undefined;
   const close = () => {
-    clearInterval(timer);
+    stop?.();
     return server.close();
   };
   return { url: server.url, secret, identity, printer, server, close };

@@ -27,8 +27,6 @@ export type FirmwareOptions = ServerOptions &
   Readonly<{
     /** The default is 02.01.00.00. Firmware before that neither lists nor deletes files. */
     version?: string;
-    /** With 0, the printer's clock stands still, and so no request comes too soon. */
-    tickMs?: number;
   }>;
 
 type Sections = Record<string, Record<string, unknown>>;

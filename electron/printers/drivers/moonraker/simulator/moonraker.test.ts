@@ -36,6 +36,21 @@ function eventsOf(messages: readonly Message[]) {
   };
 }
 
+it('answers a query after a request that needs no tick of Klipper, and sends statistics unasked', async () => {
+  const running = await servePrinter(serveMoonraker, { secret: '' });
+  onTestFinished(() => running.close());
+  const socket = new WebSocket(`${running.url}/websocket`);
+  const received: Message[] = [];
+  socket.on('message', (data: Buffer) => received.push(JSON.parse(data.toString()) as Message));
+  await once(socket, 'open');
+  for (const [id, method] of ['printer.objects.query', 'server.info'].entries())
+    socket.send(JSON.stringify({ id, method }));
+  const ids = () => received.flatMap(({ id }) => id ?? []);
+  while (ids().length < 2 || !received.some(({ method }) => method)) await once(socket, 'message');
+  expect(ids()).toEqual([1, 0]);
+  expect(received).toContainEqual(expect.objectContaining({ method: 'notify_proc_stat_update' }));
+});
+
 it('behaves as in the recordings', async () => {
   const options = { tickMs: 0, name: 'printer' };
   let running = await servePrinter(serveMoonraker, options);

@@ -31,6 +31,7 @@ import {
   lastCounted,
 } from './klipper.ts';
 import { metadataOf, thumbnailsOf } from './metadata.ts';
+import { NO_RHYTHM, type Rhythm, startRhythm } from './rhythm.ts';
 
 export interface MoonrakerServer extends PrinterServer {
   readonly equipment: SimulatedEquipment;
@@ -67,6 +68,7 @@ export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) =
     close() {
       unsubscribe();
       stopListening();
+      moonraker.rhythm.stop();
       if (printer.active) {
         jobStatus.set(printer.active, 'interrupted');
         lastCounted.set(printer.active, printer.active.commandedMm);
@@ -123,6 +125,7 @@ class ApiError extends Error {
 class Moonraker {
   readonly equipment: SimulatedEquipment;
   readonly console: SimulatedConsole;
+  readonly rhythm: Rhythm;
   readonly macros = usualMacros();
   readonly settings: MoonrakerServer['settings'] = { cancelsOnError: false, damage: null };
   readonly #printer: SimulatedPrinter;
@@ -137,6 +140,10 @@ class Moonraker {
   constructor(printer: SimulatedPrinter, options: ServerOptions) {
     this.#printer = printer;
     this.#options = options;
+    this.rhythm =
+      options.tickMs === 0
+        ? NO_RHYTHM
+        : startRhythm((statistics) => this.#notify('notify_proc_stat_update', [statistics]));
     this.equipment = new SimulatedEquipment(printer, options.changer);
     this.console = new SimulatedConsole(printer, (line) => this.#notify('notify_gcode_response', [line]));
     printer.firmware = {
@@ -298,9 +305,22 @@ class Moonraker {
     }
     if (!client.authorized) throw new ApiError(INVALID_PARAMS, 'Unauthorized');
     if (method !== 'printer.objects.subscribe' || !this.#klipperRuns) return this.#invoke(method, params);
-    const result = this.#query(params.objects);
-    client.subscription = { objects: params.objects, sent: result.status };
-    return result;
+    // Moonraker pushes nothing while it replaces a subscription.
+    client.subscription = null;
+    return this.#atNextTick(() => {
+      const result = this.#query(params.objects);
+      client.subscription = { objects: params.objects, sent: result.status };
+      return result;
+    });
+  }
+
+  #atNextTick(read: () => unknown): unknown {
+    const tick = this.rhythm.nextTick();
+    if (tick === undefined) return read();
+    return tick.then(() => {
+      if (!this.#klipperRuns) throw new ApiError(503, 'Klippy Disconnected');
+      return read();
+    });
   }
 
   /** Runs a method. Its HTTP path is its name with slashes for dots. */
@@ -372,7 +392,7 @@ class Moonraker {
       case 'printer.objects.list':
         return { objects: Object.keys(this.#objects()) };
       case 'printer.objects.query':
-        return this.#query(objects);
+        return this.#atNextTick(() => this.#query(objects));
       case 'printer.print.start':
         this.console.command(`SDCARD_PRINT_FILE FILENAME="${filename}"`);
         return isRunningCommand(printer)
