@@ -16,6 +16,7 @@ const SCRIPTS: Record<string, Record<string, Program>> = {
     launch: () => import('./tools/bench/launch.ts'),
     screens: () => import('./tools/bench/screens.ts'),
     upgrade: () => import('./tools/bench/upgrade.ts'),
+    watching: () => import('./tools/bench/watching.ts'),
   },
   shots: {
     default: () => import('./tools/screenshots/main.ts'),

@@ -3,11 +3,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fetchMetrics } from '#electron/test/support/metrics.ts';
 import { median } from '#electron/test/support/statistics.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
-import { connectFarm, eventLatencies, openClient, simulateFarm, waitUntilLive } from './printers.ts';
+import {
+  connectFarm,
+  eventLatencies,
+  openClient,
+  simulateFarm,
+  steadyLoad,
+  waitUntilLive,
+} from './printers.ts';
 import { startPrintRaft, startStandalone } from './printraft.ts';
 import { formatResults } from './report.ts';
 
@@ -17,21 +22,6 @@ const SETTLE_MS = 130_000;
 /** The wait after more printers have been connected. */
 const RESETTLE_MS = 20_000;
 const STEADY_MS = 20_000;
-
-/** The mean load of a shop's nodes. */
-async function steadyLoad({ nodes }: Cluster) {
-  const read = () => Promise.all(nodes.map(({ url }) => fetchMetrics(url)));
-  const mean = (all: Awaited<ReturnType<typeof read>>, name: string) =>
-    sumBy(all, (metric) => metric(name)) / all.length;
-  const before = await read();
-  await sleep(STEADY_MS);
-  const after = await read();
-  const cpuSeconds = mean(after, 'process_cpu_seconds_total') - mean(before, 'process_cpu_seconds_total');
-  return {
-    cpu: (100 * cpuSeconds) / (STEADY_MS / 1_000),
-    megabytes: mean(after, 'process_resident_memory_bytes') / 1e6,
-  };
-}
 
 async function pauseLatency(node: ClusterNode): Promise<number> {
   const client = await openClient(node);
@@ -76,7 +66,7 @@ await sleep(SETTLE_MS);
 await Promise.all(
   builds.map(async ({ alone, three, rounds }) => {
     for (const round of rounds) {
-      const [one, each] = await Promise.all([steadyLoad(alone), steadyLoad(three)]);
+      const [one, each] = await Promise.all([steadyLoad(alone, STEADY_MS), steadyLoad(three, STEADY_MS)]);
       round['CPU with 10 printing (% of a core)'] = one.cpu;
       round['CPU of each of three nodes, with 10 printing (% of a core)'] = each.cpu;
     }
@@ -95,7 +85,7 @@ for (const count of [50, 200]) {
   await Promise.all(
     builds.map(async ({ alone, rounds }) => {
       for (const round of rounds) {
-        const { cpu, megabytes } = await steadyLoad(alone);
+        const { cpu, megabytes } = await steadyLoad(alone, STEADY_MS);
         round[`CPU with ${count} printing (% of a core)`] = cpu;
         round[`Memory with ${count} printing (MB)`] = megabytes;
       }

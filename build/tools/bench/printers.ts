@@ -1,4 +1,4 @@
-/** Measures telemetry and failover with simulated printers of all kinds, each printing. Klipper reports four times a second, and the others once. */
+/** Measures telemetry and failover with simulated printers of all kinds, each printing. */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,7 +11,8 @@ import { quantile } from '#electron/test/support/statistics.ts';
 import { until } from '#electron/test/support/until.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { PROTOCOL_VERSION, type Push } from '#shared/contract/protocol.ts';
-import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind } from '#shared/drivers/manifests.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { type Cluster, type ClusterNode, START_TIMEOUT_MS } from './cluster.ts';
 import { executeAll } from './printraft.ts';
 
@@ -19,6 +20,8 @@ import { executeAll } from './printraft.ts';
 const SETTLE_MS = defaultRules.grace + 2_000;
 const STEADY_MS = 10_000;
 const EVENTS = 60;
+/** How often each kind reports, if not once a second. */
+const TICK_MS: Partial<Record<DriverKind, number>> = { moonraker: 250, octoprint: 500 };
 
 /** Subscribes to a node as its web UI does. */
 export async function openClient(node: ClusterNode) {
@@ -48,7 +51,7 @@ export async function simulateFarm(count: number, kinds = DRIVER_KINDS) {
   const farm = [];
   for (let n = 0; n < count; n++) {
     const kind = kinds[n % kinds.length] ?? 'moonraker';
-    const tickMs = kind === 'moonraker' ? 250 : 1_000;
+    const tickMs = TICK_MS[kind] ?? 1_000;
     const simulated = await startSimulatedPrinter(kind, { tickMs, printMs: 3_600_000 });
     const { printer } = simulated;
     printer.store('part.gcode');
@@ -67,15 +70,41 @@ export async function connectFarm(cluster: Cluster, farm: Farm): Promise<void> {
     farm.map(({ id }) => ({ type: 'printer.create', id, maker: 'Benchmark', model: 'Box' })),
   );
   const leader = await cluster.waitForLeader();
-  for (const { id, kind, url, secret } of farm)
-    await leader.request({
+  for (const { id, kind, url, secret } of farm) {
+    const call = {
       method: 'PUT',
       path: `/api/v2/printers/${id}/connection`,
       body: { kind, url, secret },
-    });
+    } as const;
+    // On a busy computer, a workstation may answer 503 for a moment.
+    await until(
+      `a connection to ${id}`,
+      () =>
+        leader.request(call).then(
+          () => true,
+          () => false,
+        ),
+      START_TIMEOUT_MS,
+    );
+  }
 }
 
-async function steadyLoad({ nodes }: Cluster) {
+/** The mean load of a shop's nodes over the next `ms`. */
+export async function steadyLoad({ nodes }: Cluster, ms: number) {
+  const read = () => Promise.all(nodes.map(({ url }) => fetchMetrics(url)));
+  const mean = (all: Awaited<ReturnType<typeof read>>, name: string) =>
+    sumBy(all, (metric) => metric(name)) / all.length;
+  const before = await read();
+  await sleep(ms);
+  const after = await read();
+  const cpuSeconds = mean(after, 'process_cpu_seconds_total') - mean(before, 'process_cpu_seconds_total');
+  return {
+    cpu: (100 * cpuSeconds) / (ms / 1_000),
+    megabytes: mean(after, 'process_resident_memory_bytes') / 1e6,
+  };
+}
+
+async function peakLoad({ nodes }: Cluster) {
   const read = () => Promise.all(nodes.map(({ url }) => fetchMetrics(url)));
   const before = await read();
   await sleep(STEADY_MS);
@@ -130,7 +159,7 @@ export async function printers(
   const clients = await Promise.all(cluster.nodes.map(openClient));
   await waitUntilLive(farm, clients);
   await sleep(SETTLE_MS);
-  const load = await steadyLoad(cluster);
+  const load = await peakLoad(cluster);
   const latencies = await eventLatencies(farm, clients);
 
   const leader = await cluster.waitForLeader();
