@@ -159,17 +159,19 @@ const Print = z.object({
 /** A status, a delta or the answer to a command. */
 export type Print = z.output<typeof Print>;
 
-export const Message = z.object({
-  print: lenient(Print),
-  system: lenient(
-    Print.pick({ command: true, sequence_id: true, result: true, reason: true, err_code: true }),
-  ),
-  info: object({
-    module: list(
-      z.object({ name: Text, sw_ver: Text, hw_ver: Text, product_name: Text, project_name: Text }),
+export const Message = z.compile(
+  z.object({
+    print: lenient(Print),
+    system: lenient(
+      Print.pick({ command: true, sequence_id: true, result: true, reason: true, err_code: true }),
     ),
+    info: object({
+      module: list(
+        z.object({ name: Text, sw_ver: Text, hw_ver: Text, product_name: Text, project_name: Text }),
+      ),
+    }),
   }),
-});
+);
 export type Message = z.output<typeof Message>;
 
 export const isStatus = ({ command = 'push_status' }: Print) => command === 'push_status';

@@ -23,10 +23,12 @@ const Temperatures = z.record(z.string(), z.unknown()).transform((heaters) =>
 
 export const Version = z.object({ server: Text, text: Text });
 
-export const Printer = z.object({
-  state: z.object({ flags: z.record(z.string(), z.unknown()) }),
-  temperature: orNull(Temperatures),
-});
+export const Printer = z.compile(
+  z.object({
+    state: z.object({ flags: z.record(z.string(), z.unknown()) }),
+    temperature: orNull(Temperatures),
+  }),
+);
 export type Printer = z.output<typeof Printer>;
 
 const Byte = orNull(z.number().nonnegative());
@@ -46,7 +48,7 @@ const selection = {
   ),
 };
 
-export const Job = z.object({ ...selection, state: z.string(), error: Text });
+export const Job = z.compile(z.object({ ...selection, state: z.string(), error: Text }));
 export type Job = z.output<typeof Job>;
 
 /** A file's last print that has ended. `date` is its end in epoch seconds, and only a success has a `printTime`. */
@@ -190,7 +192,7 @@ const PushedEvent = z.object({
 export type PushedEvent = z.output<typeof PushedEvent>;
 
 /** `history` is the first `current` after the socket opens. */
-export const Push = z
-  .object({ history: Current, current: Current, event: PushedEvent, reauthRequired: z.unknown() })
-  .partial();
+export const Push = z.compile(
+  z.object({ history: Current, current: Current, event: PushedEvent, reauthRequired: z.unknown() }).partial(),
+);
 export type Push = z.output<typeof Push>;

@@ -102,22 +102,24 @@ const JobProgress = z.object({
   time_printing: Seconds,
 });
 
-export const Status = z.object({
-  printer: z.object({
-    state: z.string().transform((state) => state.slice(0, MAX_STATUS_TEXT)),
-    temp_nozzle: Degrees,
-    target_nozzle: Degrees,
-    temp_bed: Degrees,
-    target_bed: Degrees,
-    /** The active tool's flow factor, in percent. */
-    flow: orNull(z.number().positive()),
-    speed: orNull(z.number().positive()),
-    status_printer: orNull(z.object({ ok: z.boolean(), message: Text })),
+export const Status = z.compile(
+  z.object({
+    printer: z.object({
+      state: z.string().transform((state) => state.slice(0, MAX_STATUS_TEXT)),
+      temp_nozzle: Degrees,
+      target_nozzle: Degrees,
+      temp_bed: Degrees,
+      target_bed: Degrees,
+      /** The active tool's flow factor, in percent. */
+      flow: orNull(z.number().positive()),
+      speed: orNull(z.number().positive()),
+      status_printer: orNull(z.object({ ok: z.boolean(), message: Text })),
+    }),
+    job: orNull(JobProgress),
+    storage: orNull(UploadStorage),
+    transfer: orNull(z.object({})),
   }),
-  job: orNull(JobProgress),
-  storage: orNull(UploadStorage),
-  transfer: orNull(z.object({})),
-});
+);
 export type Status = z.output<typeof Status>;
 
 export const Job = JobProgress.extend({
