@@ -18,7 +18,7 @@ const STABLE_MS = 10_000;
 
 /** Opens a connection to a particular printer. */
 export type Dial = (
-  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'readings' | 'onAlive' | 'onLost' | 'onTraffic'>,
+  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost' | 'onTraffic'>,
 ) => Promise<Driver>;
 
 /** An open connection. `signal` aborts when it closes. */
@@ -131,7 +131,7 @@ export class Supervisor {
     const onReport = (value: PrinterReport) => readings.add(value);
 
     try {
-      const driver = await this.#dial({ signal, onReport, readings, onAlive, onLost });
+      const driver = await this.#dial({ signal, onReport, onAlive, onLost });
       readings.flush();
       if (signal.aborted) return;
       // A held reading must not arrive after a newer answer, and whoever asks for the status needs it now.

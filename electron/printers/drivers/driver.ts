@@ -8,7 +8,6 @@ import type { KnownCommands } from '#shared/domain/ejection/schema.ts';
 import type { FileMetadata, PlateFilament } from '#shared/domain/files/schema.ts';
 import type { PrinterProblemCode, ReplacedMap } from '#shared/domain/printers/connection-schema.ts';
 import type { StartChoices } from '#shared/drivers/start-options.ts';
-import type { ReadingBuffer } from './readings.ts';
 import type { Reception } from './reception.ts';
 import type { OnTraffic, Traffic } from './traffic.ts';
 
@@ -52,8 +51,6 @@ export type ConnectOptions = Readonly<{
   signal: AbortSignal;
   /** Receives complete reports only: the first before `connect` resolves, and then each change. */
   onReport: (report: PrinterReport) => void;
-  /** Where the caller holds back the reports that are mere readings. Without it, a driver defers nothing. */
-  readings?: Pick<ReadingBuffer, 'defer' | 'flush'>;
   /**
    * Called whenever the printer is heard from. A driver asks often enough for that to happen at least every 2 s,
    * because a printer that is silent for about 4 s is shown as stale, and may get another owner.

@@ -6,6 +6,8 @@ import type { ConnectOptions, Driver, DriverError } from './driver.ts';
 import { Reception } from './reception.ts';
 
 const DEFAULT_POLL_MS = 2000;
+/** Polls begin only at this many moments of each interval, so that 200 printers wake the process 4 times, not 200. */
+const PHASES = 4;
 
 type PollerOptions = Pick<
   ConnectOptions,
@@ -73,8 +75,9 @@ export class Poller {
 
   #schedule(): void {
     const { signal, pollMs = DEFAULT_POLL_MS } = this.#options;
-    if (!signal.aborted)
-      this.#timer = setTimeout(() => (this.#maySkip() ? this.#timer?.refresh() : this.refresh()), pollMs);
+    if (signal.aborted) return;
+    const delayMs = Math.ceil(pollMs - (performance.now() % (pollMs / PHASES)));
+    this.#timer = setTimeout(() => (this.#maySkip() ? this.#schedule() : this.refresh()), delayMs);
   }
 }
 
@@ -100,8 +103,6 @@ export async function withLifetime(
       signal: lifetime.signal,
       reception: new Reception(),
       onLost(error) {
-        // Nothing is reported after the close, and a deferred reading may be the print's last.
-        options.readings?.flush();
         if (lifetime.signal.aborted) return;
         close();
         if (established) options.onLost(error);

@@ -22,7 +22,7 @@ export const FIGURES = {
 type Figures = Pick<PrinterReport, keyof typeof FIGURES>;
 
 /** Whether a figure has merely moved on. A reset is an event, because the value before it counts. A retraction is none. */
-export const hasMovedOn = (before: unknown, after: unknown): boolean =>
+const hasMovedOn = (before: unknown, after: unknown): boolean =>
   before === after || (typeof before === 'number' && typeof after === 'number' && after >= before / 2);
 
 /** `report` with the figures of a later reading. They are named one by one, because a second spread is slow. */
@@ -76,7 +76,6 @@ export class ReadingBuffer {
   /** The latest report, and when it came in monotonic ms. */
   #latest: Readonly<{ report: PrinterReport; at: number }> | null = null;
   #held: PrinterReport | null = null;
-  #deferred: (() => void) | null = null;
 
   constructor(pass: (report: PrinterReport, isEvent: boolean) => void) {
     this.#pass = pass;
@@ -88,26 +87,14 @@ export class ReadingBuffer {
     this.#latest = { report, at };
     if (before !== null && isReading(before.report, report)) {
       this.#held = report;
-      if (at - before.at >= SPARSE_MS) this.#release();
+      if (at - before.at >= SPARSE_MS) this.flush();
     } else {
-      this.#release();
+      this.flush();
       this.#pass(report, true);
     }
   }
 
-  /** Has the next `flush` call `report` first. A driver that knows a message for a reading need not build a report yet. */
-  defer(report: () => void): void {
-    this.#deferred = report;
-  }
-
   flush(): void {
-    const deferred = this.#deferred;
-    this.#deferred = null;
-    deferred?.();
-    this.#release();
-  }
-
-  #release(): void {
     const held = this.#held;
     this.#held = null;
     if (held !== null) this.#pass(held, false);

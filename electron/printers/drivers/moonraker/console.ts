@@ -86,10 +86,11 @@ export class Console {
   prompt: { title: string; at: number; isObsolete: boolean } | null = null;
   /** When Klipper last said that it was waiting for a heater. */
   heatingAt = -Infinity;
+  /** When the print was last seen to move on in its file. */
+  advancedAt = -Infinity;
   #title = '';
-  /** The last errors. `updates` counts the status updates since, and `passed` means that the print went on. */
-  #errors: { text: string; at: number; updates: number; passed: boolean }[] = [];
-  #advancedAt = -Infinity;
+  /** The last errors. `isPlaced` means that the position has been read since, and `passed` that the print went on. */
+  #errors: { text: string; at: number; isPlaced: boolean; passed: boolean }[] = [];
 
   /** The title of the prompt that waits for an answer, or null. */
   get question(): string | null {
@@ -106,7 +107,7 @@ export class Console {
     this.#follow(text, now);
     const error = errorOf(text);
     if (error !== null)
-      this.#errors = [...this.#errors.slice(-20), { text: error, at: now, updates: 0, passed: false }];
+      this.#errors = [...this.#errors.slice(-20), { text: error, at: now, isPlaced: false, passed: false }];
   }
 
   /** Forgets the last print's errors and any prompt. */
@@ -122,19 +123,24 @@ export class Console {
     this.#errors = errors;
   }
 
-  /** Call it for each status of a running print. The first after an error may still tell of the lines before it. */
+  /** Whether an error has only just come, and the print has not been seen to go on. */
+  hasFreshError(now: number): boolean {
+    return this.#errors.some(({ at, passed }) => !passed && now - at < SKEW_MS);
+  }
+
+  /** Call it whenever a running print's position is read. The first after an error still tells of the lines before it. */
   notePrinting(hasAdvanced: boolean, now: number): void {
-    if (hasAdvanced) this.#advancedAt = now;
+    if (hasAdvanced) this.advancedAt = now;
     for (const error of this.#errors) {
-      error.passed ||= hasAdvanced && (error.updates > 0 || now - error.at > SKEW_MS);
-      error.updates += 1;
+      error.passed ||= hasAdvanced && error.isPlaced;
+      error.isPlaced = true;
     }
   }
 
   /** Call it when a print begins or resumes, which settles what was said before. */
   noteStart(isResumed: boolean, now: number): void {
     if (isResumed) this.outdatePrompt();
-    this.#advancedAt = now;
+    this.advancedAt = now;
     // A new file's first lines may have failed before its status arrives.
     for (const error of this.#errors) error.passed ||= isResumed || now - error.at > SKEW_MS;
   }
@@ -155,7 +161,7 @@ export class Console {
     const unheard = lines.filter(
       ({ text, at }) => at < before && !this.#errors.some((error) => error.text === errorOf(text)),
     );
-    return heard?.text ?? storedCause(unheard, stoppedAt, this.#advancedAt - SKEW_MS);
+    return heard?.text ?? storedCause(unheard, stoppedAt, this.advancedAt - SKEW_MS);
   }
 
   #follow(text: string, at: number): void {

@@ -36,20 +36,40 @@ const OBJECTS = {
   'temperature_sensor chamber': Heater,
 };
 
-/** The fields to subscribe to, by object. Klipper answers with nulls for an object that it does not have. */
+/** The fields to read, by object. Klipper answers with nulls for an object that it does not have. */
 export const FIELDS = Object.fromEntries(
   Object.entries(OBJECTS).map(([name, schema]) => [name, Object.keys(schema.shape)]),
 );
+/** The fields that change all the time, and tell of no event. */
+const FIGURES = new Set([
+  'temperature',
+  'position',
+  'progress',
+  'file_position',
+  'filament_used',
+  'print_duration',
+  'total_duration',
+  'printing_time',
+  'info',
+]);
+
+export const withoutFigures = (fields: typeof FIELDS): typeof FIELDS =>
+  Object.fromEntries(
+    Object.entries(fields).map(([name, all]) => [name, all.filter((field) => !FIGURES.has(field))]),
+  );
+
 export const Status = z.compile(z.object(OBJECTS).partial());
 export type Status = z.output<typeof Status>;
 
 export const RawStatus = z.record(z.string(), z.record(z.string(), z.unknown()).catch({}));
 export type RawStatus = z.output<typeof RawStatus>;
-export const QueryResult = z.object({
-  status: RawStatus,
-  /** Klipper's monotonic clock, which counts the seconds since its host started. */
-  eventtime: orNull(z.number().positive()),
-});
+export const QueryResult = z.compile(
+  z.object({
+    status: RawStatus,
+    /** Klipper's monotonic clock, which counts the seconds since its host started. */
+    eventtime: orNull(z.number().positive()),
+  }),
+);
 
 export const Job = z.object({
   job_id: Text,
@@ -77,7 +97,11 @@ export const SystemInfo = result(
 ).transform((body) => body.system_info);
 export const DatabaseItem = result(z.object({ value: Text }));
 export const Metadata = result(
-  z.object({ estimated_time: Seconds, file_processors: orNull(z.array(z.string())) }),
+  z.object({
+    estimated_time: Seconds,
+    gcode_end_byte: Positive,
+    file_processors: orNull(z.array(z.string())),
+  }),
 );
 /** Moonraker gives several materials as a list in JSON, and older versions as the slicer wrote them. */
 const Materials = z.preprocess(
@@ -133,10 +157,12 @@ export const Webcams = result(z.object({ webcams: z.array(Webcam) }));
 const Stored = z.object({ item: z.object({ path: z.string(), size: Amount }) });
 export const Uploaded = z.union([Stored, result(Stored)]);
 
-export const RpcMessage = z.object({
-  id: orNull(z.number()),
-  result: z.unknown().optional(),
-  error: orNull(z.object({ message: Text })),
-  method: Text,
-});
+export const RpcMessage = z.compile(
+  z.object({
+    id: orNull(z.number()),
+    result: z.unknown().optional(),
+    error: orNull(z.object({ message: Text })),
+    method: Text,
+  }),
+);
 export type RpcMessage = z.output<typeof RpcMessage>;

@@ -17,7 +17,10 @@ const MIN_MESSAGE_COST = 1024;
 /** Moonraker pushes its statistics every second, so it is normally never pinged. */
 const QUIET_MS = 1300;
 
-/** Spares the several notifications a second the cost of `RpcMessage`. Each handler checks its parameter. */
+/** The statistics cannot be turned off, and are two in three of a printer's messages. They are not even parsed. */
+const STATISTICS = /^\{"jsonrpc": ?"2\.0", ?"method": ?"notify_proc_stat_update"/;
+
+/** Each handler checks its parameter. */
 const isNotification = (json: unknown): json is Readonly<{ method: string; params: unknown[] }> =>
   isRecord(json) && typeof json.method === 'string' && Array.isArray(json.params);
 
@@ -83,9 +86,10 @@ export async function openRpc(
   function receive(data: Buffer): void {
     if (failure) return;
     if (backlog) return void backlog.push(data);
+    if (isFlood(data)) return fail(new DriverError('badResponse'));
+    if (STATISTICS.test(data.toString('latin1', 0, 64))) return heard();
     const json = readJson(data);
-    if (isFlood(data)) fail(new DriverError('badResponse'));
-    else if (isNotification(json)) onNotification(json.method, json.params[0]);
+    if (isNotification(json)) onNotification(json.method, json.params[0]);
     else {
       const message = RpcMessage.safeParse(json).data;
       if (message === undefined) fail(new DriverError('badResponse'));

@@ -21,8 +21,11 @@ const halted = (message: string, state = 'shutdown') => ({
 });
 const LOST = halted("Lost communication with MCU 'mcu'");
 
-/** A number waits that many ms, `> …` is a typed command, other text is a response, and an object is a status. */
-type Step = number | string | RawStatus | { supply: Supply; hasSwitch?: boolean };
+/**
+ * A number waits that many ms, `> …` is a typed command, and other text is a response. An object is the answer to a
+ * query, and one in a list is pushed.
+ */
+type Step = number | string | RawStatus | [RawStatus] | { supply: Supply; hasSwitch?: boolean };
 
 /** Plays `unseen` before connecting, which leaves only the stored console and the last status. */
 function play(steps: readonly Step[], unseen: readonly Step[] = []) {
@@ -37,7 +40,8 @@ function play(steps: readonly Step[], unseen: readonly Step[] = []) {
     else if (typeof step === 'string') {
       lines.push({ text: step.replace(/^> /, ''), isCommand: step.startsWith('> '), at: now });
       if (isSeen && !step.startsWith('> ')) tracker.hear(step);
-    } else if (typeof step.supply === 'string')
+    } else if (Array.isArray(step)) tracker.push(step[0]);
+    else if (typeof step.supply === 'string')
       Object.assign(host, step, step.supply === 'unknown' && { switchedOnAt: now });
     else if (isSeen) tracker.update(step as RawStatus);
     else Object.assign(first, step);
@@ -52,6 +56,61 @@ function play(steps: readonly Step[], unseen: readonly Step[] = []) {
   return { tracker, stored, early, ...tracker.report() };
 }
 
+describe('an event without figures', () => {
+  const used = (state: string, mm: number, fraction: number) => ({
+    ...stats(state, { filament_used: mm, print_duration: mm, info: { current_layer: 7 } }),
+    virtual_sdcard: { progress: fraction, file_position: fraction * 1000, file_size: 1000 },
+  });
+  const OPENED = 'File opened:a.gcode Size:1000';
+
+  it.each<[string, Step[]]>([
+    ['the same file again', [used('complete', 900, 1), OPENED, [stats('printing')]]],
+    ['a file that pauses at once', [used('complete', 900, 1), OPENED, [stats('paused')]]],
+    ['another file', [used('printing', 450, 0.5), [stats('printing', { filename: 'b.gcode' })]]],
+    ['a print that replaces a paused one', [used('paused', 450, 0.5), OPENED, [stats('printing')]]],
+  ])("does not give the last print's figures to %s", (_, steps) => {
+    const start = { filamentUsedMm: 0, elapsedSeconds: 0, progress: 0, layer: null };
+    expect(play(steps)).toMatchObject({ ...start, filePosition: { byte: 0 } });
+  });
+
+  it.each<[string, Step[]]>([
+    ['a resume', [used('paused', 450, 0.5), [stats('printing')]]],
+    ['a start that an answer has already told of', [OPENED, used('printing', 450, 0.5), [stats('printing')]]],
+    ['a cancel', [used('printing', 450, 0.5), [{ ...stats('cancelled'), virtual_sdcard: { file_size: 0 } }]]],
+  ])('keeps the figures through %s', (_, steps) => {
+    expect(play(steps)).toMatchObject({ filamentUsedMm: 450, progress: 0.5, filePosition: { byte: 500 } });
+  });
+
+  it.each([
+    ['completed', stats('complete')],
+    ['klippy_shutdown', LOST],
+  ])("takes the history's count for a job that is %s, until Klipper has been read", (status, event) => {
+    const { tracker } = play([used('printing', 450, 0.5), [event]]);
+    expect(tracker.awaitsCount).toBe(event === LOST);
+    tracker.job = Job.parse({ filename: 'a.gcode', status, filament_used: 460, end_time: 9 });
+    expect([tracker.awaitsCount, tracker.report().filamentUsedMm]).toEqual([false, 460]);
+    tracker.update({ print_stats: { filament_used: 461 } });
+    expect(tracker.report().filamentUsedMm).toBe(461);
+  });
+
+  it.each<[string, boolean, Step[]]>([
+    ['in mid-print', false, [used('printing', 200, 0.4)]],
+    ['shortly before the end of the G-code', true, [used('printing', 390, 0.78)]],
+    ['while the end code waits for a cool bed', false, [used('printing', 400, 0.8), 6000]],
+    ['after an error', true, [used('printing', 200, 0.4), `!! ${ERROR}`]],
+    ['long after an error', false, [used('printing', 200, 0.4), `!! ${ERROR}`, 2000]],
+  ])('needs the next figures %s: %s', (_, isNeeded, steps) => {
+    const { tracker } = play([used('printing', 100, 0.2), ...steps]);
+    tracker.estimate = { file: 'a.gcode', seconds: null, endByte: 800 };
+    expect(tracker.needsFigures).toBe(isNeeded);
+  });
+
+  it('does not add a short command to the one before it', () => {
+    const state = (name: string): Step => [{ idle_timeout: { state: name } }];
+    expect(play([working(1.5), state('Ready'), 500, state('Printing'), 1000]).state).toBe('idle');
+  });
+});
+
 describe('a cancelled print', () => {
   const PRINTING = ['File opened:a.gcode Size:9', stats('printing'), 60_000, progress(0.2)];
   const CANCEL = { ...stats('cancelled'), ...progress(0) };
@@ -65,6 +124,11 @@ describe('a cancelled print', () => {
     ['an error comes first', [`!! ${ERROR}`, CANCEL]],
     ['the error comes second', [CANCEL, 50, `!! ${ERROR}`]],
     ['the macro is slow', [`!! ${ERROR}`, 200, progress(0.21), 250, progress(0.21), 90_000, CANCEL]],
+    [
+      'the macro turns a heater off first',
+      [`!! ${ERROR}`, [{ extruder: { target: 0 } }], progress(0.21), CANCEL],
+    ],
+    ['Klipper is slow to tell where it stopped', [`!! ${ERROR}`, 4000, progress(0.21), CANCEL]],
     ['the macro has an error too', [`!! ${ERROR}`, '!! Must home axis first', CANCEL]],
     ['a typo came earlier', ['> G1 X', '!! Malformed', 9000, progress(0.3), `!! ${ERROR}`, CANCEL]],
   ])('has failed if %s', (_, steps) => {

@@ -5,14 +5,12 @@ import {
   type PrinterReport,
   type Temperature,
 } from '#shared/contract/printer-status.ts';
-import { isRecord } from '../../../platform/json.ts';
 import type { PastRun } from '../driver.ts';
-import { hasMovedOn } from '../readings.ts';
 import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
 import { toolSlotsOf } from './changers/tool-map.ts';
-import { Console, lastError, SKEW_MS, storedCause } from './console.ts';
+import { Console, FILE_OPENED, lastError, SKEW_MS, storedCause } from './console.ts';
 import type { Fittings } from './fittings.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, Status } from './messages.ts';
@@ -32,16 +30,15 @@ const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
 /** The statuses of a job during which Moonraker stopped. */
 const ORPHANED = ['interrupted', 'server_exit'];
 
-/** The fields of Klipper's objects that change all the time, and tell of no event. */
-const FIGURES = new Set([
-  'temperature',
-  'progress',
-  'file_position',
-  'filament_used',
-  'print_duration',
-  'total_duration',
-  'printing_time',
-]);
+/** The figures with which Klipper begins a print. */
+const AT_START: RawStatus = {
+  print_stats: { filament_used: 0, print_duration: 0, total_duration: 0, info: null },
+  virtual_sdcard: { progress: 0, file_position: 0 },
+};
+
+/** A print is followed closely from this long before its end, until its position has stood still for a while. */
+const NEAR_END_SECONDS = 20;
+const STANDSTILL_MS = 5000;
 
 /** Below this progress, the time so far says too little about the rest. */
 const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
@@ -70,23 +67,6 @@ export function shutdownFault(job: Job, stored: StoredConsole): PrinterFault {
   return faultOf(run === 'interrupted' ? null : (run.fault ?? null), 'firmware');
 }
 
-/** Whether the changed fields of one of Klipper's objects are mere figures that have moved on. */
-function areFigures(before: RawStatus[string], changes: unknown, isPrinting: boolean): boolean {
-  if (!isRecord(changes)) return false;
-  for (const field in changes) {
-    const old = before[field];
-    const value = changes[field];
-    if (field === 'info') {
-      if (!isRecord(old) || !isRecord(value)) return false;
-      for (const key in value) if (!hasMovedOn(old[key], value[key])) return false;
-    } else if (field === 'position') {
-      // The toolhead's position only tells whether an idle printer's motion sensor can be believed.
-      if (!isPrinting) return false;
-    } else if (!FIGURES.has(field) || !hasMovedOn(old, value)) return false;
-  }
-  return true;
-}
-
 const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
 const isActive = ({ print_stats }: Status) =>
   print_stats?.state === 'printing' || print_stats?.state === 'paused';
@@ -96,13 +76,17 @@ type HostState = Readonly<Pick<Host, 'supply' | 'hasSwitch' | 'switchedOnAt' | '
 export class Tracker {
   /** The newest job in the history. Moonraker adds it a moment after Klipper begins. */
   job: Job | null = null;
-  /** The slicer's estimate for a file. */
-  estimate: Readonly<{ file: string; seconds: number | null }> | null = null;
-  /** The fields to subscribe to, by object. */
+  /** The slicer's estimate for a file, and where its G-code ends. A slicer's settings may follow. */
+  estimate: Readonly<{ file: string; seconds: number | null; endByte: number | null }> | null = null;
+  /** The fields to read, by object. */
   fields = FIELDS;
   #equipment = new Equipment();
   #raw: RawStatus = {};
   #status: Status = {};
+  /** Whether the print has begun, paused, resumed, ended or halted since the figures were read. */
+  #hasOldFigures = false;
+  /** Whether a file has been opened during this pause. Klipper then goes on with a new print. */
+  #isReplaced = false;
   /** The last progress before a cancellation, which resets it. */
   #progress: number | null = null;
   /** The values that the print's ending may reset. Null unless this connection saw the print run. */
@@ -158,6 +142,35 @@ export class Tracker {
     return OUTCOMES.has(this.#status.print_stats?.state) && this.#isUnexplained;
   }
 
+  get hasOldFigures(): boolean {
+    return this.#hasOldFigures;
+  }
+
+  /** Whether Klipper has halted a print, and neither it nor the history has yet told how much filament that used. */
+  get awaitsCount(): boolean {
+    return this.#hasOldFigures && this.#halt?.wasPrinting === true && !this.job?.end_time;
+  }
+
+  /** Whether the next figures settle if Klipper is in use, or if the print has outlived an error or its last layer. */
+  get needsFigures(): boolean {
+    if (this.printState !== 'printing') return this.doubtMs > 0;
+    return this.console.hasFreshError(this.#now()) || this.#isNearEnd;
+  }
+
+  /**
+   * An error in the end code may cancel a print, and reset its position, 1 s after the last layer. Only a position from
+   * that second shows that the parts are whole.
+   */
+  get #isNearEnd(): boolean {
+    const position = positionOf(this.#status);
+    const stats = this.#status.print_stats;
+    if (!position?.byte || !stats?.print_duration) return false;
+    const endByte =
+      (this.estimate?.file === stats.filename ? this.estimate.endByte : null) ?? position.sizeBytes;
+    const secondsLeft = (stats.print_duration * (endByte - position.byte)) / position.byte;
+    return secondsLeft < NEAR_END_SECONDS && this.#now() - this.console.advancedAt < STANDSTILL_MS;
+  }
+
   /** Whether `explain` would add to the report. */
   get needsConsole(): boolean {
     const hasComplaint = isActive(this.#status) && this.#complaints.hasUnchecked;
@@ -188,6 +201,7 @@ export class Tracker {
   /** Takes a pushed line of the console. */
   hear(line: string): void {
     const isPrinting = isActive(this.#status) || this.isHolding;
+    this.#isReplaced ||= this.printState === 'paused' && FILE_OPENED.test(line);
     this.console.hear(line, this.#now());
     this.#complaints.hear(line, isPrinting ? (this.#running?.filePosition?.byte ?? 0) : null);
     for (const listener of this.listeners) listener(line);
@@ -219,6 +233,7 @@ export class Tracker {
     this.#halt = null;
     this.#raw = {};
     this.#status = {};
+    this.#hasOldFigures = false;
     this.#progress = null;
     this.#running = null;
     this.#secondsAtPause = null;
@@ -238,34 +253,41 @@ export class Tracker {
     return this.#equipment.changer(this.#raw);
   }
 
-  /**
-   * Merges an unchecked status if it is a mere reading, and says whether it was. It counts from the next `update`, which
-   * validates it.
-   */
-  mergeReading(changes: unknown): boolean {
-    if (!this.#isReading(changes)) return false;
-    for (const name in changes) Object.assign(this.#raw[name] ?? {}, changes[name]);
-    return true;
+  /** Takes the answer to a query, in which the figures and the rest are from the same moment. */
+  update(status: RawStatus): void {
+    const { print_stats: stats, virtual_sdcard: card } = this.#status;
+    this.#merge(status);
+    this.#follow();
+    this.#hasOldFigures = false;
+    if (stats?.state !== 'printing' || this.printState !== 'printing') return;
+    const hasAdvanced = (this.#status.virtual_sdcard?.progress ?? 0) > (card?.progress ?? 0);
+    this.console.notePrinting(hasAdvanced, this.#now());
   }
 
-  #isReading(changes: unknown): changes is RawStatus {
-    if (!isRecord(changes)) return false;
-    const isPrinting = isActive(this.#status);
-    for (const name in changes) {
-      const before = Object.hasOwn(this.#raw, name) ? this.#raw[name] : undefined;
-      if (before === undefined || !areFigures(before, changes[name], isPrinting)) return false;
-    }
-    return true;
+  /** Takes pushed changes. They come without figures, so those that they are known to reset are reset here. */
+  push(changes: RawStatus): void {
+    const before = this.#status;
+    const { state = this.printState, filename = before.print_stats?.filename } = changes.print_stats ?? {};
+    const isOtherFile = (filename || null) !== before.print_stats?.filename;
+    const isRunning = state === 'printing' || state === 'paused';
+    if (isOtherFile || (isRunning && (!isActive(before) || this.#isReplaced))) this.#merge(AT_START);
+    if (changes.idle_timeout?.state !== undefined) this.#merge({ idle_timeout: { printing_time: 0 } });
+    this.#merge(changes);
+    this.#follow();
+    this.#hasOldFigures ||=
+      isOtherFile || state !== before.print_stats?.state || isHalted(before) !== isHalted(this.#status);
   }
 
-  /** Merges changed fields. */
-  update(changes: RawStatus): void {
+  #merge(changes: RawStatus): void {
     for (const name in changes) {
       for (const field of Object.hasOwn(this.fields, name) ? (this.fields[name] ?? []) : []) {
         const value = changes[name]?.[field];
         if (value !== undefined) (this.#raw[name] ??= {})[field] = value;
       }
     }
+  }
+
+  #follow(): void {
     const before = this.#status;
     const status = Status.parse(this.#raw);
     const wasWorking = this.#activity.isWorking(this.#now());
@@ -323,10 +345,9 @@ export class Tracker {
     const from = before.print_stats?.state ?? null;
     const to = status.print_stats?.state;
     const now = this.#now();
-    const advance = (status.virtual_sdcard?.progress ?? 0) - (before.virtual_sdcard?.progress ?? 0);
-    if (from === 'printing' && to === 'printing') this.console.notePrinting(advance > 0, now);
     const isSameFile = before.print_stats?.filename === status.print_stats?.filename;
     if (from === to && isSameFile) return;
+    this.#isReplaced = false;
     // A file can fail before Klipper has reported it as printing.
     if (to === 'printing' || !isSameFile) this.#cancelledAt = Infinity;
     if (to === 'printing' && from !== null) this.console.noteStart(from === 'paused', now);
@@ -421,7 +442,9 @@ export class Tracker {
   ): PrinterReport {
     // Klipper counts only when it is asked, which stops with Moonraker, and catches up only while the print runs.
     const wasUnasked = hasEnded && this.#running === null && ORPHANED.includes(job?.status ?? '');
-    let seconds = stats.print_duration;
+    // The next print may begin, and reset Klipper's figures, before they have been read again.
+    const counts = hasEnded && this.#hasOldFigures && job?.end_time ? job : stats;
+    let seconds = counts.print_duration;
     // Until Klipper has counted filament, it treats all the time as heating.
     if (wasUnasked && !stats.filament_used) seconds = stats.total_duration;
     // A pause that ends in a cancellation is added to the printing time. The history has the time before that.
@@ -434,7 +457,7 @@ export class Tracker {
       // The layer stays at 0 if the file gives only the total.
       layer: hasEnded && layer === 0 ? null : layer,
       layers: stats.info?.total_layer ?? null,
-      filamentUsedMm: wasUnasked ? null : stats.filament_used,
+      filamentUsedMm: wasUnasked ? null : counts.filament_used,
       filePosition: positionOf(this.#status) ?? this.#running?.filePosition ?? null,
       flow: this.#status.gcode_move?.extrude_factor ?? null,
       skipped: this.#status.exclude_object?.excluded_objects ?? [],

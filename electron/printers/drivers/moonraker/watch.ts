@@ -1,4 +1,7 @@
-/** Keeps a `Tracker` up to date from Moonraker's WebSocket, and passes on its reports. */
+/**
+ * Keeps a `Tracker` up to date from Moonraker's WebSocket, and passes on its reports. Events are pushed. The figures are
+ * polled, because Klipper would push them four times a second, and waking up for each message is most of the cost.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
@@ -9,14 +12,22 @@ import { Equipment } from './changers/equipment.ts';
 import { readCommands } from './commands.ts';
 import { ERROR_LAG_MS, lastRestart } from './console.ts';
 import type { Host } from './host.ts';
-import { History, HistoryChange, Metadata, ObjectList, QueryResult, RawStatus } from './messages.ts';
+import {
+  History,
+  HistoryChange,
+  Metadata,
+  ObjectList,
+  QueryResult,
+  RawStatus,
+  withoutFigures,
+} from './messages.ts';
 import { openRpc } from './rpc.ts';
 import type { Tracker } from './tracker.ts';
 
-/** Changes are pushed, so polling only has to notice a printer that hangs. */
-const POLL_MS = 5000;
-/** While a ready Klipper pushes nothing but readings, it is asked only this often. */
-const QUIET_POLL_MS = 60_000;
+/** While the next figures matter, they are asked for after this time, which is before Klipper's next tick. */
+const SOON_MS = 100;
+/** A printer that is off or not ready costs several requests, so it gets only one poll in so many. */
+const POLLS_WHILE_DOWN = 3;
 const CLIENT = { client_name: 'PrintRaft', version: '1', type: 'desktop', url: 'about:blank' };
 
 export async function optional<T>(http: HttpClient, path: string, schema: z.ZodType<T>): Promise<T | null> {
@@ -30,19 +41,15 @@ export async function watch(
   tracker: Tracker,
   options: ConnectOptions,
 ): Promise<() => Promise<PrinterReport>> {
-  const { secret, signal, readings, pollMs = POLL_MS } = options;
-  const poller = new Poller({ ...options, pollMs, onReport }, read, maySkipPoll);
+  const { secret, signal } = options;
+  const poller = new Poller({ ...options, onReport }, read, maySkipPoll);
   let subscribed = false;
   /** Counts the notifications that end the subscription. One may overtake the answer to a query. */
   let interruptions = 0;
   let last: PrinterReport | null = null;
-  /** When the last read began, or -Infinity after an event, and when the last reading came. In monotonic ms. */
-  let readAt = -Infinity;
-  let readingAt = -Infinity;
-  /** Whether the console has spoken since the last status. The next one tells whether the print has passed an error. */
-  let hasSpoken = false;
-  let doubtTimer: NodeJS.Timeout | undefined;
-  signal.addEventListener('abort', () => clearTimeout(doubtTimer), { once: true });
+  let pollsWhileDown = 0;
+  let soon: NodeJS.Timeout | undefined;
+  signal.addEventListener('abort', () => clearTimeout(soon), { once: true });
 
   function onReport(report: PrinterReport) {
     // A cancel macro may switch the printer off. The reason for the failure goes first, because `off` has no faults.
@@ -54,63 +61,46 @@ export async function watch(
 
   /** Reports an ending with what is known, because Klipper is about to forget it. */
   function release() {
-    if (!tracker.isHolding || last === null) return;
+    if (!(tracker.isHolding || tracker.awaitsCount) || last === null) return;
     tracker.explain({ lines: [], toLocal: () => 0 });
     poller.publish(tracker.report());
   }
 
-  function update(changes: RawStatus) {
-    if ((changes.print_stats?.state ?? tracker.printState) !== tracker.printState) release();
-    tracker.update(changes);
-    clearTimeout(doubtTimer);
-    if (tracker.doubtMs > 0 && !signal.aborted) doubtTimer = setTimeout(changed, tracker.doubtMs + 20);
+  function releaseBefore(changes: RawStatus) {
+    const state = changes.print_stats?.state ?? tracker.printState;
+    if (tracker.isHolding && state !== tracker.printState) release();
+  }
+
+  function readSoon() {
+    if (!signal.aborted) soon ??= setTimeout(() => poller.refresh(), SOON_MS);
   }
 
   function changed() {
     if (last === null) return;
-    if (!tracker.isHolding) poller.publish(tracker.report());
+    if (!tracker.isHolding && !tracker.awaitsCount) poller.publish(tracker.report());
     if (tracker.needsConsole) poller.refresh();
+    else if (tracker.needsFigures) readSoon();
   }
 
   function maySkipPoll() {
-    const now = performance.now();
-    return (
-      now - readingAt < pollMs && now - readAt < QUIET_POLL_MS && tracker.isReady && host.supply !== 'off'
-    );
-  }
-
-  function reportReadings() {
-    update({});
-    changed();
-  }
-
-  /** The tracker must see the readings before an event first, since the event may reset them. */
-  function beginEvent() {
-    readings?.flush();
-    readAt = -Infinity;
+    return (!tracker.isReady || host.supply === 'off') && ++pollsWhileDown % POLLS_WHILE_DOWN !== 0;
   }
 
   function onStatus(param: unknown): void {
-    if (readings && subscribed && !hasSpoken && tracker.mergeReading(param)) {
-      readingAt = performance.now();
-      readings.defer(reportReadings);
-      return;
-    }
-    beginEvent();
     const changes = RawStatus.safeParse(param).data;
     if (changes === undefined) return options.onLost(new DriverError('badResponse'));
-    hasSpoken = false;
-    if (subscribed) update(changes);
+    if (!subscribed) return;
+    releaseBefore(changes);
+    tracker.push(changes);
     changed();
+    readSoon();
   }
 
   const call = await openRpc(http.url('/websocket'), options, (method, param) => {
-    if (method === 'notify_proc_stat_update') return;
-    if (method === 'notify_status_update') return onStatus(param);
-    beginEvent();
     switch (method) {
+      case 'notify_status_update':
+        return onStatus(param);
       case 'notify_gcode_response':
-        hasSpoken = true;
         if (typeof param === 'string') tracker.hear(param);
         break;
       case 'notify_history_changed':
@@ -127,8 +117,10 @@ export async function watch(
         release();
         tracker.reset();
         break;
-      case 'notify_klippy_ready':
       case 'notify_klippy_shutdown':
+        if (last !== null) poller.refresh();
+        return;
+      case 'notify_klippy_ready':
         // A restart of Klipper ends the subscription, although the socket stays open.
         subscribed = false;
         interruptions += 1;
@@ -140,20 +132,30 @@ export async function watch(
     changed();
   });
 
-  /** Uses the socket, so that the answer is ordered with the pushed changes. Returns false if Klipper is away. */
-  async function load(verb: 'query' | 'subscribe'): Promise<boolean> {
-    if (verb === 'subscribe') {
-      const objects = (await optional(http, '/printer/objects/list', ObjectList))?.objects ?? [];
-      tracker.equip(await Equipment.find(http, objects));
-      host.commands = await readCommands(http);
-    }
-    const { result, error } = await call(`printer.objects.${verb}`, { objects: tracker.fields });
+  /** A subscription is never replaced, since Moonraker would push nothing meanwhile. Returns false if Klipper is away. */
+  async function subscribe(): Promise<boolean> {
+    const objects = (await optional(http, '/printer/objects/list', ObjectList))?.objects ?? [];
+    tracker.equip(await Equipment.find(http, objects));
+    host.commands = await readCommands(http);
+    const { error } = await call('printer.objects.subscribe', { objects: withoutFigures(tracker.fields) });
+    return !error && query();
+  }
+
+  /**
+   * Uses the socket, so that the answer is ordered with the pushed changes. It asks for more than the figures, because
+   * Klipper answers before it pushes: a cancelled print's position of 0 would come while it still seemed to run.
+   */
+  async function query(): Promise<boolean> {
+    const { result, error } = await call('printer.objects.query', { objects: tracker.fields });
+    clearTimeout(soon);
+    soon = undefined;
     if (error) return false;
     const { status, eventtime } = QueryResult.safeParse(result).data ?? {};
     if (status === undefined) throw new DriverError('badResponse');
     if (last === null && eventtime) host.startedAt = performance.now() - eventtime * 1000;
-    readings?.flush();
-    update(status);
+    releaseBefore(status);
+    tracker.update(status);
+    if (tracker.needsFigures) readSoon();
     return true;
   }
 
@@ -162,11 +164,10 @@ export async function watch(
   }
 
   async function read() {
-    readAt = performance.now();
     for (let known = -1; known !== interruptions;) {
       const mayQuery = subscribed && known === -1;
       known = interruptions;
-      subscribed = (mayQuery && (await load('query'))) || (await load('subscribe'));
+      subscribed = (mayQuery && (await query())) || (await subscribe());
     }
     if (!subscribed) tracker.reset();
     const { file, runId, outcome } = tracker.report();
@@ -177,16 +178,22 @@ export async function watch(
     }
     if (file !== null && outcome === null && tracker.estimate?.file !== file) {
       const metadata = await optional(http, `/server/files/metadata?filename=${encodePath(file)}`, Metadata);
-      tracker.estimate = { file, seconds: metadata?.estimated_time ?? null };
+      tracker.estimate = {
+        file,
+        seconds: metadata?.estimated_time ?? null,
+        endByte: metadata?.gcode_end_byte ?? null,
+      };
     }
     await host.refresh(tracker.isReady, tracker.printState === 'printing');
     if (last === null || tracker.needsConsole) await readConsole();
+    if (tracker.awaitsCount) await query();
     return tracker.report();
   }
 
   async function readConsole() {
     const { stoppedAt } = tracker;
     if (stoppedAt !== null) await sleep(Math.max(0, stoppedAt + ERROR_LAG_MS - performance.now()));
+    if (tracker.hasOldFigures) await query();
     const stored = await host.readConsole();
     if (last === null) {
       tracker.console.replay(stored.lines);

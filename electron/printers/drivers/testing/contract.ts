@@ -101,7 +101,7 @@ export async function openDriver(
     onReport: (report) => reports.push(report),
     onLost: (error) => losses.push(error),
     pollMs: 10,
-    ...(holdMs && { readings, onReport: (report) => readings.add(report) }),
+    ...(holdMs && { onReport: (report) => readings.add(report) }),
     ...overrides,
   });
   const reported = (expected: Partial<PrinterReport>) =>

@@ -21,6 +21,15 @@ const statusIn = (line: RecordedLine) =>
 /** HTTP requests are answered from `answers`, then as when idle. Klipper's objects are those last played. */
 async function playback(answers: RecordedLine[] = [], options: Partial<ConnectOptions> = {}) {
   let status = structuredClone(statusIn(lineAt('02:5')));
+  let subscription: Record<string, string[]> = {};
+  /** The recording's client had subscribed to more fields than the driver does. */
+  const subscribedOf = (changes: RawStatus = {}) =>
+    Object.fromEntries(
+      Object.entries(subscription).map(([name, fields]) => [
+        name,
+        Object.fromEntries(fields.map((field) => [field, changes[name]?.[field]])),
+      ]),
+    );
   const server = createHttpServer(({ method, url }) => {
     const line = [...answers, ...IDLE].find(
       ({ request }) => request?.method === method && request.path === url.pathname + url.search,
@@ -29,7 +38,9 @@ async function playback(answers: RecordedLine[] = [], options: Partial<ConnectOp
   });
   const sockets = new WebSocketServer({ server }).on('connection', (socket) => {
     socket.on('message', (data: Buffer) => {
-      const { id } = JSON.parse(data.toString()) as { id: number };
+      type Request = { id: number; method: string; params: { objects: typeof subscription } };
+      const { id, method, params } = JSON.parse(data.toString()) as Request;
+      if (method === 'printer.objects.subscribe') subscription = params.objects;
       socket.send(
         JSON.stringify({ id, ...(status ? { result: { status } } : (lineAt('10:17').body as object)) }),
       );
@@ -54,8 +65,10 @@ async function playback(answers: RecordedLine[] = [], options: Partial<ConnectOp
     for (const [name, values] of Object.entries(changes ?? {}))
       status = { ...status, [name]: { ...status?.[name], ...values } };
     if (method === 'notify_klippy_disconnected') status = undefined;
+    const message =
+      method === 'notify_status_update' ? { method, params: [subscribedOf(changes)] } : line.message;
     if (method?.startsWith('notify_'))
-      for (const socket of sockets.clients) socket.send(JSON.stringify(line.message));
+      for (const socket of sockets.clients) socket.send(JSON.stringify(message));
     if (line.request?.path.includes('history')) answers.unshift(line);
     await session.driver.status();
   }

@@ -1,9 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { storeUpload } from '../../../printers/simulator/server.ts';
 import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
-import { ReadingBuffer } from '../../../printers/drivers/readings.ts';
 import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
 import { filamentsOf } from '../../../printers/drivers/moonraker/files.ts';
 import { FileMetadata } from '../../../printers/drivers/moonraker/messages.ts';
@@ -36,33 +34,6 @@ it('reports the flow and the skipped objects beside a counter that ignores both'
   const filePosition = { byte: GCODE.length, sizeBytes: GCODE.length };
   await reported({ outcome: 'done', filamentUsedMm: 1000, flow: 1.1, skipped: ['B'], filePosition });
   expect(printer.run?.filamentUsedMm).toBe(550);
-});
-
-it.each(['cancel', 'loss', 'klipper'] as const)('reports a deferred reading before a %s', async (cause) => {
-  const running = await servePrinter(serveMoonraker, { tickMs: 0 });
-  onTestFinished(() => running.close());
-  const { printer, server } = running;
-  storeUpload(printer, FILE, GCODE);
-  printer.start(FILE);
-  printer.advance(12_000);
-  const reports: PrinterReport[] = [];
-  const readings = new ReadingBuffer((report) => reports.push(report));
-  const defer = vi.spyOn(readings, 'defer');
-  const onReport = (report: PrinterReport) => readings.add(report);
-  await openDriver(connectMoonraker, running, { pollMs: 3_600_000, readings, onReport });
-  printer.advance(100);
-  const { byte, commandedMm } = printer.run ?? expect.unreachable();
-  await eventually(() => defer).toHaveBeenCalled();
-  expect(reports).toHaveLength(1);
-  if (cause === 'cancel') printer.cancel();
-  else if (cause === 'klipper') server.stopKlipper();
-  else await running.close();
-  await eventually(() => reports[1]).toMatchObject({
-    state: 'printing',
-    filamentUsedMm: commandedMm,
-    filePosition: { byte },
-  });
-  expect(reports[1]?.progress).toBeGreaterThan(reports[0]?.progress ?? 1);
 });
 
 describe('a print during which Moonraker stops', () => {

@@ -19,7 +19,7 @@ describeDriverContract('Moonraker', {
   lacks: MANIFESTS.moonraker.lacks,
 });
 
-/** Connects without polling, so every report after the first must be pushed. */
+/** Connects without polling, so every report after the first must follow from something pushed. */
 async function connected(options: SimulationOptions = {}) {
   const running = await servePrinter(serveMoonraker, { tickMs: 0, ...options });
   onTestFinished(() => running.close());
