@@ -104,8 +104,8 @@ it('charges a spool what Klipper has counted, however a print ends', async () =>
     { name: 'end-code', outcome: 'done', content: gcode(feed(120), 'M400', 'G1 E-0.2', 'G1 Z999') },
     { name: 'finish', outcome: 'done', content: gcode(feed(70), 'M400') },
     { name: 'error', outcome: 'failed', content: gcode(feed(70), 'G1 X999', feed(1000)) },
-    { name: 'cancel', outcome: 'cancelled', end: first.cancel },
-    { name: 'shutdown', outcome: 'failed', end: first.halt },
+    { name: 'cancel', outcome: 'cancelled', end: () => first.cancel() },
+    { name: 'shutdown', outcome: 'failed', end: () => first.halt?.() },
     { name: 'power', outcome: 'failed', end: () => klipper.switchPlug('off') },
   ];
   for (const { name, outcome, content = gcode(feed(1000)), end } of endings) {
