@@ -355,6 +355,7 @@ const FORMS: {
     refused: {
       externalId: '#1',
       'linen1-quantity': '7',
+      'linen1-colour': 'Teal',
       'linen1-priceCents': '2.5',
       'linen1-discountCents': '1',
       'linen1-material': 'PETG',
@@ -399,7 +400,6 @@ const FORMS: {
     refused: {
       ...PRODUCT_INPUTS,
       'linen1-quantity': '0',
-      'linen1-colour': 'Teal',
       'linen1-material': 'PETG',
     },
     expectedError: /or more/,

@@ -28,6 +28,7 @@ const variantOf = (row: Row, named?: Row) => ({
   priceCents: row.price ?? null,
 });
 
+const isFalse = (cell = '') => /^(?:false|falsch)$/i.test(cell);
 const isTrue = (cell = '') => /^(?:true|wahr)$/i.test(cell);
 
 /** Only a product's first row has its title and its options' names. Further pictures have rows of their own. */
@@ -36,7 +37,7 @@ function fromShopify(rows: readonly Row[]): Listing[] {
     const first = own.find(({ heading }) => heading !== undefined);
     if (first === undefined) return [];
     const sold = own.filter((row) => (row.code ?? row.price ?? row['value1']) !== undefined);
-    const isShipped = sold.length === 0 || sold.some(({ ships }) => ships === undefined || isTrue(ships));
+    const isShipped = sold.length === 0 || sold.some(({ ships }) => !isFalse(ships));
     return shopifyListing({
       handle,
       title: first.heading ?? '',
@@ -54,10 +55,10 @@ const withoutEscapes = (value: string) => value.replaceAll('\\,', ',');
 
 /** A variation names its parent by its SKU, or else as `id:12`. An attribute that no variation has only describes the product. */
 function fromWoo(rows: readonly Row[]): Listing[] {
-  const isVariation = (row: Row) => typesOf(row).includes('variation');
+  const isVariation = (row: Row) => row.parent !== undefined || typesOf(row).includes('variation');
   const byParent = Map.groupBy(rows.filter(isVariation), ({ parent = '' }) => parent);
   return rows.flatMap((row) => {
-    if (isVariation(row)) return [];
+    if (isVariation(row) || row.heading === undefined) return [];
     const variations = [`id:${row.ref}`, row.code].flatMap((name) => (name && byParent.get(name)) || []);
     const chosen = new Set(
       variations.flatMap((own) => optionCells(own)).map(({ option }) => nameKey(option)),
@@ -65,8 +66,8 @@ function fromWoo(rows: readonly Row[]): Listing[] {
     const isChoice = (name: string) =>
       variations.length > 0 ? chosen.has(nameKey(name)) : typesOf(row).includes('variable');
     return wooListing({
-      id: row.ref ?? row.code ?? row.heading ?? '',
-      title: row.heading ?? '',
+      id: row.ref ?? row.code ?? row.heading,
+      title: row.heading,
       line: row.line,
       sku: row.code ?? '',
       types: typesOf(row),

@@ -16,7 +16,7 @@ import { type Confirmation, confirmer } from './confirm.ts';
 import { ListingRow } from './listing-row.tsx';
 import { openListings } from './open-listings.ts';
 
-const ROWS_AT_ONCE = 50;
+const ROWS_AT_ONCE = 25;
 const SCHEMA = z.custom<Partial<Values>>();
 
 type Confirm = (values: Partial<Values>) => Confirmation;
