@@ -26,7 +26,7 @@ const hasOrder = (shop: Shop) => shop.orders.size > 0;
 const FIRST_PRINT = ['printer', 'file', 'print'] as const;
 const PATHS = {
   selling: ['printer', 'library', 'products', 'orders', 'spools', 'autoStart', 'print'],
-  service: ['printer', 'spools', 'prices', 'quote', 'autoStart', 'print'],
+  service: ['printer', 'spools', 'prices', 'details', 'quote', 'autoStart', 'print'],
   class: ['printer', 'signIn', 'pupils', 'print'],
   personal: FIRST_PRINT,
 } as const;
@@ -40,6 +40,7 @@ const IS_DONE: Readonly<Record<Step, (shop: Shop) => boolean>> = {
   products: (shop) => shop.products.size > 0,
   orders: hasOrder,
   prices: (shop) => settingsOf(shop).hourlyRateCents !== null,
+  details: (shop) => settingsOf(shop).shopAddress !== '',
   quote: hasOrder,
   signIn: requiresSignIn,
   pupils: (shop) => shop.users.values().some(({ role }) => role === 'submitter'),
