@@ -65,6 +65,7 @@ export function petTagOrders(
         customer: WEB_SHOP,
         externalId: `shopify:#${1_043 + n}`,
         dueAt,
+        shippingCents: 590,
         lines: [
           {
             sku: 'PET-TAG',
