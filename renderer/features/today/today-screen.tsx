@@ -1,10 +1,10 @@
 import { CircleCheck } from 'lucide-react';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import { SEVERITIES } from '#shared/attention/item.ts';
 import { rowId } from '#shared/attention/rows.ts';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected, useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { useAttention, useIsAttentionComplete, useRowCounts } from './attention-store.ts';
@@ -24,19 +24,16 @@ export function TodayScreen() {
   const isPlanned = useIsAttentionComplete();
   const isConnected = useIsConnected();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
+  const purpose = useShopSetting('purpose');
   const counts = useRowCounts();
   const summary = SEVERITIES.flatMap((severity) =>
     counts[severity] === 0 ? [] : t(`today.counts.${severity}`, { count: counts[severity] }),
   );
-  return (
-    <>
-      <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
-      {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
-        <p className="card today-calm">
-          <CircleCheck size={26} className="tone" data-tone="good" />
-          {t(rows.length === 0 ? 'today.calm' : 'today.nothingUrgent')}
-        </p>
-      )}
+  // A long setup fills the list, which would push its next step off the screen.
+  const checklistLeads = purpose !== null && purpose !== 'personal' && counts.trouble === 0;
+  const checklist = <Checklist key="checklist" />;
+  const list = (
+    <Fragment key="list">
       <ol className="card today-list" aria-label={t('today.list')} hidden={rows.length === 0} {...listProps}>
         {rows.slice(0, shown).map(({ item, done }) => (
           <TodayRow key={rowId(item)} item={item} done={done} />
@@ -47,7 +44,19 @@ export function TodayScreen() {
           {t('today.more', { count: rows.length - shown })}
         </button>
       )}
-      <Checklist />
+    </Fragment>
+  );
+  return (
+    <>
+      <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
+      {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
+        <p className="card today-calm">
+          <CircleCheck size={26} className="tone" data-tone="good" />
+          {t(rows.length === 0 ? 'today.calm' : 'today.nothingUrgent')}
+        </p>
+      )}
+      {/* The keys keep the focus on the purpose that was just chosen. */}
+      {checklistLeads ? [checklist, list] : [list, checklist]}
       {isEmpty && <SampleRecords />}
       <FinishingNext />
     </>

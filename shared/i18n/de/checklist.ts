@@ -41,7 +41,7 @@ export const checklist: Translation<typeof english> = {
     pupils: 'Die Namen einfügen und die Anmeldekarten drucken.',
     autoStart:
       'Jeder Drucker startet dann seinen nächsten Auftrag, sobald seine Platte als frei bestätigt ist.',
-    print: 'In der Liste oben starten, mit dem geladenen Filament.',
+    print: 'In der Liste auf dieser Seite starten, mit dem geladenen Filament.',
   },
   currency: {
     question: '{{currency}} verwenden?',

@@ -38,7 +38,7 @@ export const checklist = {
     signIn: 'You become the admin, and pupils can only send prints.',
     pupils: 'Paste their names, and print their sign-in cards.',
     autoStart: 'Each printer then starts its next job once you say that its plate is clear.',
-    print: 'Start it from the list above, with the filament that is loaded.',
+    print: 'Start it from the list on this page, with the filament that is loaded.',
   },
   currency: {
     question: 'Use {{currency}}?',

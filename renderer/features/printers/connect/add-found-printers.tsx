@@ -63,6 +63,11 @@ export function AddFoundPrinters() {
           if (!busy) void addAll();
         }}
       >
+        {keyHelp.map((text) => (
+          <p key={text} className="hint">
+            {text}
+          </p>
+        ))}
         <p className="hint" aria-live="polite">
           {choices.length > 0
             ? t('connect.found', { count: choices.length })
@@ -78,11 +83,6 @@ export function AddFoundPrinters() {
             />
           ))}
         </ul>
-        {keyHelp.map((text) => (
-          <p key={text} className="hint">
-            {text}
-          </p>
-        ))}
         <FormError message={message} />
         <footer className="modal-foot">
           <CloseButton />
