@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { colourName } from '#shared/domain/filaments/matching.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { Currency, Price } from '#shared/domain/quantities.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { TextField } from '../../../components/forms/fields.tsx';
@@ -16,7 +16,8 @@ import { reportedSpools } from '../reported-spools.ts';
 
 /** Adds every spool that the printers report, at one price. A shop's first amount comes with its currency. */
 export function AddReportedSpools() {
-  const { t, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, number } = translator;
   const { decimal } = useSchemas();
   const spools = useReplica(({ tables }) => reportedSpools(tables));
   const currency = useShopSetting('currency');
@@ -46,7 +47,7 @@ export function AddReportedSpools() {
         {Array.from(filaments, ([key, same]) => (
           <li key={key}>
             <Swatch hex={same[0]?.hex ?? null} />
-            {number(same.length)} × {same[0]?.material} {colourName(same[0]?.hex ?? '')}
+            {number(same.length)} × {formatMaterial(translator, same[0] ?? {})}
           </li>
         ))}
       </ul>

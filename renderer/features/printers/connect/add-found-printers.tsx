@@ -114,7 +114,9 @@ function FoundRow({ printer, entry: { isTicked, secret, error, wantsKey }, onCha
           checked={isTicked}
           onChange={({ target }) => onChange({ isTicked: target.checked })}
         />
-        <FoundName printer={printer} />
+        <span>
+<FoundName printer={printer} />
+</span>
       </label>
       {key !== null && isTicked && (
         <div className="field">
