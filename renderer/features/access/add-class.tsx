@@ -120,7 +120,16 @@ function ClassFields() {
         label={t('account.class.names')}
         hint={names.length > 0 ? t('account.class.count', { count: names.length }) : t('account.class.hint')}
       >
-        {(control) => <textarea {...control} {...register('names')} className="prose" data-first rows={8} spellCheck={false} />}
+        {(control) => (
+          <textarea
+            {...control}
+            {...register('names')}
+            className="prose"
+            data-first
+            rows={8}
+            spellCheck={false}
+          />
+        )}
       </Field>
       {known.length > 0 && (
         <CheckboxField name="renew" label={t('account.class.renew', { count: known.length })} />

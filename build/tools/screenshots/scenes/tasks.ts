@@ -25,7 +25,10 @@ export const TASK_FORMS = {
   'printer.changeSpool': restored('spool', 'busy', { form: 'printer.changeSpool', id: 'MK4S-1' }),
   'printer.loadSpools': restored('spools', 'materials', { form: 'printer.loadSpools', id: 'XL-2', loads }),
   'printer.linkSpool': restored('link', 'materials', { form: 'printer.linkSpool', id: 'XL-2', slot: 1 }),
-  'spools.addReported': { ...restored('reported-spools', 'connected', { form: 'spools.addReported' }), screen: 'filament' },
+  'spools.addReported': {
+    ...restored('reported-spools', 'connected', { form: 'spools.addReported' }),
+    screen: 'filament',
+  },
   'printer.release': restored('release', 'automatic', { form: 'printer.release', id: 'MK4S-3' }),
   'print.fail': restored('failure', 'materials', { form: 'print.fail', id: 'P-0001' }),
   'job.repeat': restored('repeat', 'busy', {

@@ -115,8 +115,8 @@ function FoundRow({ printer, entry: { isTicked, secret, error, wantsKey }, onCha
           onChange={({ target }) => onChange({ isTicked: target.checked })}
         />
         <span>
-<FoundName printer={printer} />
-</span>
+          <FoundName printer={printer} />
+        </span>
       </label>
       {key !== null && isTicked && (
         <div className="field">
