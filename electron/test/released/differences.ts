@@ -422,8 +422,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     derived('changes', ({ changes }) =>
       (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
     ),
-    ...['missing', 'variants', 'listings', 'handedOverAt'].map((field) =>
-      unchecked(`changes.after.${field}`),
+    ...['missing', 'variants', 'listings', 'handedOverAt', 'members', 'templateZip', 'templateColours'].map(
+      (field) => unchecked(`changes.after.${field}`),
     ),
     derived(
       'converted',
