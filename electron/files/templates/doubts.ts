@@ -42,6 +42,17 @@ function withOtherEnd(text: string): string {
   return letters.join('') + (last === lower ? twin : twin.toUpperCase());
 }
 
+/** A text of up to this many letters is not worth a further drawing, since hardly a template cuts two letters off it. */
+const SHORT_ENOUGH = 6;
+
+/** Another last letter may move a centred text, and so change the part that is left of it. Swapping the last two does not. */
+function otherTexts(text: string): string[] {
+  const letters = Array.from(text);
+  const swapped = [...letters.slice(0, -2), ...letters.slice(-2).reverse()].join('');
+  const isWorthSwapping = letters.length > SHORT_ENOUGH && swapped.toLowerCase() !== text.toLowerCase();
+  return [withOtherEnd(text), ...(isWorthSwapping ? [swapped] : [])];
+}
+
 const isText = ({ option, value }: RecipeValue) => option !== undefined && value !== '';
 
 /** What the template makes of its own sample texts and of a short one, with the same choices. Its own may be too long itself. */
@@ -72,10 +83,14 @@ export async function doubtsAbout(
   const hangsMore = (sample: Survey) => hangingMm2 > 1.5 * sample.hangingMm2 + HARMLESS_HANGING_MM2;
   if (floats || (hangingMm2 > HARMLESS_HANGING_MM2 && (await isWorse(hangsMore))))
     doubts.push({ code: 'inAir', detail: '' });
-  for (const text of recipe.values.filter(isText)) {
-    const changed = { ...text, value: withOtherEnd(String(text.value)) };
-    const other = await surveyWith(recipe.values.map((given) => (given === text ? changed : given)));
-    if (other?.shape === model.shape) doubts.push({ code: 'notDrawn', detail: text.option ?? '' });
-  }
+  for (const text of recipe.values.filter(isText))
+    for (const value of otherTexts(String(text.value))) {
+      const other = await surveyWith(
+        recipe.values.map((given) => (given === text ? { ...text, value } : given)),
+      );
+      if (other?.shape !== model.shape) continue;
+      doubts.push({ code: 'notDrawn', detail: text.option ?? '' });
+      break;
+    }
   return doubts;
 }

@@ -24,6 +24,11 @@ describe("OpenSCAD's output", () => {
       'BOSL2/std.scad',
     ],
     ["WARNING: Parameter set 'order' not found", 'template', "Parameter set 'order' not found"],
+    [
+      "WARNING: Ignoring unknown function 'textmetrics'",
+      'template',
+      "Ignoring unknown function 'textmetrics'",
+    ],
   ])('spoils the part with %s', (line, code, detail) => {
     expect(messagesIn(`ECHO: 1\n${line}\n`).problem).toEqual({ code, detail });
   });

@@ -16,7 +16,7 @@ const MESSAGE = /^(?:(?:[A-Z]+-)?(ERROR|WARNING): |(?=Current top level object i
 const MISSING_FILE =
   /^Can't (?:(?:open|find) (?:library|include file)|read font with path) '(.*?)'(?:\.|$| in file)/;
 /** OpenSCAD only warns, but leaves out a shape or makes the sample. */
-const SPOILS_THE_PART = /^Ignoring unknown module|parameter set|values\.json/i;
+const SPOILS_THE_PART = /^Ignoring unknown (?:module|function)|parameter set|values\.json/i;
 
 /**
  * Sorts what OpenSCAD has said into the first thing that spoils the part, and mere warnings. For a failed assertion, that

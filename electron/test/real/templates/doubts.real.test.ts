@@ -17,6 +17,10 @@ const flat = (shapes: string) =>
 const CUT_OUT = flat(
   'linear_extrude(2) intersection() { square([30, 14]); union() { word(); square([30, 1]); } }',
 );
+const CENTRED = CUT_OUT.replace('$fn', 'halign = "center", $fn').replace(
+  'word(); square',
+  'translate([15, 0]) word(); square',
+);
 const LOOSE = flat('linear_extrude(2) { word(); square([30, 1]); }');
 const WITH_STAND = flat('linear_extrude(2) { word(); square([90, 1]); translate([0, 20]) square(9); }');
 
@@ -37,6 +41,7 @@ describe.skipIf(lacksOpenScad)('a model from a template', { timeout: 60_000 }, (
     ],
     ['a second line that was left out', readCase('back-off'), { first: 'Ida', second: '' }, []],
     ['a name that is cut off', CUT_OUT, { name: 'Hannah' }, ['notDrawn name']],
+    ['a centred name that is cut off', CENTRED, { name: 'HELMUT-EMIL' }, ['pieces 2', 'notDrawn name']],
     ['letters beyond their bar', LOOSE, { name: 'Hannah' }, ['pieces 3']],
     ['a dot that nothing holds', LOOSE, { name: 'Mia' }, ['pieces 2']],
     ['two pieces by design', WITH_STAND, { name: 'Hannah' }, []],
