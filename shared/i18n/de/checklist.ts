@@ -35,7 +35,7 @@ export const checklist: Translation<typeof english> = {
     products: 'Aus Etsy, Shopify oder WooCommerce übernehmen. Die Dateien werden am Namen erkannt.',
     orders: 'Die exportierten Bestellungen wählen oder unten den Onlineshop verbinden.',
     prices: 'Währung, Stundensatz und Aufschlag ergeben den Preis jedes Angebots.',
-    details: 'Sie stehen mit den Bedingungen auf jedem Angebot.',
+    details: 'Sie stehen auf jedem Angebot.',
     quote: 'Die Dateien des Kunden zu einer neuen Bestellung hinzufügen und sie als Angebot speichern.',
     signIn: 'Wer sie einschaltet, wird Admin. Die Klasse kann nur Drucke einreichen.',
     pupils: 'Die Namen einfügen und die Anmeldekarten drucken.',

@@ -33,7 +33,7 @@ export const checklist = {
     products: 'Take them from Etsy, Shopify or WooCommerce. Their files are matched by name.',
     orders: 'Choose your store’s export of orders, or connect the store below.',
     prices: 'Your currency, an hour of printing and your markup give each quote its price.',
-    details: 'They appear on your quotes, with your terms.',
+    details: 'They appear on every quote that you send.',
     quote: 'Add the customer’s files to a new order, and save it as a quote.',
     signIn: 'You become the admin, and pupils can only send prints.',
     pupils: 'Paste their names, and print their sign-in cards.',
