@@ -30,7 +30,7 @@ export async function addMixedPlate(url: string): Promise<void> {
   const objects: string[] = [];
   for (const [position, name] of [...PRINTED, ...WAITING].entries()) {
     const id = `name-${position}`;
-    const fileId = await uploadFile(target, `${id}.stl`, '', binaryStlOf(box(40 + position, 20, 2)));
+    const fileId = await uploadFile(target, `${id}.stl`, 'Names', binaryStlOf(box(40 + position, 20, 2)));
     const values = [{ option: 'Personalisation', value: name }];
     const lines = [{ sku: 'PET', name: 'Pet tag', quantity: 1, values }];
     await seedAsOwner(url, [
@@ -40,7 +40,7 @@ export async function addMixedPlate(url: string): Promise<void> {
     if (PRINTED.includes(name))
       objects.push(...namesOf(await read(`parts/${(await itemOf(id))?.part}`, RECORDS.parts)));
   }
-  await uploadFile(target, 'names.gcode', '', gcodeOf(objects));
+  await uploadFile(target, 'names.gcode', 'Names', gcodeOf(objects));
   const id = (await itemOf('name-0'))?.jobs[0] ?? '';
   const filament = { product: { material: 'PETG', colour: 'Teal' } };
   await seedAsOwner(url, [
