@@ -71,7 +71,7 @@ export function BadObjects({ print }: Readonly<{ print: Print }>) {
                 />
                 <strong>{position + 1}</strong>
                 <span className="wrap">
-                  {titleOf(object)} <Recipient object={object} />
+                  {titleOf(object)} · <Recipient object={object} />
                 </span>
               </label>
             </li>
