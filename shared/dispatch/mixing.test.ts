@@ -110,9 +110,6 @@ it('rejects the object that the printer has skipped, and makes the others ready'
     .do({ type: 'job.start', id: shop.jobOf('Bob'), printer: 'P1' })
     .do(reportsOf(shop, 'P1').advance('starting'));
   const reading = { usage: [], duration: null, skippedParts: 1, skipped: [shop.nameOf('Cy')] };
-  shop
-    .advance(HOUR_MS)
-    .do({ ...reportsOf(shop, 'P1').end('done'), reading })
-    .clear();
+  shop.advance(HOUR_MS).do(reportsOf(shop, 'P1').end('done', { reading })).clear();
   expect(shop.states(NAMES)).toEqual(['ready', 'ready', 'queued', 'ready']);
 });

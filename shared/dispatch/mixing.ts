@@ -3,32 +3,19 @@ import { entryOf, findPart } from '../domain/parts/plates.ts';
 import { asksTheSame } from '../domain/jobs/mixing.ts';
 import { awaitsFile, type Part } from '../domain/parts/schema.ts';
 import { bedOf, fillPlate, type Limits, type Mixable, mixableOf } from '../domain/slicing/mixing.ts';
-import { hasFailed, type MixRequest } from '../domain/slicing/schema.ts';
+import { hasFailed } from '../domain/slicing/schema.ts';
 import { areaFor, hasSlicer, membersOfMix } from '../domain/slicing/tasks.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { weakMemo } from '../lib/weak-memo.ts';
 import { nextWithin } from './hours.ts';
-import type { Fit, JobState, Model, Records } from './model.ts';
+import type { Fit, JobState, Mix, Model, Records } from './model.ts';
 import type { Match } from './supply.ts';
 
 /** How long a printer waits for the models that arrived with its job, and then for their plate. It then prints one. */
 const WAIT_MS = 2 * MINUTE_MS;
 /** A plate is sliced this long before its start. */
 export const AHEAD_MS = 10 * MINUTE_MS;
-
-export type WantedMix = Pick<MixRequest, 'profile' | 'members'>;
-
-export type Mix = Readonly<{
-  others: readonly Readonly<{ work: JobState; parts: number }>[];
-  /** The time and the filament that they add to the job's own plate. */
-  ms: number;
-  mg: number;
-  /** What the leader has yet to ask for. */
-  wanted: WantedMix | null;
-  /** Whether the printer should wait for the plate, or for the models that are to go on it. */
-  isComing: boolean;
-}>;
 
 export const NO_MIX: Mix = { others: [], ms: 0, mg: 0, wanted: null, isComing: false };
 

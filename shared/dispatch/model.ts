@@ -10,7 +10,7 @@ import type { Id } from '../domain/text.ts';
 import { type Availability, DEFAULT_PRINT_MS } from './availability.ts';
 import type { Period } from './hours.ts';
 import type { LiveStatus, WaitInput } from './waits.ts';
-import type { Mix } from './mixing.ts';
+import type { MixRequest } from '../domain/slicing/schema.ts';
 
 export type { LiveStatus };
 
@@ -172,6 +172,20 @@ export type Group = Readonly<{
  * among the jobs that can be on time.
  */
 export type Measurement = { readonly at: number; changes: number } & Pick<Urgency, 'ownMs' | 'sharedMs'>;
+
+export type WantedMix = Pick<MixRequest, 'profile' | 'members'>;
+
+/** The other jobs whose parts a print makes too. */
+export type Mix = Readonly<{
+  others: readonly Readonly<{ work: JobState; parts: number }>[];
+  /** The time and the filament that they add to the job's own plate. */
+  ms: number;
+  mg: number;
+  /** What the leader has yet to ask for. */
+  wanted: WantedMix | null;
+  /** Whether the printer should wait for the plate, or for the models that are to go on it. */
+  isComing: boolean;
+}>;
 
 export type PrinterState = Availability & {
   readonly printer: Printer;

@@ -6,12 +6,11 @@ import type { Id } from '../domain/text.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { isWithin, nextOutside, periodFrom, periodsOf } from './hours.ts';
 import { buildModel } from './build-model.ts';
-import type { LiveStatus, Model, PlanInput } from './model.ts';
+import type { LiveStatus, Model, PlanInput, WantedMix } from './model.ts';
 import { Round } from './round.ts';
 import { canWake, printerWait, type Wait } from './waits.ts';
 import { UPLOAD_MS } from './availability.ts';
 import type { Booked, Schedule } from './schedule.ts';
-import type { WantedMix } from './mixing.ts';
 
 /** How long a printer that has cleared its own plate waits for a spool change. */
 const SPOOL_WAIT_MS = 0.75 * HOUR_MS;

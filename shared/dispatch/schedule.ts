@@ -20,12 +20,12 @@ import {
 } from './availability.ts';
 import { CALENDAR_DAYS } from './build-model.ts';
 import { isWithin, nextOutside, nextWithin, type Period, periodsOf } from './hours.ts';
-import type { Fit, Model, PrinterState } from './model.ts';
+import type { Fit, Model, PrinterState, WantedMix } from './model.ts';
 import { Round } from './round.ts';
 import { Shortlists } from './shortlists.ts';
 import { hasOtherColour, type Load, type Match } from './supply.ts';
 import { hasPrint } from './waits.ts';
-import { AHEAD_MS, type WantedMix } from './mixing.ts';
+import { AHEAD_MS } from './mixing.ts';
 
 export const HORIZON_MS = 14 * DAY_MS;
 /** A printer that gets no job tries again after this long, since another may be using the spool that it needs. */

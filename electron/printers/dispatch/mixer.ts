@@ -1,5 +1,5 @@
 /** Has the mixed plates sliced that printers are about to start. It runs on the leader. */
-import type { WantedMix } from '#shared/dispatch/mixing.ts';
+import type { WantedMix } from '#shared/dispatch/model.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { ShopAccess } from '../outbox/outbox.ts';
 

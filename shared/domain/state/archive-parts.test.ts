@@ -96,7 +96,7 @@ describe('a personalised part and its file', () => {
       {
         table: 'slicings',
         id: shop.partOf('O'),
-        entity: { id: shop.partOf('O'), requests: [], attempts: [] },
+        entity: { id: shop.partOf('O'), requests: [], attempts: [], mix: null },
       },
     ]);
     expect([placesOf(shop.archiveOrders(), 'O', fileId('Emma.stl')), shop.slicings.size]).toEqual([

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createTempDir } from '../../test/support/fixtures.ts';
-import { until } from '../../test/support/until.ts';
-import { slicerScript } from './testing/slicing-shop.ts';
+import { createTempDir } from '../support/fixtures.ts';
+import { until } from '../support/until.ts';
+import { slicerScript } from '../../files/slicing/testing/slicing-shop.ts';
 
 /** A process that nobody has waited for stays listed. */
 const isRunning = (pid: string) =>
@@ -16,7 +16,7 @@ it.skipIf(process.platform !== 'linux')(
     const cwd = await createTempDir();
     // It reports only once it has been running for a moment, as a template that loops has.
     const program = await slicerScript('sleep 60 & sleep 0.2; echo $$ $! > started; mv started pids; wait');
-    const script = `const { runProgram } = await import(${JSON.stringify(import.meta.resolve('./program.ts'))});
+    const script = `const { runProgram } = await import(${JSON.stringify(import.meta.resolve('../../files/slicing/program.ts'))});
     await runProgram(${JSON.stringify(program)}, [], { cwd: ${JSON.stringify(cwd)}, signal: new AbortController().signal });`;
     const workstation = spawn(process.execPath, ['--input-type=module', '-e', script], { stdio: 'inherit' });
     onTestFinished(() => void workstation.kill('SIGKILL'));
