@@ -1,6 +1,8 @@
 /** The columns of the stores' exports of products. Shopify has renamed its own, and the others translate them. */
+import { fileMessage } from '../../contract/file-issues.ts';
 import type { OrderPreset } from '../../contract/import-export.ts';
-import { amount, nonEmptyText } from '../sheets/codecs.ts';
+import { fail } from '../sheets/cell-format.ts';
+import { amount, type Codec, isRounded, nonEmptyText } from '../sheets/codecs.ts';
 import { headerKey } from '../sheets/headers.ts';
 import type { TableLayout } from '../sheets/sheet.ts';
 
@@ -17,10 +19,15 @@ export type ListingRow = Readonly<
 /** By field of a `ListingRow`. */
 type Headers = Readonly<Record<string, readonly string[]>>;
 
+const sku: Codec<string> = {
+  ...nonEmptyText,
+  read: (cell, format) => (isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell, format)),
+};
+
 function layout(headers: Headers, optionHeaders: (n: number) => Headers): TableLayout {
   const entries = [headers, ...OPTION_NUMBERS.map(optionHeaders)].flatMap((group) => Object.entries(group));
   const columns = entries.map(([field, [header = '', ...aliases]]) => {
-    const { read, quantity } = field === 'price' ? amount('cents') : nonEmptyText;
+    const { read, quantity } = field === 'price' ? amount('cents') : field === 'code' ? sku : nonEmptyText;
     const lowerCased = aliases.map((alias) => alias.toLowerCase());
     return { field, header, aliases: lowerCased, computed: false, read, quantity, write: () => '' };
   });

@@ -207,6 +207,25 @@ describe('importing again', () => {
     expect(productOf(shop, 'VASE')?.variants.flatMap(({ sku }) => sku ?? [])).toEqual(['VASE-M-R']);
   });
 
+  it.each([1, 2])("keeps two of Etsy's listings with one title apart, after importing %i", (count) => {
+    const shop = shopWith('mug');
+    const header = 'TITLE,PRICE,CURRENCY_CODE,QUANTITY,VARIATION 1 NAME,VARIATION 1 VALUES,SKU';
+    const rows = ['Mug,4,EUR,9,Color,"Red,Blue",M1', 'Mug,9,EUR,9,Color,"Green,Black",M2'];
+    confirm(shop, [header, ...rows.slice(0, count)].join('\n'), 'etsy');
+    confirm(shop, [header, ...rows].join('\n'), 'etsy');
+    expect([...shop.products.values()].map(({ sku, colours }) => `${sku} ${colours.join()}`)).toEqual([
+      'M1 Red,Blue',
+      'M2 Green,Black',
+    ]);
+  });
+
+  it("says when a listing has taken another product's SKU, whose orders would print that one", () => {
+    const shop = shopWith('mug', 'cup');
+    confirm(shop, `${HEADER}m,Mug,,,,,A,4,\nc,Cup,,,,,B,3,\n`);
+    const matches = matchesOf(shop, `${HEADER}m,Mug,,,,,B,4,\nc,Cup,,,,,C,3,\n`);
+    expect(matches.map(({ problem }) => problem)).toEqual([{ code: 'takenSku', sku: 'B', name: 'Cup' }, null]);
+  });
+
   it("joins a second store's listings to the same products", () => {
     const shop = sellersShop();
     confirm(shop, SHOPIFY_PRODUCTS);
@@ -215,6 +234,27 @@ describe('importing again', () => {
       4,
       '1550 1 spiral vase large White',
     ]);
+  });
+});
+
+describe('a file that a spreadsheet has saved', () => {
+  const listingsOf = (csv: string, store: OrderPreset) =>
+    drain(readListings(store, csv, settingsOf(new OrderShop()), {}));
+
+  it.each([
+    ['IDs with a decimal place', WOO_PRODUCTS.replace(/^(\d+),/gm, '$1.0,')],
+    ['Published with a decimal place', WOO_PRODUCTS.replaceAll(',1,', ',1.0,')],
+    ['full-width brackets', WOO_PRODUCTS.replaceAll('(s)', '（s）')],
+    ['parents typed by hand', WOO_PRODUCTS.replaceAll(',BOOK,Color', ',book,Color').replaceAll('id:', 'ID: ')],
+  ])('has the same listings with %s', (_, csv) => {
+    expect(listingsOf(csv, 'woocommerce')).toEqual(listingsOf(WOO_PRODUCTS, 'woocommerce'));
+  });
+
+  it('is refused if a long SKU has been rounded', () => {
+    expect(listingsOf(SHOPIFY_PRODUCTS.replace('BOOK-RED', '4.00638E+12'), 'shopify')).toMatchObject({
+      listings: [],
+      errors: [{ line: 3, column: 'SKU', reason: { code: 'roundedNumber' } }],
+    });
   });
 });
 

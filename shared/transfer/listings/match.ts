@@ -15,7 +15,7 @@ import type { Id } from '../../domain/text.ts';
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { type ListedOption, mayChooseParts, meaningsOf, parameterFor } from './options.ts';
 import { type NamedParts, partFinder, saysPersonalised } from './part-names.ts';
-import { optionMark, seenBy, valueMark } from './seen.ts';
+import { optionMark, seenBy, skuMark, valueMark } from './seen.ts';
 
 export type ListingShop = Pick<Shop, 'parts' | 'files' | 'products' | 'filaments' | 'settings'>;
 
@@ -196,7 +196,8 @@ export function* matchListings(
     const seen = seenBy(product);
     for (const sku of listedSkus(listing)) {
       const owner = owners.get(bySku(sku));
-      if (owner && owner !== product && seen.size === 0) return { code: 'takenSku', sku, name: owner.name };
+      // A SKU that the listing had before has been moved to its owner by a person.
+      if (owner && owner !== product && !seen.has(skuMark(sku))) return { code: 'takenSku', sku, name: owner.name };
       const other = onSale.get(bySku(sku))?.find((user) => user.listing !== listing);
       if (other && !(isImported && owner))
         return { code: 'sharedSku', sku, name: titleOf(other.listing.title) };

@@ -12,6 +12,7 @@ import { readSheet } from '../sheets/read.ts';
 import { type FileContent, tableRows } from '../table.ts';
 import { etsyListing, shopifyListing, wooListing } from './from-stores.ts';
 import { LISTING_LAYOUTS, type ListingRow, OPTION_NUMBERS } from './layouts.ts';
+import { checksumOf } from './seen.ts';
 
 type Row = ListingRow & Readonly<{ line: number }>;
 
@@ -52,27 +53,31 @@ function fromShopify(rows: readonly Row[]): Listing[] {
 
 const typesOf = ({ types = '' }: Row) => types.toLowerCase().split(/, */);
 const withoutEscapes = (value: string) => value.replaceAll('\\,', ',');
+/** A spreadsheet may save 11 as `11.0`. */
+const asWhole = (cell: string) => cell.replace(/^(-?\d+)[.,]0+$/, '$1');
+const parentKey = (name: string) => asWhole(name).toLowerCase().replace(/^id: +/, 'id:');
 
 /** A variation names its parent by its SKU, or else as `id:12`. An attribute that no variation has only describes the product. */
 function fromWoo(rows: readonly Row[]): Listing[] {
   const isVariation = (row: Row) => row.parent !== undefined || typesOf(row).includes('variation');
-  const byParent = Map.groupBy(rows.filter(isVariation), ({ parent = '' }) => parent);
+  const byParent = Map.groupBy(rows.filter(isVariation), ({ parent = '' }) => parentKey(parent));
   return rows.flatMap((row) => {
     if (isVariation(row) || row.heading === undefined) return [];
-    const variations = [`id:${row.ref}`, row.code].flatMap((name) => (name && byParent.get(name)) || []);
+    const id = row.ref && asWhole(row.ref);
+    const variations = [`id:${id}`, row.code].flatMap((name) => (name && byParent.get(parentKey(name))) || []);
     const chosen = new Set(
       variations.flatMap((own) => optionCells(own)).map(({ option }) => nameKey(option)),
     );
     const isChoice = (name: string) =>
       variations.length > 0 ? chosen.has(nameKey(name)) : typesOf(row).includes('variable');
     return wooListing({
-      id: row.ref ?? row.code ?? row.heading,
+      id: id ?? row.code ?? row.heading,
       title: row.heading,
       line: row.line,
       sku: row.code ?? '',
       types: typesOf(row),
       // 0 is a private product, -1 a draft, and 2 one that waits for review.
-      isPublished: (row.state ?? '1') === '1',
+      isPublished: asWhole(row.state ?? '1') === '1',
       priceCents: row.price ?? null,
       options: optionCells(row)
         .filter(({ option }) => isChoice(option))
@@ -88,8 +93,8 @@ function fromWoo(rows: readonly Row[]): Listing[] {
 }
 
 /** Etsy writes no space after the commas between values, so "Red, matte" is one. */
-const fromEtsy = (rows: readonly Row[]): Listing[] =>
-  rows
+function fromEtsy(rows: readonly Row[]): Listing[] {
+  const listings = rows
     .filter(({ heading }) => heading !== undefined)
     .map((row) =>
       etsyListing({
@@ -104,6 +109,13 @@ const fromEtsy = (rows: readonly Row[]): Listing[] =>
         })),
       }),
     );
+  // A copy of a listing often keeps its title, and then only its SKU tells the two apart.
+  const byKey = Map.groupBy(listings, ({ key }) => key);
+  return listings.map((listing) => {
+    const { key, skus } = listing;
+    return byKey.get(key)?.length === 1 ? listing : { ...listing, key: `${key} ${checksumOf(skus[0] ?? '')}` };
+  });
+}
 
 const READERS = { shopify: fromShopify, woocommerce: fromWoo, etsy: fromEtsy };
 

@@ -5,6 +5,7 @@ import type { Settings } from '../../domain/settings/schema.ts';
 import { rowError } from '../import-planner.ts';
 import { MAX_ERRORS } from '../limits.ts';
 import { tooManyErrors } from '../rows.ts';
+import { isRounded } from '../sheets/codecs.ts';
 import { type LineError, readSheet, type Row } from '../sheets/read.ts';
 import type { RowIssue, TableLayout } from '../sheets/sheet.ts';
 import { type FileContent, tableRows } from '../table.ts';
@@ -74,7 +75,7 @@ function checkRow(row: OrderRow, columns: readonly FileColumn[]): RowIssue | und
     return { field: null, ...fileMessage('rowCutShort') };
   if (row.order === undefined) return { field: 'order', ...fileMessage('missing') };
   // Different orders would get the same number.
-  if (/^\d[.,]\d+e\+\d+$/i.test(row.order)) return { field: 'order', ...fileMessage('roundedNumber') };
+  if (isRounded(row.order)) return { field: 'order', ...fileMessage('roundedNumber') };
   if (row.sku === undefined && row.item === undefined)
     return { field: has('sku') ? 'sku' : 'item', ...fileMessage('missing') };
   return row.quantity === undefined ? { field: 'quantity', ...fileMessage('missing') } : undefined;

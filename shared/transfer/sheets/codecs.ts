@@ -33,6 +33,9 @@ export const nonEmptyText: Codec<string> = {
   read: (cell) => ok(cell === '' ? undefined : cell),
 };
 
+/** Whether a spreadsheet has taken a long id for a number, and kept only its first digits: `4.00638E+12`. */
+export const isRounded = (cell: string): boolean => /^\d[.,]\d+e\+\d+$/i.test(cell);
+
 /** A number: grams for milligrams, millimetres for micrometres, and so on. */
 export function amount(quantity: Quantity): Codec<number> {
   return {

@@ -95,7 +95,8 @@ const UNIT = /[([](?:in )?([^()[\]]*)[)\]]$|[ _](?:in[ _])?(k?g|grams|lbs?|oz|mm
 
 /** `Used weight [kg]` → `{key: 'usedweightkg', name: 'usedweight', unit: 'kg'}`. */
 function parseHeader(header: string) {
-  const text = headerKey(header);
+  // A Japanese or Chinese keyboard types full-width brackets.
+  const text = headerKey(header).replace(/[（）［］]/g, (bracket) => bracket.normalize('NFKC'));
   const match = UNIT.exec(text);
   return {
     key: keyOf(text),
