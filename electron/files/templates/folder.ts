@@ -37,10 +37,12 @@ async function followInclusions(root: string, path: string, seen: Set<string>): 
   for (const { statement, name } of inclusionsIn(source)) {
     const target = resolve(dirname(path), name);
     const isOwn = isIn(root, target) && (await pathExists(target));
-    if (isOwn && !isFont(name)) await followInclusions(root, target, seen);
+    // `include` reads a file as a program, whatever it is called.
+    const usesFont = statement.startsWith('use') && isFont(name);
+    if (isOwn && !usesFont) await followInclusions(root, target, seen);
     if (isOwn || !leadsOut(name)) continue;
-    if (!isFont(name)) throw failure(isIn(root, target) ? 'lacksFile' : 'readsFile', name);
-    kept = kept.replace(statement, '');
+    if (!usesFont) throw failure(isIn(root, target) ? 'lacksFile' : 'readsFile', name);
+    kept = kept.replaceAll(statement, '');
   }
   if (kept !== source) await writeFile(path, kept);
 }
