@@ -3,22 +3,49 @@ import { sameText } from '#shared/domain/text.ts';
 
 export const MAX_CLASS = 200;
 
-/** A spreadsheet's other columns, such as a number, a date of birth or an email address. */
-const isName = (cell: string) => /\p{L}/u.test(cell) && !cell.includes('@');
+const ADDRESS = /[^\s,;<>()"]+@[^\s,;<>()"]+/g;
+const NUMBERING = /^\s*(?:[#(]?\d+(?:\s*[-–.):]\s*|\s+)|[-*•]\s+)/;
+/** Chat programs and web pages add marks that nobody could type when signing in. */
+const INVISIBLE = /[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069]/g;
+const HEADER = /^(?:(?:first|last|full|given|family|student|pupil)[ _]?|sur|fore|vor|nach|familien)?name$/i;
 
-/** One name for each line: `3. Ada King` and `3⇥Ada⇥King⇥ada@example.org` are both Ada King. */
+/** Not a spreadsheet's other columns, such as a number, a date of birth or the class 7b. */
+const isName = (cell: string) => /\p{L}/u.test(cell) && !/^\d+\p{L}{1,2}$/u.test(cell);
+
+/** Splits at the separators that are not in quotes. */
+const splitAt = (separators: string, text: string): string[] =>
+  text.match(new RegExp(`(?:"[^"]*"|[^${separators}])+`, 'g')) ?? [];
+
+/** Two commas are those of a list or a CSV file, whereas `King, Ada` is one name. */
+const hasCommas = (text: string) => text.split(',').length > 2;
+
+const cellsOf = (row: string) =>
+  splitAt(!/[\t;]/.test(row) && hasCommas(row) ? ',' : '\t;', row).map((cell) =>
+    cell
+      .replace(ADDRESS, '')
+      .replace(/<>|\(\)|"/g, '')
+      .replace(/[\s,]+$/, '')
+      .trim(),
+  );
+
+/** A row that has only an email address gets that as its name, so that nobody is left out. */
+const nameIn = (row: string) =>
+  cellsOf(row.replace(NUMBERING, '')).filter(isName).join(' ').replace(/\s+/g, ' ') || (row.match(ADDRESS)?.[0] ?? '');
+
+/** A list may also be on one line, like the recipients of an email. */
+function rowsOf(text: string): string[] {
+  const lines = text.split(/[\r\n]+/);
+  if (lines.length > 1) return lines;
+  return text.includes(';') ? splitAt(';', text) : hasCommas(text) ? splitAt(',', text) : lines;
+}
+
+/** One name for each line: `3. Ada King`, `Ada King <ada@example.org>` and `3⇥Ada⇥King⇥7b` are all Ada King. */
 export function readNames(text: string): string[] {
-  const lines = text.trim().split(/[\r\n]+/);
-  // A list on one line has commas between its names, whereas `King, Ada` is one name.
-  const rows = lines.length === 1 && text.split(/[,;]/).length > 2 ? text.split(/[,;]/) : lines;
+  const rows = rowsOf(text.replace(INVISIBLE, '').normalize().trim());
+  const hasHeader = cellsOf(rows[0] ?? '').some((cell) => HEADER.test(cell));
   return rows
-    .map((row) => row.split(/[\t;]/).filter(isName).join(' '))
-    .map((row) =>
-      row
-        .replace(/^\s*(?:\d+[.)]?|[-*•])\s+/, '')
-        .replace(/\s+/g, ' ')
-        .trim(),
-    )
+    .slice(Number(hasHeader))
+    .map(nameIn)
     .filter((name) => name !== '');
 }
 
