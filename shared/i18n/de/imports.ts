@@ -278,7 +278,7 @@ export const imports: Translation<typeof english> = {
     notExport: 'Das ist kein Gesamtexport aus PrintRaft.',
     newerExport: 'Dieser Export stammt aus einem neueren PrintRaft: hier aktualisieren.',
     noHistory:
-      'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Druckdateien werden nicht importiert. Laufende Aufträge warten wieder.',
+      'Beendete Aufträge, Drucke und der Verlauf bleiben in der Datei. Druckdateien und Anhänge werden nicht importiert. Laufende Aufträge warten wieder.',
     oldOrders: 'Von den gelieferten und stornierten Bestellungen werden nur die letzten {{max}} importiert.',
     idConflict: 'diese ID hat hier ein anderer Datensatz: die Datei in eine neue Werkstatt importieren',
     filamentExists:

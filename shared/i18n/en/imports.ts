@@ -277,7 +277,7 @@ export const imports = {
     notExport: 'This is not a full PrintRaft export.',
     newerExport: 'This export is from a newer version of PrintRaft. Update PrintRaft to import it.',
     noHistory:
-      'Finished jobs, prints, library files and activity are not imported. Jobs that were printing are queued again.',
+      'Finished jobs, prints, library files, attachments and activity are not imported. Jobs that were printing are queued again.',
     oldOrders: 'Of the delivered and cancelled orders, only the latest {{max}} are imported.',
     idConflict: 'this ID is already used by another record: import the file into a new shop',
     filamentExists:
