@@ -37,10 +37,11 @@ function showIn(state: State, submitter: Id): Show {
   };
 }
 
-/** An operator may have given a submitter's job a part that they cannot read, and so cannot take its figures from. */
+/** A submitter cannot take a job's figures from what they cannot read: a part that an operator has given it, or a mixed plate. */
 function figuresFor(state: State, submitter: Id, job: Job): Job['figures'] {
   const part = state.parts.get(job.part);
-  return part === undefined || (part.submittedBy === submitter && part.mergedInto === null)
+  const isMixed = part?.plates.some(({ fileId, member }) => member && fileId === job.figures.fileId);
+  return part === undefined || (part.submittedBy === submitter && part.mergedInto === null && !isMixed)
     ? job.figures
     : figuresIn(viewJob(state, job));
 }

@@ -30,7 +30,8 @@ const cellsOf = (row: string) =>
 
 /** A row that has only an email address gets that as its name, so that nobody is left out. */
 const nameIn = (row: string) =>
-  cellsOf(row.replace(NUMBERING, '')).filter(isName).join(' ').replace(/\s+/g, ' ') || (row.match(ADDRESS)?.[0] ?? '');
+  cellsOf(row.replace(NUMBERING, '')).filter(isName).join(' ').replace(/\s+/g, ' ') ||
+  (row.match(ADDRESS)?.[0] ?? '');
 
 /** A list may also be on one line, like the recipients of an email. */
 function rowsOf(text: string): string[] {

@@ -10,6 +10,7 @@ import { file, fileId, plate } from '../testing/files.ts';
 import { ledgerViolations, readLedger } from '../testing/ledger-invariants.ts';
 import { mixedFile, MixedShop, namesOf } from '../testing/mixed.ts';
 import { order } from '../testing/orders.ts';
+import { PEOPLE, SUBMITTER } from '../testing/people.ts';
 import { printer, spool } from '../testing/shop-fixture.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import type { Print } from '../model.ts';
@@ -162,6 +163,20 @@ describe('a plate that comes back', () => {
     if (part) draft.put('parts', { ...part, submittedBy: 'ann' });
     expect(shownTo(draft, 'ann', 'files', shop.files.get(fileId('Ann.stl')))).toBeDefined();
     expect(shownTo(draft, 'ann', 'files', shop.files.get(fileId('plate')))).toBeUndefined();
+  });
+
+  test("leaves its name, which may be other people's, out of a submitter's finished job", () => {
+    shop
+      .do(...PEOPLE, { type: 'settings.edit', approvalRequired: false })
+      .as(SUBMITTER)
+      .orderModels(['Sam'])
+      .as();
+    shop.returnPlate([...ALL, 'Sam'], 'Ann, Bob, Cy and Sam');
+    startAs('Sam');
+    end().clear();
+    const job = shownTo(new Draft(shop), SUBMITTER.id, 'jobs', shop.job(shop.jobOf('Sam')));
+    expect(job).toMatchObject({ status: 'Done', figures: { file: 'Sam' } });
+    expect(JSON.stringify(job)).not.toContain('Bob');
   });
 });
 

@@ -1,8 +1,15 @@
 /** Computes a job's name and figures from its part and its plate. The job stores only what differs from them. */
 import { sumBy } from '../../lib/arrays.ts';
-import { fileAsSentBy } from '../access/sent-file.ts';
 import type { LibraryFile } from '../files/schema.ts';
-import { entryOf, findPart, findPlate, type Library, libraryOf, shareOf } from '../parts/plates.ts';
+import {
+  entryOf,
+  fileAsKnownTo,
+  findPart,
+  findPlate,
+  type Library,
+  libraryOf,
+  shareOf,
+} from '../parts/plates.ts';
 import type { Part, PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { FIGURES, type Figures, type Job, type JobMaterial, type JobView, plateOf } from './schema.ts';
@@ -21,7 +28,7 @@ export function summariseMaterials(materials: readonly JobMaterial[]) {
 function libraryFigures(part: Part | undefined, file: LibraryFile | undefined, ref: PlateRef) {
   const plate = file && findPlate(file, ref.plateIndex);
   return {
-    file: file ? plateName(fileAsSentBy(file, part?.submittedBy ?? null), ref.plateIndex ?? 1) : '',
+    file: file ? plateName(fileAsKnownTo(part, entryOf(part, ref), file), ref.plateIndex ?? 1) : '',
     fileId: null,
     plateIndex: null,
     printerModel: file?.printerModel ?? null,

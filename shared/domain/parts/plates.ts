@@ -82,6 +82,16 @@ const asMember = (entry: PartPlate, plate: Plate): Plate => ({
   })),
 });
 
+/** A file as a part's submitter knows it. A mixed plate may be named after the other people on it, so it takes the part's name. */
+export const fileAsKnownTo = (
+  part: Part | undefined,
+  entry: PartPlate | undefined,
+  file: LibraryFile,
+): LibraryFile =>
+  part?.submittedBy && entry?.member
+    ? { ...file, name: part.name }
+    : fileAsSentBy(file, part?.submittedBy ?? null);
+
 /** Undefined if the file is not in the library. */
 export function withFile({ files, archivedFiles }: Library, entry: PartPlate): LibraryPlate | undefined {
   const file = files.get(entry.fileId) ?? archivedFiles?.get(entry.fileId);
@@ -182,7 +192,7 @@ export function platesOf(library: Library, part: Part | undefined): LibraryPlate
   const { submittedBy } = part;
   return submittedBy === null
     ? plates
-    : plates.map((one) => ({ ...one, file: fileAsSentBy(one.file, submittedBy) }));
+    : plates.map((plate) => ({ ...plate, file: fileAsKnownTo(part, plate, plate.file) }));
 }
 
 /**

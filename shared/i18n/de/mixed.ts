@@ -12,7 +12,8 @@ export const mixed: Translation<typeof english> = {
   returned: {
     queued: 'Für ihre Bestellungen eingereiht.',
     strays: 'Platte prüfen',
-    unwanted: 'Von dieser Platte wird in diesem Material zu wenig gebraucht. Material prüfen oder erneut herunterladen.',
+    unwanted:
+      'Von dieser Platte wird in diesem Material zu wenig gebraucht. Material prüfen oder erneut herunterladen.',
     unnamed: 'Enthält sie Modelle, die aufs Slicen warten?',
     choose: 'Modelle wählen…',
     title: 'Was ist auf {{name}}?',

@@ -9,7 +9,8 @@ export const mixed = {
   returned: {
     queued: 'Queued for its orders.',
     strays: 'Check the plate',
-    unwanted: 'Too little of this plate is wanted in this material. Check the material, or download it again.',
+    unwanted:
+      'Too little of this plate is wanted in this material. Check the material, or download it again.',
     unnamed: 'Does it make models that wait to be sliced?',
     choose: 'Choose models…',
     title: 'What is on {{name}}?',

@@ -21,7 +21,8 @@ type Headers = Readonly<Record<string, readonly string[]>>;
 
 const sku: Codec<string> = {
   ...nonEmptyText,
-  read: (cell, format) => (isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell, format)),
+  read: (cell, format) =>
+    isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell, format),
 };
 
 function layout(headers: Headers, optionHeaders: (n: number) => Headers): TableLayout {

@@ -223,7 +223,10 @@ describe('importing again', () => {
     const shop = shopWith('mug', 'cup');
     confirm(shop, `${HEADER}m,Mug,,,,,A,4,\nc,Cup,,,,,B,3,\n`);
     const matches = matchesOf(shop, `${HEADER}m,Mug,,,,,B,4,\nc,Cup,,,,,C,3,\n`);
-    expect(matches.map(({ problem }) => problem)).toEqual([{ code: 'takenSku', sku: 'B', name: 'Cup' }, null]);
+    expect(matches.map(({ problem }) => problem)).toEqual([
+      { code: 'takenSku', sku: 'B', name: 'Cup' },
+      null,
+    ]);
   });
 
   it("joins a second store's listings to the same products", () => {
@@ -245,7 +248,10 @@ describe('a file that a spreadsheet has saved', () => {
     ['IDs with a decimal place', WOO_PRODUCTS.replace(/^(\d+),/gm, '$1.0,')],
     ['Published with a decimal place', WOO_PRODUCTS.replaceAll(',1,', ',1.0,')],
     ['full-width brackets', WOO_PRODUCTS.replaceAll('(s)', '（s）')],
-    ['parents typed by hand', WOO_PRODUCTS.replaceAll(',BOOK,Color', ',book,Color').replaceAll('id:', 'ID: ')],
+    [
+      'parents typed by hand',
+      WOO_PRODUCTS.replaceAll(',BOOK,Color', ',book,Color').replaceAll('id:', 'ID: '),
+    ],
   ])('has the same listings with %s', (_, csv) => {
     expect(listingsOf(csv, 'woocommerce')).toEqual(listingsOf(WOO_PRODUCTS, 'woocommerce'));
   });

@@ -197,7 +197,8 @@ export function* matchListings(
     for (const sku of listedSkus(listing)) {
       const owner = owners.get(bySku(sku));
       // A SKU that the listing had before has been moved to its owner by a person.
-      if (owner && owner !== product && !seen.has(skuMark(sku))) return { code: 'takenSku', sku, name: owner.name };
+      if (owner && owner !== product && !seen.has(skuMark(sku)))
+        return { code: 'takenSku', sku, name: owner.name };
       const other = onSale.get(bySku(sku))?.find((user) => user.listing !== listing);
       if (other && !(isImported && owner))
         return { code: 'sharedSku', sku, name: titleOf(other.listing.title) };

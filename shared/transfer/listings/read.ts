@@ -55,7 +55,10 @@ const typesOf = ({ types = '' }: Row) => types.toLowerCase().split(/, */);
 const withoutEscapes = (value: string) => value.replaceAll('\\,', ',');
 /** A spreadsheet may save 11 as `11.0`. */
 const asWhole = (cell: string) => cell.replace(/^(-?\d+)[.,]0+$/, '$1');
-const parentKey = (name: string) => asWhole(name).toLowerCase().replace(/^id: +/, 'id:');
+const parentKey = (name: string) =>
+  asWhole(name)
+    .toLowerCase()
+    .replace(/^id: +/, 'id:');
 
 /** A variation names its parent by its SKU, or else as `id:12`. An attribute that no variation has only describes the product. */
 function fromWoo(rows: readonly Row[]): Listing[] {
@@ -64,7 +67,9 @@ function fromWoo(rows: readonly Row[]): Listing[] {
   return rows.flatMap((row) => {
     if (isVariation(row) || row.heading === undefined) return [];
     const id = row.ref && asWhole(row.ref);
-    const variations = [`id:${id}`, row.code].flatMap((name) => (name && byParent.get(parentKey(name))) || []);
+    const variations = [`id:${id}`, row.code].flatMap(
+      (name) => (name && byParent.get(parentKey(name))) || [],
+    );
     const chosen = new Set(
       variations.flatMap((own) => optionCells(own)).map(({ option }) => nameKey(option)),
     );
@@ -113,7 +118,9 @@ function fromEtsy(rows: readonly Row[]): Listing[] {
   const byKey = Map.groupBy(listings, ({ key }) => key);
   return listings.map((listing) => {
     const { key, skus } = listing;
-    return byKey.get(key)?.length === 1 ? listing : { ...listing, key: `${key} ${checksumOf(skus[0] ?? '')}` };
+    return byKey.get(key)?.length === 1
+      ? listing
+      : { ...listing, key: `${key} ${checksumOf(skus[0] ?? '')}` };
   });
 }
 
