@@ -22,6 +22,7 @@ type Status = Readonly<{
   hasFailed: boolean;
   /** Whether the next steps have failed, or take so long that nothing should wait for them. */
   lacksSteps: boolean;
+  haveStepsFailed: boolean;
   /** Whether the next steps are older than a change that was made in this window. */
   areStepsAwaited: boolean;
 }>;
@@ -31,6 +32,7 @@ export const useForecastStatus = create<Status>()(() => ({
   isSlow: false,
   hasFailed: false,
   lacksSteps: false,
+  haveStepsFailed: false,
   areStepsAwaited: false,
 }));
 
@@ -122,7 +124,7 @@ async function fetchSteps(last: FetchedSteps | null): Promise<FetchedSteps | nul
     clearTimeout(timer);
     if (covered === commands) useForecastStatus.setState({ areStepsAwaited: false });
   });
-  useForecastStatus.setState({ lacksSteps: reply === null });
+  useForecastStatus.setState({ lacksSteps: reply === null, haveStepsFailed: reply === null });
   if (!reply?.packed) return reply && last;
   return { ...reply.packed, agenda: unpackAgenda(reply.packed.agenda), id: reply.id };
 }

@@ -37,17 +37,18 @@ function update(): void {
   const { health: lastHealth, connection } = useReplica.getState();
   const health = connection === 'connected' ? lastHealth : null;
   const steps = stepsStore.get();
-  const { hasFailed, lacksSteps } = useForecastStatus.getState();
+  const { hasFailed, haveStepsFailed, lacksSteps } = useForecastStatus.getState();
   const plan = {
     agenda: steps?.agenda,
     stock: steps?.stock,
     lateness: latenessStore.get(),
-    hasFailed: hasFailed || (lacksSteps && steps === null),
+    hasFailed: hasFailed || (haveStepsFailed && steps === null),
   };
   const identity = useAuth.getState().session?.identity ?? null;
   const now = Date.now();
   const states = [...statuses.values()].map(statusKey).join();
-  const next = [shop, health, identity, states, Math.floor(now / TICK_MS), ...Object.values(plan)];
+  const tick = Math.floor(now / TICK_MS);
+  const next = [shop, health, identity, states, tick, lacksSteps, ...Object.values(plan)];
   if (next.every((input, index) => input === inputs[index])) return;
   inputs = next;
 
