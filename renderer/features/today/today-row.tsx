@@ -43,9 +43,12 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = nameOfWork(item, file);
-  const job = useReplica(({ tables }) =>
-    'print' in item ? tables.prints.get(item.print?.id)?.job : 'job' in item ? item.job.id : undefined,
-  );
+  const job = useReplica(({ tables }) => {
+    if (!('print' in item)) return 'job' in item ? item.job.id : undefined;
+    const print = tables.prints.get(item.print?.id);
+    // A mixed plate has many buyers' texts, and its job has only one of them.
+    return print?.members.length === 0 ? print.job : undefined;
+  });
   const Icon = done ? Check : ICONS[severity];
   return (
     <li
