@@ -4,6 +4,7 @@ import { formatObstacle } from '#shared/dispatch/messages.ts';
 import type { Outlook } from '#shared/dispatch/outlook.ts';
 import { awaitsApproval, isCovered } from '#shared/domain/jobs/schema.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
+import { needsLoading } from '#shared/domain/preflight/blockers.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { countAutomatic } from '../dispatch/selectors.ts';
@@ -56,12 +57,14 @@ export function waitingFor(
     return say('trouble', formatObstacle(translator, obstacle));
   const lacking = formatBlockers(translator, lacks);
   if (start?.printer) {
-    const { printer, spools, blocked, clearPlate, substitution } = start;
-    if (blocked !== '') return say('task', t('jobs.status.printer', { printer }), blocked);
+    const { printer, spools, blockers, blocked, clearPlate, substitution } = start;
     const filamentsOn = (mapped: typeof spools) =>
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool)?.filament) ?? []);
     const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
     const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
+    const isCuredByLoading = filament !== '' && start.toLink.length === 0 && blockers.every(needsLoading);
+    if (blocked !== '' && !isCuredByLoading)
+      return say('task', t('jobs.status.printer', { printer }), blocked);
     const steps = [
       filament !== '' && t('jobs.status.load', { printer, filament }),
       clearPlate && t('jobs.status.plate', { printer }),

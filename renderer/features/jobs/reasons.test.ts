@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest';
 import { formatBlocker } from '#shared/contract/blocker-messages.ts';
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
-import { simulate } from '#shared/dispatch/simulation.ts';
+import { plannedPlaces } from '#shared/dispatch/planned-places.ts';
+import { planAgenda, simulate } from '#shared/dispatch/simulation.ts';
 import { fixesFor } from '#shared/dispatch/waits.ts';
 import type { TrayFacts } from '#shared/domain/machines/schema.ts';
 import { Blocker } from '#shared/domain/preflight/schema.ts';
@@ -12,6 +13,8 @@ import { clearPlate, connect, fileJob, reportsOf, tray } from '#shared/domain/te
 import { file } from '#shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { waitingFor } from './job-status.ts';
+import { freeStart } from './queue-selectors.ts';
 import { planStart } from './start-plan.ts';
 
 const pla = (colourHex: string | null) => ({ loaded: true, material: 'PLA', colourHex });
@@ -35,15 +38,18 @@ function shopWith(...trays: readonly Partial<TrayFacts>[]) {
   return report(shop, ...trays).do(clearPlate(shop, 'P'), fileJob('A'));
 }
 
-function answers(shop: ShopFixture) {
+function inputOf(shop: ShopFixture) {
   const status = {
     ...OFFLINE_REPORT,
     ...shop.printer('P').connection?.machine,
     state: 'idle',
     stale: false,
   } as const;
-  const { obstacle } =
-    drain(simulate({ shop, statuses: new Map([['P', status]]), now: shop.now })).jobs.get('A') ?? {};
+  return { shop, statuses: new Map([['P', status]]), now: shop.now };
+}
+
+function answers(shop: ShopFixture) {
+  const { obstacle } = drain(simulate(inputOf(shop))).jobs.get('A') ?? {};
   const { blockers = [], warnings = [] } = planStart(shop, shop.job('A'), { printer: 'P' })?.shown ?? {};
   const codes = (all: readonly Blocker[]) => all.map(({ code }) => code);
   return {
@@ -76,6 +82,29 @@ it('names only the file when a job asks for loaded filament that it is not slice
   const shop = shopWith(petg('#ffffff'), petg('#ff0000'));
   shop.do({ type: 'job.edit', id: 'A', material: 'PETG', colour: 'Red' });
   expect(answers(shop)).toEqual({ jobs: ['slicedMaterial'], isShort: false, start: ['slicedMaterial'] });
+});
+
+it.each([
+  [true, ''],
+  [false, 'Clear the plate on P'],
+])('names the spool that a connected printer needs (its plate is clear: %s)', (isClear, detail) => {
+  const shop = new ShopFixture().do(
+    file('Würfel 2.gcode'),
+    printer('P'),
+    spool('Loaded', {}, { material: 'ABS', colour: 'Red' }),
+    spool('Wanted', {}, { material: 'PLA', colour: 'Black' }),
+    { type: 'spool.move', id: 'Loaded', printer: 'P' },
+    connect('P'),
+    fileJob('A'),
+  );
+  if (isClear) shop.do(clearPlate(shop, 'P'));
+  const planned = plannedPlaces(drain(planAgenda(inputOf(shop))).next).get('A') ?? null;
+  const start = freeStart(ENGLISH, shop, 'A', planned);
+  expect(waitingFor(ENGLISH, shop, shop.job('A'), null, start)).toEqual({
+    text: 'Load PLA Black on P',
+    detail,
+    tone: 'task',
+  });
 });
 
 const red = (colour = 'Red') => ({ material: 'PLA', colour });
