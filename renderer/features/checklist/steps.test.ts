@@ -4,7 +4,7 @@ import { connect, reportsOf, tray } from '#shared/domain/testing/connected.ts';
 import { user } from '#shared/domain/testing/people.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { reportedSpools } from '../filament/reported-spools.ts';
-import { setupSteps, startedByHand } from './steps.ts';
+import { isAddingCatalogue, setupSteps, startedByHand } from './steps.ts';
 
 const shopFor = (purpose: Purpose) => new ShopFixture().do({ type: 'settings.edit', purpose });
 const left = (shop: ShopFixture) => setupSteps(shop).flatMap(({ step, isDone }) => (isDone ? [] : step));
@@ -54,4 +54,14 @@ it('asks for spools until every printer’s are on record', () => {
 it('does not offer to add a spool that may be one from the shelf', () => {
   const shop = withPrinters(new ShopFixture().do(spool('W', {}, { colour: 'White', hex: '#ffffff' })), 'P');
   expect(reportedSpools(shop)).toMatchObject([{ slot: 2, hex: '#000000' }]);
+});
+
+it("takes only a new seller's files for a catalogue", () => {
+  const shops = [
+    shopFor('selling'),
+    shopFor('personal'),
+    shopFor('selling').do(job('J')),
+    shopFor('selling').do({ type: 'product.create', sku: 'OWL', name: 'Owl', parts: [] }),
+  ];
+  expect(shops.map(isAddingCatalogue)).toEqual([true, false, false, false]);
 });

@@ -23,6 +23,13 @@ export const startedByHand = ({ printers }: Pick<Shop, 'printers'>): string[] =>
 const hasPrinter = (shop: Shop) => own(shop.printers).some(({ retired }) => !retired);
 const hasOrder = (shop: Shop) => shop.orders.size > 0;
 
+/** Whether the files that arrive are a new seller's catalogue, which must not be printed before anybody has ordered it. */
+export const isAddingCatalogue = (shop: Shop): boolean =>
+  settingsOf(shop).purpose === 'selling' &&
+  shop.products.size === 0 &&
+  !hasOrder(shop) &&
+  !own(shop.jobs).some(() => true);
+
 const FIRST_PRINT = ['printer', 'file', 'print'] as const;
 const PATHS = {
   selling: ['printer', 'library', 'products', 'orders', 'spools', 'autoStart', 'print'],

@@ -9,6 +9,7 @@ import { useWindowDrop } from '../../../components/use-window-drop.ts';
 import { useRoute, useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
+import { isAddingCatalogue } from '../../checklist/steps.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
 import {
@@ -31,10 +32,11 @@ const ORDER_ZONE = ' order';
 function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
   const form = useUiStore(({ dialog }) => dialog?.form);
   const screen = useScreen();
+  const isOnChecklist = useReplica(({ tables }) => screen === 'today' && isAddingCatalogue(tables));
   if (form === 'order.create' || form === 'order.edit') return 'order';
   if (form === 'product.create' || form === 'product.edit') return 'product';
   // Jobs must not appear unnoticed behind a dialog.
-  if (form !== undefined || screen === 'files') return 'library';
+  if (form !== undefined || screen === 'files' || isOnChecklist) return 'library';
   if (screen === 'products') return 'product';
   return screen === 'orders' ? 'order' : 'queue';
 }
