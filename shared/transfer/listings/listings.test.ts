@@ -95,6 +95,13 @@ describe('a confirmed export', () => {
     expect([importFile(shop, orders, 'orders').creates.length, openQuestions(shop)]).toEqual([1, []]);
   });
 
+  it('gives a product the SKU that all its variants share', () => {
+    const shop = shopWith('Cable Clips');
+    confirm(shop, `${HEADER}c,Cable Clips,Color,Red,,,CLIP,3,active\nc,,,Blue,,,CLIP,3,\n`);
+    expect(productOf(shop, 'CLIP')).toMatchObject({ name: 'Cable Clips', colours: ['Red', 'Blue'] });
+    expect(sell(shop, 'CLIP', 'Color=Blue')).toBe('300 1 Cable Clips Blue');
+  });
+
   it("fills a template's texts and size, but not its font", () => {
     const shop = shopWith();
     confirm(shop, `${HEADER}tag,Custom Name Tag,Size,Small,,,T-S,5,\ntag,,,Large,,,T-L,7,\n`);

@@ -212,7 +212,10 @@ export function* matchListings(
     const { title, variants } = listing;
     // Shopify's orders name a line `Title - Variant`, so a title with such a dash must be known as a whole.
     const goesByTitle = lacksSku(listing) || (title.includes(' - ') && isFree(title));
-    const own = listing.skus.length === 1 ? listing.skus : [stemOf(listing), title].filter(isFree);
+    // A SKU that all variants share is the product's: CLIP, for both red and blue clips.
+    const isShared = variants.length > 1 && listedSkus(listing).length === 1;
+    const whole = isShared ? listedSkus(listing) : listing.skus;
+    const own = whole.length === 1 ? whole : [stemOf(listing), title].filter(isFree);
     const isOverLimit =
       variants.length > MAX_VARIANTS || options.some(({ values }) => values.length > MAX_OPTION_VALUES);
     yield {
