@@ -66,6 +66,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'attempt',
     'decision',
     'madeOf',
+    'members',
     'fileId',
   ]),
 };

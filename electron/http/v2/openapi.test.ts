@@ -94,6 +94,7 @@ describe('OpenAPI document', () => {
   it('defines each record once under components and has no other references', () => {
     expect(Object.keys(document.components.schemas).sort()).toEqual([
       'Activity',
+      'Delays',
       'Filament',
       'File',
       'Job',
