@@ -4,7 +4,7 @@ import { platesOf } from '../domain/parts/plates.ts';
 import { isListed } from '../domain/parts/schema.ts';
 import { tasksOf } from '../domain/slicing/tasks.ts';
 import { fileId, model } from '../domain/testing/files.ts';
-import { LID, order, OrderShop } from '../domain/testing/orders.ts';
+import { LID, order, OrderShop, product } from '../domain/testing/orders.ts';
 import { plateFile } from '../domain/testing/parts.ts';
 import { OPERATOR, PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
 import { printer, ShopFixture } from '../domain/testing/shop-fixture.ts';
@@ -145,4 +145,16 @@ describe("files with their printer's name", () => {
     );
     expect(suggestionItems(new ShopFixture().do(...tiles))).toEqual([]);
   });
+});
+
+it.each([[['a', 'b']], [['b', 'c']]])('does not offer to merge the sizes of a product: %j', (sizes) => {
+  const shop = new ShopFixture();
+  for (const key of ['a', 'b', 'c']) shop.advance(1).do({ ...plateFile(key), name: 'vase.gcode' });
+  const ids = sizes.map((key) => `PT-000${'abc'.indexOf(key) + 1}`);
+  const offersBoth = () => suggestionItems(shop).some(({ parts }) => ids.every((id) => parts.includes(id)));
+  expect(offersBoth()).toBe(true);
+  const values = ['Small', 'Large'].map((value, position) => ({ value, parts: [position] }));
+  const parts = ids.map((part) => ({ part, quantity: 1 }));
+  shop.do(product({ parts, options: [{ name: 'Size', kind: 'parts', values }] }));
+  expect(offersBoth()).toBe(false);
 });

@@ -1,6 +1,7 @@
 /** Guesses from their names which parts are the same thing. It changes nothing: a person decides. */
 import { compareNatural } from '../../lib/strings.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
+import type { Product } from '../catalogue/schema.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { isSameModel } from '../machines/models.ts';
@@ -88,12 +89,23 @@ function originOf({ files }: Library, { name, plates: [ref] }: Part) {
   return { project: fileKey(file), key: `${fileKey(file)}#${plate.index}` };
 }
 
+/** Returns whether one product lists both parts, such as its small and its large vase. Those are different things. */
+function listedTogether({ products }: Pick<Shop, 'products'>): (a: Part, b: Part) => boolean {
+  const uses = () =>
+    products.values().flatMap(({ retired, parts }) => (retired ? [] : parts.map(({ part }) => ({ part, parts }))));
+  let byPart: Map<string, Pick<Product, 'parts'>[]> | undefined;
+  return (a, b) =>
+    ((byPart ??= Map.groupBy(uses(), ({ part }) => part)).get(a.id) ?? []).some(({ parts }) =>
+      parts.some(({ part }) => part === b.id),
+    );
+}
+
 /**
  * Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names.
  * @param mayCorrect whether a model may be a new version of an older part with its name
  */
 export function suggestions(
-  shop: Pick<Shop, 'parts' | 'files'>,
+  shop: Pick<Shop, 'parts' | 'files' | 'products'>,
   mayCorrect: (model: Part, older: Part) => boolean = () => false,
 ): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
@@ -108,6 +120,7 @@ export function suggestions(
   const newer = new Map<Part, Part[]>();
   const corrections = new Map<Part, Part[]>();
   const corrected = new Map<Part, Part>();
+  const areListedTogether = listedTogether(shop);
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
     const [own = '', bare = ''] = keys;
@@ -121,7 +134,9 @@ export function suggestions(
     }
     const namesake =
       olderThan(part, own) ?? olderThan(part, originOf(shop, part)?.key ?? '') ?? olderThan(part, bare);
-    const older = part.distinct || part.model ? undefined : namesake;
+    const group = namesake ? [namesake, ...(newer.get(namesake) ?? [])] : [];
+    const isOwnThing = part.distinct || part.model || group.some((other) => areListedTogether(part, other));
+    const older = isOwnThing ? undefined : namesake;
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else
       // A model's file stands for the part as drawn.
