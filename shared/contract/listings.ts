@@ -13,8 +13,8 @@ export type Listing = Readonly<{
   /** Such as `shopify:wall-hook`. It is the same in a store's file and from its connector. */
   key: string;
   title: string;
-  /** `notPhysical` is a download or a gift card. */
-  status: 'active' | 'draft' | 'notPhysical';
+  /** `notPhysical` is a download or a gift card. `noProductRow` is variants whose product a file lacks. */
+  status: 'active' | 'draft' | 'notPhysical' | 'noProductRow';
   /** Those that mean the whole listing. Etsy gives its variants' too, without saying which is whose. */
   skus: readonly string[];
   priceCents: number | null;
@@ -28,7 +28,7 @@ export type Listing = Readonly<{
 
 /** Why a listing is left out. A person may add a draft all the same, and one of two listings that share a SKU. */
 export type ListingProblem = Readonly<
-  | { code: 'draft' | 'notPhysical' | 'tooLarge' | 'retired' }
+  | { code: 'draft' | 'notPhysical' | 'noProductRow' | 'tooLarge' | 'retired' }
   | { code: 'sharedSku' | 'takenSku'; sku: string; name: string }
 >;
 

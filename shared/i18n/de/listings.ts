@@ -45,6 +45,7 @@ export const listings: Translation<typeof english> = {
   problems: {
     draft: 'Nicht im Verkauf, etwa ein Entwurf.',
     notPhysical: 'Nichts zu versenden.',
+    noProductRow: 'Die Datei enthält die Varianten, aber nicht die Zeile des Produkts.',
     tooLarge: 'Mehr Größen oder Varianten, als ein Produkt haben kann.',
     retired: 'Das Produkt ist ausgemustert.',
     sharedSku: '{{name}} hat ebenfalls die SKU {{sku}}.',

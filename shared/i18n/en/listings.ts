@@ -43,6 +43,7 @@ export const listings = {
   problems: {
     draft: 'Not on sale, such as a draft.',
     notPhysical: 'Nothing to ship.',
+    noProductRow: 'The file has its variants, but not the product’s own row.',
     tooLarge: 'More sizes or variants than a product can have.',
     retired: 'Its product is retired.',
     sharedSku: '{{name}} also has the SKU {{sku}}.',

@@ -103,3 +103,7 @@ export function etsyListing(given: Omit<Listing, 'key' | 'status' | 'variants'>)
   const title = decodeEntities(given.title);
   return tidy({ ...given, key: `etsy:${title}`, title, status: 'active', variants: [] });
 }
+
+/** Stands for variants whose product has no row in the file, so that a person learns of them. */
+export const missingListing = (store: string, name: string, line: number): Listing =>
+  tidy({ ...NOTHING_LISTED, key: `${store}:missing ${line}`, title: name, line, status: 'noProductRow' });

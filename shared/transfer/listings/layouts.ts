@@ -19,10 +19,11 @@ export type ListingRow = Readonly<
 /** By field of a `ListingRow`. */
 type Headers = Readonly<Record<string, readonly string[]>>;
 
+/** A spreadsheet may save the SKU 1001 as `1001.0`. `1001.10` and `0100.0` are a shop's own. */
 const sku: Codec<string> = {
   ...nonEmptyText,
   read: (cell, format) =>
-    isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell, format),
+    isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell.replace(/^([1-9]\d*)\.0$/, '$1'), format),
 };
 
 function layout(headers: Headers, optionHeaders: (n: number) => Headers): TableLayout {

@@ -316,3 +316,29 @@ describe('an import without a person', () => {
     });
   });
 });
+
+describe('an export that a person has edited', () => {
+  const WOO = 'ID,Type,SKU,Name,Regular price,Parent\n';
+
+  it.each([
+    ['Shopify', `${HEADER}vase,,,Large,,,V-L,9,\nvase,,,Small,,,V-S,5,\na,Box,,,,,B,5,\n`, 'vase'],
+    ['WooCommerce', `${WOO}2,variation,V-L,Vase - L,9,V\n3,variation,V-S,Vase - S,5,V\n4,simple,B,Box,5,\n`, 'V'],
+  ])("names %s's variants that lack their product's row, and imports the rest", (_, csv, name) => {
+    const shop = sellersShop();
+    expect(importFile(shop, csv).warnings).toMatchObject([
+      { line: 2, reason: { params: { name, problem: { code: 'noProductRow' } } } },
+    ]);
+    expect([...shop.products.values()].map(({ sku }) => sku)).toEqual(['B']);
+  });
+
+  it.each([
+    ['1001.0', '1001'],
+    ['1001.10', '1001.10'],
+    ['1001.00', '1001.00'],
+    ['0100.0', '0100.0'],
+  ])('reads the SKU %s as %s', (cell, sku) => {
+    const shop = sellersShop();
+    importFile(shop, `${HEADER}a,Box,,,,,${cell},5,\n`);
+    expect([...shop.products.values()]).toMatchObject([{ sku }]);
+  });
+});

@@ -190,6 +190,7 @@ export function* matchListings(
     product: Product | undefined,
     isTooLarge: boolean,
   ): ListingProblem | null {
+    if (listing.status === 'noProductRow') return { code: listing.status };
     if (product?.retired) return { code: 'retired' };
     if (isTooLarge) return { code: 'tooLarge' };
     const isImported = product?.listings.some(({ key }) => key === listing.key);

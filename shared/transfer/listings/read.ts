@@ -10,7 +10,7 @@ import { decodeEntities } from '../../domain/stores/values.ts';
 import { MAX_ERRORS } from '../limits.ts';
 import { readSheet } from '../sheets/read.ts';
 import { type FileContent, tableRows } from '../table.ts';
-import { etsyListing, shopifyListing, wooListing } from './from-stores.ts';
+import { etsyListing, missingListing, shopifyListing, wooListing } from './from-stores.ts';
 import { LISTING_LAYOUTS, type ListingRow, OPTION_NUMBERS } from './layouts.ts';
 import { checksumOf } from './seen.ts';
 
@@ -36,8 +36,9 @@ const isTrue = (cell = '') => /^(?:true|wahr)$/i.test(cell);
 function fromShopify(rows: readonly Row[]): Listing[] {
   return [...Map.groupBy(rows, ({ ref, heading = '' }) => ref ?? heading)].flatMap(([handle, own]) => {
     const first = own.find(({ heading }) => heading !== undefined);
-    if (first === undefined) return [];
     const sold = own.filter((row) => (row.code ?? row.price ?? row['value1']) !== undefined);
+    if (first === undefined)
+      return sold.slice(0, 1).map(({ code = '', line }) => missingListing('shopify', handle || code, line));
     const isShipped = sold.length === 0 || sold.some(({ ships }) => !isFalse(ships));
     return shopifyListing({
       handle,
@@ -64,12 +65,14 @@ const parentKey = (name: string) =>
 function fromWoo(rows: readonly Row[]): Listing[] {
   const isVariation = (row: Row) => row.parent !== undefined || typesOf(row).includes('variation');
   const byParent = Map.groupBy(rows.filter(isVariation), ({ parent = '' }) => parentKey(parent));
-  return rows.flatMap((row) => {
+  const claimed = new Set<Row>();
+  const listings = rows.flatMap((row) => {
     if (isVariation(row) || row.heading === undefined) return [];
     const id = row.ref && asWhole(row.ref);
     const variations = [`id:${id}`, row.code].flatMap(
       (name) => (name && byParent.get(parentKey(name))) || [],
     );
+    for (const variation of variations) claimed.add(variation);
     const chosen = new Set(
       variations.flatMap((own) => optionCells(own)).map(({ option }) => nameKey(option)),
     );
@@ -95,6 +98,12 @@ function fromWoo(rows: readonly Row[]): Listing[] {
         })),
     });
   });
+  const missing = [...byParent.values()].flatMap(([row]) => {
+    if (row === undefined || claimed.has(row)) return [];
+    const name = row.parent?.startsWith('id:') ? (row.heading ?? row.parent) : (row.parent ?? row.heading);
+    return missingListing('woocommerce', name ?? row.code ?? '', row.line);
+  });
+  return [...listings, ...missing];
 }
 
 /** Etsy writes no space after the commas between values, so "Red, matte" is one. */
