@@ -24,3 +24,10 @@ it('offers to stop a plate that nobody else needs', () => {
   expect(othersOn(shop, 'Ada')).toEqual([[]]);
   expect(outcomeOfStopping(shop, 'Ada')).toBe('cancelled');
 });
+
+it('offers to stop a plate whose own order has been cancelled', () => {
+  const shop = new OrderShop().do(product(), lids('Ada'), lids('Grace')).start('J-0001');
+  expect(outcomeOfStopping(shop, 'Ada')).toBe('running');
+  expect(othersOn(shop, 'Grace')).toEqual([[]]);
+  expect(outcomeOfStopping(shop, 'Grace')).toBe('cancelled');
+});

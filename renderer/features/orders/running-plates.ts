@@ -5,7 +5,7 @@ import { othersWaitingFor } from '#shared/domain/orders/shared-plates.ts';
 
 /** The running prints that make parts of an order. Cancelling it can stop only those without `others`. */
 export function runningPlatesOf(
-  shop: Pick<Shop, 'jobs' | 'prints'>,
+  shop: Pick<Shop, 'jobs' | 'prints' | 'orders'>,
   order: Order,
 ): Readonly<{ print: Print; others: readonly Job[] }>[] {
   const own = order.items.flatMap((item) => openJobsOf(shop, item));
@@ -15,8 +15,9 @@ export function runningPlatesOf(
     if (job === undefined) return [];
     const others = othersWaitingFor(jobs, print.id, order.id);
     if (own.includes(job)) return { print, others };
+    const isAbandoned = shop.orders.get(job.order)?.state === 'cancelled';
     return own.some(({ coveredBy }) => coveredBy.includes(print.id))
-      ? { print, others: [job, ...others] }
+      ? { print, others: isAbandoned ? others : [job, ...others] }
       : [];
   });
 }

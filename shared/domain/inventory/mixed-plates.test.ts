@@ -128,6 +128,16 @@ describe('a plate that comes back', () => {
     expect(end().clear().states(ALL)).toEqual(['ready', 'ready', 'toSlice']);
   });
 
+  test('without names holds at most 64 objects in all', () => {
+    const mix = (quantity: number) => {
+      const parts = ['Ann', 'Bob'].map((id) => ({ part: shop.partOf(id)?.id ?? '', quantity }));
+      return shop.do({ type: 'file.mix', id: fileId('bare'), parts });
+    };
+    shop.do(file('bare', { plates: [plate({ objectCount: null })] }));
+    expect(() => mix(33)).toThrow('at most 64 objects');
+    expect(mix(32).partOf('Ann')?.plates[0]?.member?.objects).toHaveLength(32);
+  });
+
   test('in a watched folder makes no further job, and is shown if it has strays', () => {
     shop.do({ type: 'folder.watch', workstation: 'node-1', path: '/plates', includeExisting: true });
     for (const [name, strays] of Object.entries({ clean: [], odd: [{ name: 'Cube' }] })) {
@@ -264,6 +274,23 @@ describe('a started plate', () => {
     expect(shop.lastPrint().outcome).toBe('running');
     end();
     expect(reject('Bob').clear().states(ALL)).toEqual(['cancelled', 'toSlice', 'ready']);
+  });
+
+  test.each([[['Ann', 'Bob', 'Cy']], [['Bob', 'Ann', 'Cy']], [['Cy', 'Bob', 'Ann']]])(
+    'stops when the last of its orders is cancelled: %j',
+    (ids) => {
+      const outcomes = ids.map((id) => shop.do({ type: 'order.cancel', id, stopPrints: true }).lastPrint().outcome);
+      expect(outcomes).toEqual(['running', 'running', 'cancelled']);
+      expect(shop.openJobs()).toEqual([]);
+    },
+  );
+
+  test.each(['Bob', 'Cy'])("asks which objects of %s's job are bad", (id) => {
+    end();
+    const command = { type: 'job.reject', id: shop.jobOf(id), parts: 1, reason: 'Warped' } as const;
+    const refusal = { code: 'whichParts', params: { print: shop.lastPrint().id } };
+    expect(shop.refusal(command)).toMatchObject(refusal);
+    expect(shop.clear().refusal(command)).toMatchObject(refusal);
   });
 
   test('goes on if the job that started it is cancelled', () => {

@@ -70,6 +70,12 @@ describe('a started plate', () => {
     expect([held(shop.finish(J1)), shop.stock()]).toEqual([[0, 6, 6, 6], 6]);
   });
 
+  it('stops once the last order that needs it is cancelled', () => {
+    const shop = fourOrders().start(J1);
+    const cancel = (id: string) => shop.do({ type: 'order.cancel', id, stopPrints: true }).print('P-0001').outcome;
+    expect(['A', 'B', 'C', 'D'].map(cancel)).toEqual(['running', 'running', 'running', 'cancelled']);
+  });
+
   it('covers a job that is on hold, but none that is pending or cancelled', () => {
     const shop = newShop().do({ type: 'settings.edit', approvalRequired: true }, token('Web', 'submitter'));
     shop.do(lids('A', 1), lids('B', 1), lids('C', 1));

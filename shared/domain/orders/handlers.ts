@@ -254,6 +254,15 @@ function sharedPrints(draft: Draft, job: Job, order: Id): Id[] {
   });
 }
 
+/** The running prints that an order counts on, and whose own order has been cancelled. */
+const inheritedPrints = (draft: Draft, order: Order) =>
+  jobsOf(draft, order)
+    .flatMap(({ coveredBy }) => coveredBy.flatMap((id) => draft.get('prints', id) ?? []))
+    .filter(({ outcome, job }) => {
+      const owner = draft.get('orders', draft.get('jobs', job)?.order);
+      return outcome === 'running' && owner?.state === 'cancelled';
+    });
+
 export const cancelOrder = command(
   {
     permission: 'jobs.submit',
@@ -278,9 +287,18 @@ export const cancelOrder = command(
     if ((isStarted(jobs) || order.shipments.length > 0) && !actorCan(draft, meta, 'jobs.manage'))
       return forbidden('jobs.manage');
     if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
+    const inherited = stopPrints && actorCan(draft, meta, 'jobs.manage') ? inheritedPrints(draft, order) : [];
     edit(draft, 'orders', id, { ...asCancelled(order, meta.at), declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
       const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job, id));
+      if (!result.ok) return result;
+    }
+    for (const [starter, prints] of Map.groupBy(inherited, ({ job }) => job)) {
+      const job = draft.get('jobs', starter);
+      if (job === undefined) continue;
+      const unrelated = runningPrints(draft, job).filter((own) => !prints.some((print) => print.id === own.id));
+      const kept = [...sharedPrints(draft, job, id), ...unrelated.map((print) => print.id)];
+      const result = cancelWithPrints(draft, job, [], meta, kept);
       if (!result.ok) return result;
     }
     return accept(id);

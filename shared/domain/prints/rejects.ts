@@ -55,11 +55,25 @@ export const rejectParts = command(
       return print === undefined && objects === undefined
         ? rejectArchived(draft, job, parts, meta)
         : refuse({ code: 'archived', params: { job: id } });
+    const mixed = othersPrintFor(draft, job, print);
+    if (mixed) return refuse({ code: 'whichParts', params: { print: mixed.id } });
     if (print !== undefined && draft.get('prints', print)?.job !== id)
       return refuse({ code: 'notOfJob', params: { job: id, kind: 'print', id: print } });
     return reject(draft, job, { print, parts, reason }, meta.at);
   },
 );
+
+/** The finished mixed print that another job has started, if that is where the parts to reject are. */
+function othersPrintFor(draft: Draft, job: Job, chosen: Id | undefined): Print | undefined {
+  if (chosen === undefined && job.goodParts > 0) return undefined;
+  return [...draft.all('prints')].findLast(
+    ({ id, outcome, job: starter, members }) =>
+      (chosen ?? id) === id &&
+      outcome === 'done' &&
+      starter !== job.id &&
+      members.some((member) => member.job === job.id),
+  );
+}
 
 /** The job that started the print may have been cancelled, while the other members' parts still count. */
 function rejectObjects(

@@ -93,7 +93,11 @@ export const mixFile = command(
     parts: z
       .array(z.object({ part: Id, quantity: Parts.max(MAX_MIXED_OBJECTS) }))
       .min(1, 'must not be empty')
-      .max(MAX_MIXED_OBJECTS, `must be at most ${MAX_MIXED_OBJECTS} parts`),
+      .max(MAX_MIXED_OBJECTS, `must be at most ${MAX_MIXED_OBJECTS} parts`)
+      .refine(
+        (parts) => sumBy(parts, 'quantity') <= MAX_MIXED_OBJECTS,
+        `must be at most ${MAX_MIXED_OBJECTS} objects in all`,
+      ),
   }),
   (draft, { id, plate: plateIndex, parts }) => {
     const file = draft.get('files', id);
