@@ -1,7 +1,7 @@
 /** The cells of a job's row. */
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Column } from '../../components/data-table.tsx';
@@ -29,7 +29,7 @@ import { closedLabel } from './closed-label.ts';
 import { JobFinish, JobLateness } from './job-times.tsx';
 import { type JobColumn, partsOf } from './list-selectors.ts';
 import { MaterialChips } from './material-chips.tsx';
-import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
+import { isOpen, materialsPrinting, printersOf, printedParts } from './selectors.ts';
 import { useWaiting } from './use-waiting.ts';
 
 /** The job's page has longer ones. */
@@ -127,7 +127,7 @@ function Parts({ job }: JobProps) {
   const translator = useTranslator();
   const { t, number } = translator;
   const { rejectedParts, failed } = job;
-  const good = suppliedParts(job);
+  const good = useReplica(({ tables }) => printedParts(job, tables.prints));
   const wanted = partsOf(job);
   return (
     <>

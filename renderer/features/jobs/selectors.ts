@@ -9,7 +9,7 @@ import {
   normaliseQuery,
   splitTerms,
 } from '#shared/domain/jobs/search.ts';
-import { isCovered, waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isCovered, suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { jobView } from '../../store/replica/names.ts';
 import { addTo } from '#shared/lib/maps.ts';
@@ -117,6 +117,10 @@ function sectionOf(job: Job, prints: Shop['prints']): JobSection['status'] {
   if (job.status !== 'Queued' || !isCovered(job)) return job.status;
   return job.coveredBy.some((id) => prints.get(id)?.outcome === 'running') ? 'Running' : 'ToClear';
 }
+
+/** A job's good parts, with those on another job's plate that waits to be cleared. */
+export const printedParts = (job: Job, prints: Shop['prints']): number =>
+  suppliedParts(job) + (sectionOf(job, prints) === 'ToClear' ? job.coveredParts : 0);
 
 /** Groups jobs by how far they are, omitting empty groups. Queued jobs are in queue order. */
 export function jobSections(

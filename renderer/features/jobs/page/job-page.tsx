@@ -1,7 +1,7 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
-import { isCovered, suppliedParts, waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { isCovered, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { jobPlatesOf } from '#shared/domain/jobs/plates.ts';
 import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Job } from '#shared/domain/model.ts';
@@ -39,7 +39,7 @@ import { JobFinish, JobLateness } from '../job-times.tsx';
 import { partsOf } from '../list-selectors.ts';
 import { bestStart } from '../queue-selectors.ts';
 import { useQueue } from '../queue-store.ts';
-import { isOpen, queuedJobs } from '../selectors.ts';
+import { isOpen, printedParts, queuedJobs } from '../selectors.ts';
 import { useWaiting } from '../use-waiting.ts';
 import { JobCost } from './job-cost.tsx';
 import { JobFailures, RunningPrints } from './job-prints.tsx';
@@ -88,7 +88,7 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
 function Overview({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime } = translator;
-  const done = suppliedParts(job);
+  const done = useReplica(({ tables }) => printedParts(job, tables.prints));
   const wanted = partsOf(job);
   const progress = formatJobProgress(translator, { ...job, parts: wanted, goodParts: done });
   const time = useTotals(job)?.ms ?? null;
