@@ -20,6 +20,8 @@ it.each([
   ['an absolute path', () => zipSync({ '/tag.scad': TEXT }), 'unsafeArchive'],
   ['2,001 files', () => zipSync(many(2_001), { level: 0 }), 'templateZipTooLarge'],
   ['a damaged file', altered, 'damagedFile'],
+  ['a file and a folder of one name', () => zipSync({ a: TEXT, 'a/b': TEXT }), 'damagedFile'],
+  ['such a pair further down', () => zipSync({ 'lib/A/b/c': TEXT, 'lib/a': TEXT }), 'damagedFile'],
   ['no directory', () => TEXT, 'damagedFile'],
 ])("refuses a template's ZIP file with %s", async (_, bytes, code) => {
   const path = join(await createTempDir(), 'tag.zip');

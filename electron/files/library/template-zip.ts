@@ -12,6 +12,17 @@ import { blameUpload } from './upload.ts';
 
 const entriesOf = (archive: Archive) => archive.names.filter((entry) => !ZIP_CLUTTER.test(entry));
 
+/** Whether a file has the path of a folder, like `a` beside `a/b`. Windows and macOS ignore the letter case. */
+function hasFileAsFolder(archive: Archive, entries: readonly string[]): boolean {
+  const paths = entries.map((entry) => join(...archive.path(entry)).toLowerCase());
+  const files = new Set(paths);
+  return paths.some((path) => {
+    for (let folder = dirname(path); folder !== dirname(folder); folder = dirname(folder))
+      if (files.has(folder)) return true;
+    return false;
+  });
+}
+
 /** Rejects with LibraryError unless the file can be unpacked for every order. */
 export async function parseTemplateZip(path: string): Promise<SlicedFile> {
   const isWithinLimits = await Archive.open(path, async (archive) => {
@@ -19,6 +30,7 @@ export async function parseTemplateZip(path: string): Promise<SlicedFile> {
     const entries = entriesOf(archive);
     const bytes = sumBy(entries, (entry) => archive.size(entry));
     if (entries.length > MAX_TEMPLATE_ZIP.files || bytes > MAX_TEMPLATE_ZIP.bytes) return false;
+    if (hasFileAsFolder(archive, entries)) throw new LibraryError('damagedFile');
     // Reading an entry checks its checksum.
     for (const entry of entries) await archive.read(entry, Infinity);
     return true;
