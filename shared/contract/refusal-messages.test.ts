@@ -114,6 +114,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   noSuchLine: { code: 'noSuchLine', params: { line: 3 } },
   duplicateExternalId: { code: 'duplicateExternalId', params: { order: 'O-1' } },
   duplicateSku: { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } },
+  duplicateVariant: { code: 'duplicateVariant', params: { name: 'Large' } },
   miscounted: { code: 'miscounted', params: { order: 'O-0001' } },
   ownedFilament: { code: 'ownedFilament', params: { job: 'J-1' } },
   notForOrder: { code: 'notForOrder', params: { print: 'P-0001' } },

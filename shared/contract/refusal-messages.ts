@@ -135,6 +135,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),
+  duplicateVariant: ({ t }, params) => t('refusals.duplicateVariant', params),
   boughtPart: ({ t }, params) => t('buying.refusals.boughtPart', params),
   printedPart: ({ t }, params) => t('buying.refusals.printedPart', params),
   otherPart: ({ t }, params) => t('refusals.otherPart', params),

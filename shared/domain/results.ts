@@ -150,6 +150,7 @@ export type Refusal =
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
+  | RefusalOf<'duplicateVariant', { name: string }>
   | RefusalOf<'noSuchItem', { item: number }>
   | RefusalOf<'noSuchShipment', { order: Id }>
   | RefusalOf<'nothingToShip', { order: Id }>

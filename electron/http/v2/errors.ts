@@ -24,6 +24,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 403 | 404 | 409>>> = {
   fileInUse: 409,
   fileNeeded: 409,
   duplicateSku: 409,
+  duplicateVariant: 409,
   notYours: 403,
   partShared: 403,
   duplicateExternalId: 409,

@@ -181,6 +181,7 @@ const CASES: {
     [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],
   ],
   duplicateSku: [[new Set(['sku']), { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } }, 'sku']],
+  duplicateVariant: [[job, { code: 'duplicateVariant', params: { name: 'Large' } }, null]],
   notSlicedYet: [[job, { code: 'notSlicedYet', params: { name: 'Lid' } }, null]],
   sameVersion: [[job, { code: 'sameVersion', params: { name: 'Lid' } }, null]],
   oldVersion: [[job, { code: 'oldVersion', params: { name: 'Lid' } }, null]],

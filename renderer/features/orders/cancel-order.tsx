@@ -12,7 +12,10 @@ const schema = z.object({ prints: z.enum(CHOICES) });
 export function CancelOrder({ order }: Readonly<{ order: Order }>) {
   const { t, andList, printerName } = useTranslator();
   const { id, customer, shipments } = order;
-  const plates = runningPlatesOf({ jobs: useTable('jobs'), prints: useTable('prints'), orders: useTable('orders') }, order);
+  const plates = runningPlatesOf(
+    { jobs: useTable('jobs'), prints: useTable('prints'), orders: useTable('orders') },
+    order,
+  );
   const shared = plates.filter(({ others }) => others.length > 0);
   const count = plates.length - shared.length;
   const description = [

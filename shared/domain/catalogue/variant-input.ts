@@ -13,7 +13,7 @@ import { isCalled, isSpelt, nameKey } from './option-names.ts';
 import { MAX_OPTIONS } from './option-schema.ts';
 import { type Product, Sku } from './schema.ts';
 import { MAX_VARIANTS, PLAIN_VARIANT, Variant } from './variant-schema.ts';
-import { variantKey } from './variants.ts';
+import { variantKey, variantName } from './variants.ts';
 
 const like = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
   schema.nullish().meta({ description });
@@ -78,8 +78,12 @@ export function resolveVariants(
 ): Variant[] | Refusal {
   const variants: Variant[] = [];
   const skus = new Set<string>();
+  const keys = new Set<string>();
   for (const variant of given.map(toVariant).map(spellingOf(product))) {
     if (typeof variant === 'string') return { code: 'noSuchOption', params: { name: variant } };
+    const key = variantKey(variant.values);
+    if (keys.has(key)) return { code: 'duplicateVariant', params: { name: variantName(variant) } };
+    keys.add(key);
     const { sku } = variant;
     if (sku !== null && skus.has(bySku(sku)))
       return { code: 'duplicateSku', params: { sku, name: product.name } };

@@ -75,6 +75,15 @@ describe('a variant', () => {
     expect(vaseShop({}).refusal(vase({ id: 'X', sku: 'X', variants: given }))).toMatchObject({ code });
   });
 
+  it('is refused if it is given again by an alias', () => {
+    const options = [{ ...SIZE, values: [{ value: 'Large', aliases: ['L'], parts: [0, 1] }] }];
+    const given = [variant('Size=Large', { priceCents: 900 }), variant('Size=L', { priceCents: 800 })];
+    expect(vaseShop({}).refusal(vase({ id: 'X', sku: 'X', options, variants: given }))).toMatchObject({
+      code: 'duplicateVariant',
+      params: { name: 'Large' },
+    });
+  });
+
   it('goes with its value, and comes back with an undo', () => {
     const shop = vaseShop({ variants }).do({ type: 'product.edit', id: 'PD', colours: ['Red'] });
     expect(shop.products.get('PD')?.variants.map(({ priceCents }) => priceCents)).toEqual([1_500, 900]);

@@ -279,7 +279,9 @@ describe('a started plate', () => {
   test.each([[['Ann', 'Bob', 'Cy']], [['Bob', 'Ann', 'Cy']], [['Cy', 'Bob', 'Ann']]])(
     'stops when the last of its orders is cancelled: %j',
     (ids) => {
-      const outcomes = ids.map((id) => shop.do({ type: 'order.cancel', id, stopPrints: true }).lastPrint().outcome);
+      const outcomes = ids.map(
+        (id) => shop.do({ type: 'order.cancel', id, stopPrints: true }).lastPrint().outcome,
+      );
       expect(outcomes).toEqual(['running', 'running', 'cancelled']);
       expect(shop.openJobs()).toEqual([]);
     },

@@ -72,7 +72,8 @@ describe('a started plate', () => {
 
   it('stops once the last order that needs it is cancelled', () => {
     const shop = fourOrders().start(J1);
-    const cancel = (id: string) => shop.do({ type: 'order.cancel', id, stopPrints: true }).print('P-0001').outcome;
+    const cancel = (id: string) =>
+      shop.do({ type: 'order.cancel', id, stopPrints: true }).print('P-0001').outcome;
     expect(['A', 'B', 'C', 'D'].map(cancel)).toEqual(['running', 'running', 'running', 'cancelled']);
   });
 

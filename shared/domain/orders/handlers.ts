@@ -296,7 +296,9 @@ export const cancelOrder = command(
     for (const [starter, prints] of Map.groupBy(inherited, ({ job }) => job)) {
       const job = draft.get('jobs', starter);
       if (job === undefined) continue;
-      const unrelated = runningPrints(draft, job).filter((own) => !prints.some((print) => print.id === own.id));
+      const unrelated = runningPrints(draft, job).filter(
+        (own) => !prints.some((print) => print.id === own.id),
+      );
       const kept = [...sharedPrints(draft, job, id), ...unrelated.map((print) => print.id)];
       const result = cancelWithPrints(draft, job, [], meta, kept);
       if (!result.ok) return result;

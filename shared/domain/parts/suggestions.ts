@@ -92,7 +92,9 @@ function originOf({ files }: Library, { name, plates: [ref] }: Part) {
 /** Returns whether one product lists both parts, such as its small and its large vase. Those are different things. */
 function listedTogether({ products }: Pick<Shop, 'products'>): (a: Part, b: Part) => boolean {
   const uses = () =>
-    products.values().flatMap(({ retired, parts }) => (retired ? [] : parts.map(({ part }) => ({ part, parts }))));
+    products
+      .values()
+      .flatMap(({ retired, parts }) => (retired ? [] : parts.map(({ part }) => ({ part, parts }))));
   let byPart: Map<string, Pick<Product, 'parts'>[]> | undefined;
   return (a, b) =>
     ((byPart ??= Map.groupBy(uses(), ({ part }) => part)).get(a.id) ?? []).some(({ parts }) =>

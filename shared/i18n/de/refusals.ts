@@ -132,6 +132,7 @@ export const refusals: Translation<typeof english> = {
   noSuchLine: 'Die Bestellung hat keine Position {{line}}. Vielleicht wurde sie inzwischen geändert.',
   duplicateExternalId: 'Die Bestellung {{order}} hat bereits diese externe ID.',
   duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
+  duplicateVariant: 'Die Variante {{name}} ist zweimal angegeben.',
   otherPart:
     'Hier passt nur eine Platte von {{name}}. Diese Platte zu {{name}} hinzufügen oder als eigenen Auftrag einreihen.',
   otherMaterial:

@@ -119,6 +119,7 @@ export const refusals = {
   noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',
   duplicateExternalId: 'Order {{order}} already has this external ID.',
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
+  duplicateVariant: 'The variant {{name}} is given twice.',
   otherPart:
     'Only a plate of {{name}} can be used here. Add this plate to {{name}}, or queue it as a job of its own.',
   otherMaterial: 'A revision must be in the same material. Add this to {{name}} as another plate instead.',

@@ -23,7 +23,9 @@ type Headers = Readonly<Record<string, readonly string[]>>;
 const sku: Codec<string> = {
   ...nonEmptyText,
   read: (cell, format) =>
-    isRounded(cell) ? fail(fileMessage('roundedNumber')) : nonEmptyText.read(cell.replace(/^([1-9]\d*)\.0$/, '$1'), format),
+    isRounded(cell)
+      ? fail(fileMessage('roundedNumber'))
+      : nonEmptyText.read(cell.replace(/^([1-9]\d*)\.0$/, '$1'), format),
 };
 
 function layout(headers: Headers, optionHeaders: (n: number) => Headers): TableLayout {

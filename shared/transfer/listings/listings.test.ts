@@ -322,7 +322,11 @@ describe('an export that a person has edited', () => {
 
   it.each([
     ['Shopify', `${HEADER}vase,,,Large,,,V-L,9,\nvase,,,Small,,,V-S,5,\na,Box,,,,,B,5,\n`, 'vase'],
-    ['WooCommerce', `${WOO}2,variation,V-L,Vase - L,9,V\n3,variation,V-S,Vase - S,5,V\n4,simple,B,Box,5,\n`, 'V'],
+    [
+      'WooCommerce',
+      `${WOO}2,variation,V-L,Vase - L,9,V\n3,variation,V-S,Vase - S,5,V\n4,simple,B,Box,5,\n`,
+      'V',
+    ],
   ])("names %s's variants that lack their product's row, and imports the rest", (_, csv, name) => {
     const shop = sellersShop();
     expect(importFile(shop, csv).warnings).toMatchObject([
