@@ -99,6 +99,7 @@ async function measure(cwd: string, solid: Solid, flags: readonly string[]) {
     claim: ofTask(task),
     meshOf: () => mesh,
     program: 'prusa-slicer',
+    version: metadata.slicerVersion ?? '',
     library,
     cwd,
     signal,
