@@ -36,8 +36,8 @@ export async function captureLogs(): Promise<CommandLog[]> {
       config: false,
       watch: false,
       include: SOURCES,
-      // The export test mocks a module, which fails in a shared process.
-      exclude: ['**/*.property{,.sim}.test.ts', 'shared/transfer/orders/export.isolated.test.ts'],
+      // Simulations compute for long, and the export test mocks a module, which fails in a shared process.
+      exclude: ['**/*.{property,sim}.test.ts', 'shared/transfer/orders/export.isolated.test.ts'],
       setupFiles: ['build/tools/test/seed-setup.ts', 'build/tools/golden/capture-setup.ts'],
       env: { PRINTRAFT_CAPTURE: output },
       isolate: false,
