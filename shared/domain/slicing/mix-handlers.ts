@@ -2,7 +2,6 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { addFile, NewFile, markQueued } from '../files/handlers.ts';
-import { Sha256 } from '../files/schema.ts';
 import { accept, command, edit, isResult, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { isShared } from '../access/ownership.ts';
 import { addMembers, contentsOf, membersOf } from '../parts/members.ts';
@@ -88,7 +87,7 @@ export const mixFile = command(
     batchable: false,
   },
   z.object({
-    id: Sha256,
+    id: Id,
     plate: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
     parts: z
       .array(z.object({ part: Id, quantity: Parts.max(MAX_MIXED_OBJECTS) }))
