@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { WaitingFor, WorkstationWarning } from '../contract/health.ts';
 import { BusyWith, PrinterProblem } from '../contract/printer-status.ts';
-import { CURES, type Wait } from '../dispatch/waits.ts';
+import { WAIT_ACTIONS, type Wait } from '../dispatch/waits.ts';
 import type { SingleInput } from '../domain/commands.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { Obstacle } from '../domain/ejection/schema.ts';
@@ -160,7 +160,7 @@ export const ITEM_SCHEMAS = [
       }),
     jobs: z.array(Named).meta({ description: 'The jobs whose files suggest them.' }),
   }),
-  item('waiting', CURES, 'An automatic printer does not start a job that waits for it.', {
+  item('waiting', WAIT_ACTIONS, 'An automatic printer does not start a job that waits for it.', {
     job: Named,
     wait: AnyWait.meta({ description: 'Why not. Its `code` is one of those in `GET /api/v2/dispatch`.' }),
     later: z

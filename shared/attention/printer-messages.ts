@@ -131,7 +131,7 @@ export function formatPrinterItem(
     case 'overrun':
       return [
         t(`ejection.overrun.titles.${item.of}`),
-        `${t(`ejection.overrun.causes.${item.of}`)} ${t(`ejection.overrun.cures.${item.action}`)}`,
+        `${t(`ejection.overrun.causes.${item.of}`)} ${t(`ejection.overrun.fixes.${item.action}`)}`,
       ];
     case 'reach':
       return [t('ejection.reach.title'), t('ejection.reach.detail')];
@@ -189,9 +189,9 @@ function formatWaitTitle({ t }: Translator, { wait }: ItemOf<'waiting'>): string
   return t(hasTitle(cause.code) ? `attention.waits.${cause.code}` : 'attention.titles.waiting');
 }
 
-const startsJob = (cure: string): cure is keyof typeof attention.cures => cure in attention.cures;
+const startsJob = (action: string): action is keyof typeof attention.fixes => action in attention.fixes;
 
-/** Says why a job does not start, as precisely as the printer or preflight does, and whether the cure starts it. */
+/** Says why a job does not start, as precisely as the printer or preflight does, and whether the fix starts it. */
 function formatWaiting(translator: Translator, item: ItemOf<'waiting'>): string {
   const { action, wait, busyWith, problem } = item;
   const blockers = wait.code === 'heaters' ? [wait] : (nearestOf(wait)?.blockers ?? []);
@@ -200,7 +200,7 @@ function formatWaiting(translator: Translator, item: ItemOf<'waiting'>): string 
     const reasons = blockers.map((blocker) => formatBlocker(translator, blocker));
     const reason = busyWith?.text ? translator.isolate(busyWith.text) : capitalise(reasons.join(' · '));
     const isOnlyCause = blockers.every(({ code }) => code === causeOf(wait).code);
-    return [reason, isOnlyCause && translator.t(`attention.cures.${action}`)].filter(Boolean).join(' · ');
+    return [reason, isOnlyCause && translator.t(`attention.fixes.${action}`)].filter(Boolean).join(' · ');
   }
   if (busyWith !== null) return formatBusyWith(translator, busyWith);
   if (problem !== null) return formatProblem(translator, problem);

@@ -353,11 +353,11 @@ function waitingItem(
   { shop, subject, status }: Facts,
   { job, wait, isBrief }: Stall,
 ): ItemOf<'waiting'> | null {
-  const { cure } = ruleOf(wait);
-  if (isBrief || cure === null || cure === 'listed') return null;
+  const { action } = ruleOf(wait);
+  if (isBrief || action === null || action === 'listed') return null;
   return {
     ...about('waiting', 'task', subject),
-    action: cure,
+    action,
     job: namedJob(shop, job),
     wait,
     busyWith: wait.code === 'inUse' || wait.code === 'prompt' ? (status?.busyWith ?? null) : null,

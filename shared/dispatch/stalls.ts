@@ -87,7 +87,7 @@ export function* findStalls(
     const next = planned.get(printer.id);
     const afterwards =
       ownWait && !isBrief && (next ? lackOf(printer, next) : isCounted && knownLack(model, job, printer));
-    if (ruleOf(wait).cure !== null)
+    if (ruleOf(wait).action !== null)
       stalls.set(printer.id, { job: job.id, wait, isBrief, ...(afterwards && { afterwards }) });
   }
   return stalls;
@@ -159,7 +159,7 @@ function withShortfalls({ facts }: Model, job: Job, printer: Printer, nearest: N
   if (
     nearest === undefined ||
     nearest.blockers.some(isQuestion) ||
-    ruleOf({ code: 'needsSpool', nearest }).cure !== 'changeSpool'
+    ruleOf({ code: 'needsSpool', nearest }).action !== 'changeSpool'
   )
     return nearest;
   const { jobPlate } = facts.compatibility(job, printer).requirements;

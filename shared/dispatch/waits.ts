@@ -75,7 +75,7 @@ export function isObstructed(printer: Printer, status: MachineStatus): boolean {
 }
 
 /** What a person can do about a wait. Each is a button on Today. */
-export const CURES = [
+export const WAIT_ACTIONS = [
   'clearPlate',
   'coolDown',
   'dismissPrompt',
@@ -94,7 +94,7 @@ export const CURES = [
 
 /** The buttons beside a reason, wherever a job shows one. */
 export type Fix =
-  | (typeof CURES)[number]
+  | (typeof WAIT_ACTIONS)[number]
   | 'chooseSpool'
   | 'addSpool'
   | 'addFile'
@@ -109,8 +109,8 @@ type Rule = Readonly<{
    * `listed` means that the records give Today an item of its own for this. Null means that the shop chose the wait,
    * or that work is under way, so nobody is told.
    */
-  cure: (typeof CURES)[number] | 'listed' | null;
-  /** The buttons that remove the cause, best first, if `cure` does not. */
+  action: (typeof WAIT_ACTIONS)[number] | 'listed' | null;
+  /** The buttons that remove the cause, best first, if `action` does not. */
   fixes?: readonly Fix[];
   /** Nobody can say when the wait ends, so the forecast does not count on the printer. */
   isOpenEnded?: true;
@@ -120,16 +120,16 @@ type Rule = Readonly<{
   mayPass?: true;
 }>;
 
-const EXPECTED: Rule = { cure: null };
-const LOAD: Rule = { cure: 'changeSpool' };
+const EXPECTED: Rule = { action: null };
+const LOAD: Rule = { action: 'changeSpool' };
 const CHOOSE: Rule = { ...LOAD, fixes: ['chooseSpool'] };
 /** The Start dialog shows the reason, and lets a person overrule it. */
-const BY_HAND: Rule = { cure: 'start' };
+const BY_HAND: Rule = { action: 'start' };
 const SET_UP: Rule = { ...BY_HAND, fixes: ['editPrinter'] };
-const JOB: Rule = { cure: 'openJob', fixes: ['editJob'] };
+const JOB: Rule = { action: 'openJob', fixes: ['editJob'] };
 const SLICE: Rule = { ...JOB, fixes: ['addFile'] };
-const INSPECT: Rule = { cure: 'listed', fixes: ['openPrinter'] };
-const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
+const INSPECT: Rule = { action: 'listed', fixes: ['openPrinter'] };
+const MACHINE: Rule = { action: 'openPrinter', isOpenEnded: true };
 
 /**
  * Every wait and every blocker must be listed, so that a new one cannot be silent.
@@ -155,33 +155,33 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   // Until its trial print, a printer is asked about like a manual one: first its plate, and then the start.
   onTrial: EXPECTED,
   notConnected: EXPECTED,
-  retired: { cure: null, fixes: ['openPrinter'] },
-  maintenance: { cure: null, fixes: ['endMaintenance'], isOpenEnded: true },
-  paused: { cure: null, suspends: true },
+  retired: { action: null, fixes: ['openPrinter'] },
+  maintenance: { action: null, fixes: ['endMaintenance'], isOpenEnded: true },
+  paused: { action: null, suspends: true },
   quietHours: EXPECTED,
   stagger: EXPECTED,
-  busy: { cure: null, fixes: ['openPrinter'] },
+  busy: { action: null, fixes: ['openPrinter'] },
   switchingOn: EXPECTED,
   spares: EXPECTED,
   slicing: EXPECTED,
   noFreePrinter: EXPECTED,
-  noCopies: { cure: null, fixes: ['editJob'] },
+  noCopies: { action: null, fixes: ['editJob'] },
 
-  superseded: { cure: 'openShop', isOpenEnded: true },
-  clock: { cure: 'openShop', suspends: true },
-  controlOff: { cure: 'enableControl', suspends: true },
+  superseded: { action: 'openShop', isOpenEnded: true },
+  clock: { action: 'openShop', suspends: true },
+  controlOff: { action: 'enableControl', suspends: true },
 
-  plate: { cure: 'listed', fixes: ['clearPlate'] },
-  unconfirmed: { cure: 'listed' },
+  plate: { action: 'listed', fixes: ['clearPlate'] },
+  unconfirmed: { action: 'listed' },
   identityInDoubt: { ...INSPECT, suspends: true },
   fault: { ...INSPECT, isOpenEnded: true },
   faultReported: { ...INSPECT, isOpenEnded: true },
 
-  failures: { cure: 'clearPlate', isOpenEnded: true },
-  heaters: { cure: 'coolDown', suspends: true },
-  prompt: { cure: 'dismissPrompt', suspends: true },
-  switchedOff: { cure: 'switchOn', suspends: true },
-  offline: { ...MACHINE, cure: 'reconnect', mayPass: true },
+  failures: { action: 'clearPlate', isOpenEnded: true },
+  heaters: { action: 'coolDown', suspends: true },
+  prompt: { action: 'dismissPrompt', suspends: true },
+  switchedOff: { action: 'switchOn', suspends: true },
+  offline: { ...MACHINE, action: 'reconnect', mayPass: true },
   inUse: { ...MACHINE, mayPass: true },
   notReady: { ...MACHINE, mayPass: true },
   settling: { ...MACHINE, mayPass: true },
@@ -189,7 +189,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
 
   needsSpool: LOAD,
   spoolChange: LOAD,
-  noFilament: { cure: 'loadFilament', fixes: ['changeSpool'] },
+  noFilament: { action: 'loadFilament', fixes: ['changeSpool'] },
   noSpool: LOAD,
   notLoaded: LOAD,
   slotEmpty: LOAD,
@@ -201,7 +201,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   grams: LOAD,
   runsOut: LOAD,
   neededLater: LOAD,
-  shortfall: { cure: 'reorder', fixes: ['addSpool'] },
+  shortfall: { action: 'reorder', fixes: ['addSpool'] },
   slotInDoubt: CHOOSE,
   slotChanged: CHOOSE,
   unlinked: CHOOSE,
@@ -209,7 +209,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   unknownModel: BY_HAND,
   unscanned: BY_HAND,
   mixedPlate: JOB,
-  mayBeCut: { cure: 'acceptFile' },
+  mayBeCut: { action: 'acceptFile' },
   recordOnly: BY_HAND,
   noFile: BY_HAND,
   stock: BY_HAND,
@@ -226,9 +226,9 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   tag: { ...BY_HAND, fixes: ['editJob', 'editPrinter'] },
   notAllowed: SET_UP,
 
-  held: { cure: 'listed', fixes: ['resumeJob'] },
-  failedStarts: { cure: 'listed' },
-  unapproved: { cure: 'listed', fixes: ['openJob'] },
+  held: { action: 'listed', fixes: ['resumeJob'] },
+  failedStarts: { action: 'listed' },
+  unapproved: { action: 'listed', fixes: ['openJob'] },
   otherPrinter: JOB,
   fileDeleted: SLICE,
   hotendsUnread: SLICE,
@@ -253,8 +253,8 @@ export function fixesFor(cause: Wait | Blocker): readonly Fix[] {
   if (cause.code === 'model' && lacksModel(cause)) return ['editPrinter'];
   // The record cannot overrule what the printer says about its nozzle.
   if ('reported' in cause) return ['addFile'];
-  const { cure, fixes } = RULES[cause.code];
-  return fixes ?? (cure === null || cure === 'listed' ? [] : [cure]);
+  const { action, fixes } = RULES[cause.code];
+  return fixes ?? (action === null || action === 'listed' ? [] : [action]);
 }
 
 /** Whether a wait has only just begun, and will probably end by itself. */

@@ -41,7 +41,7 @@ export const PRINTER_MUTANTS: readonly (Omit<Mutant, 'level'> & Partial<Mutant>)
     caughtBy: /^silent wait/,
     foundAt: 2,
     file: '../shared/dispatch/waits.ts',
-    find: "heaters: { cure: 'coolDown', suspends: true }",
+    find: "heaters: { action: 'coolDown', suspends: true }",
     replace: 'heaters: EXPECTED',
   },
   {

@@ -32,7 +32,7 @@ it('is no alarm in a cool room', async () => {
   expect(alarmsAfter(40, await ejectingIn(23))).toEqual([]);
 });
 
-it('is an alarm in a warm room, whose cure keeps the parts', async () => {
+it('is an alarm in a warm room, whose fix keeps the parts', async () => {
   const farm = await ejectingIn(35);
   expect([alarmsAfter(25, farm), alarmsAfter(35, farm)]).toEqual([[], ['ejection: cancel']]);
   farm.machine.cancel();
@@ -40,7 +40,7 @@ it('is an alarm in a warm room, whose cure keeps the parts', async () => {
   expect([alarmsAfter(40, farm), farm.summary.job]).toEqual([[], 'Done']);
 });
 
-it('is cured by the emergency stop on Klipper, which takes no cancellation while it waits', async () => {
+it('is fixed by the emergency stop on Klipper, which takes no cancellation while it waits', async () => {
   const farm = await ejectingIn(35);
   const generation = farm.shop.printer('P').connection?.generation ?? 0;
   farm.shop.do({ type: 'printer.commands', printer: 'P', generation, commands: { G1: null } });

@@ -143,14 +143,14 @@ it('ends each warning about “Always on” with one click', async () => {
   const { members } = MembershipResponse.parse(await (await fetchAsOwner(membership)).json());
   const body = JSON.stringify({ action: 'pin', id: members[0]?.id, pinned: true });
   await fetchAsOwner(membership, { method: 'POST', body, headers: { 'content-type': 'application/json' } });
-  const cure = async (name: string) => {
+  const fix = async (name: string) => {
     await page.getByRole('button', { name }).click();
     await page.getByRole('button', { name }).waitFor({ state: 'detached', timeout: 3_000 });
   };
   await goTo(page, 'Today');
-  await cure('Stay awake');
+  await fix('Stay awake');
   await goTo(page, 'Computers');
-  await cure('Start at login');
+  await fix('Start at login');
   expect(await readdir(join(env.XDG_CONFIG_HOME, 'autostart'))).toEqual(['printraft.desktop']);
 });
 

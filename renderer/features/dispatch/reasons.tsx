@@ -29,7 +29,7 @@ export function PrinterWait({ printer, except }: Readonly<{ printer: string; exc
     if (wait === undefined || ['manual', 'onTrial', 'fault', except].includes(wait.code)) return null;
     return {
       text: formatWait(translator, wait, now),
-      urgent: wait.code !== 'noJob' && ruleOf(wait).cure !== null,
+      urgent: wait.code !== 'noJob' && ruleOf(wait).action !== null,
     };
   });
   return reason && <Reason {...reason} />;

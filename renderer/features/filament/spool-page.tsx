@@ -36,7 +36,7 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
           </ScreenHeader>
           {spool.weightDoubts.length > 0 && !spool.retired && (
             <p className="weight-doubts muted">
-              {formatWeightDoubts(translator, spool)} {t('filament.about.cure')}
+              {formatWeightDoubts(translator, spool)} {t('filament.about.fix')}
             </p>
           )}
           <Ledger key={id} id={id} />

@@ -1,6 +1,6 @@
 import type { Job } from '#shared/domain/model.ts';
 import { useOutlook } from '../dispatch/plan-store.ts';
-import { Fixes } from '../today/cure.tsx';
+import { Fixes } from '../today/fix-buttons.tsx';
 import { AnyColourButton } from './job-colour.tsx';
 import { nearestPrinter } from './queue-selectors.ts';
 import { useQueue } from './queue-store.ts';

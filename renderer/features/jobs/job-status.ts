@@ -62,8 +62,8 @@ export function waitingFor(
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool)?.filament) ?? []);
     const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
     const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
-    const isCuredByLoading = filament !== '' && start.toLink.length === 0 && blockers.every(needsLoading);
-    if (blocked !== '' && !isCuredByLoading)
+    const isFixedByLoading = filament !== '' && start.toLink.length === 0 && blockers.every(needsLoading);
+    if (blocked !== '' && !isFixedByLoading)
       return say('task', t('jobs.status.printer', { printer }), blocked);
     const steps = [
       filament !== '' && t('jobs.status.load', { printer, filament }),

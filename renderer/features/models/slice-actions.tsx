@@ -85,7 +85,7 @@ export function ToSliceAction({ item }: ItemProps) {
   return (
     <>
       {order && <ApproveSlice item={item} order={order} />}
-      <SlicingCure item={item} />
+      <SlicingFix item={item} />
       {item.doubts && part && <FixModel part={part} />}
       <Allowed needs="jobs.approve">{order && <DeclineButton form="order.decline" id={order} />}</Allowed>
     </>
@@ -111,7 +111,7 @@ function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<
   );
 }
 
-function SlicingCure({ item: { subject, state, orders } }: ItemProps) {
+function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
   const { t } = useTranslator();
   const { id } = subject;
   const part = useRecord('parts', id);

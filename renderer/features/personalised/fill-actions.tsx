@@ -95,9 +95,9 @@ const OF_PRODUCT = [
 const OF_TEXT = ['empty', 'withheld', 'control', 'tooLong', 'glyph', 'direction', 'template'];
 const OF_TEMPLATE = ['readsFile', 'lacksFile', 'noZip', 'font', 'emptyColour', 'wholeColour'];
 
-type CureProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
+type FillFixProps = TargetProps & Readonly<{ state: FillState; product: string | null }>;
 
-function Cure({ target, state, product }: CureProps) {
+function FillFix({ target, state, product }: FillFixProps) {
   const { t } = useTranslator();
   const template = useRecord('parts', target.own ?? null)?.personal?.of;
   if (state.code === 'noProgram')
@@ -141,7 +141,7 @@ export function ToFillAction({ item }: Readonly<{ item: ItemOf<'toFill'> }>) {
   const target = targetOfItem(item);
   return item.state.code === 'rendering' ? null : (
     <>
-      <Cure target={target} state={item.state} product={item.product} />
+      <FillFix target={target} state={item.state} product={item.product} />
       <PickFile target={target} />
     </>
   );
@@ -168,7 +168,7 @@ export function LineFiles({ order, line }: Readonly<{ order: Order; line: OrderL
     return (
       <div key={part.id} className="line-files" data-drop={zoneOf(target)}>
         {words.length > 0 && <p className="muted">{words.join(': ')}</p>}
-        {state && <Cure target={target} state={state} product={line.product} />}
+        {state && <FillFix target={target} state={state} product={line.product} />}
         {!state && shop.parts.get(part.personal?.of)?.template && (
           <StartAgain target={target} label={translator.t('personalised.makeAgain')} />
         )}

@@ -21,7 +21,7 @@ import { Details } from './details.tsx';
 import { ActionDialog } from './members/action-dialog.tsx';
 import { Invitations } from './members/invitations.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
-import { WarningCure } from './warning-cure.tsx';
+import { WarningFix } from './warning-fix.tsx';
 import { WorkstationCard } from './workstation-card.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 
@@ -65,7 +65,7 @@ export function ComputerSettings() {
                   <TriangleAlert size={15} className="tone" data-tone="warn" />
                   {message} {help}
                   {warning.code === 'diverged' && <ClearWarning id={warning.id} name={warning.name} />}
-                  <WarningCure warning={warning} />
+                  <WarningFix warning={warning} />
                 </li>
               );
             })}

@@ -22,7 +22,7 @@ import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { taskBehind } from './control-tasks.ts';
-import { Cure } from './cure.tsx';
+import { WaitFix } from './fix-buttons.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
 import type { PrinterItem } from '#shared/attention/topics.ts';
@@ -51,7 +51,7 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
     case NEEDS_CLEARING:
     case 'start':
     case 'controlOff':
-      return <Cure item={item} roomy={roomy} />;
+      return <WaitFix item={item} roomy={roomy} />;
     case 'oldVersion':
       return <StopOldVersion item={item} />;
     case 'model':

@@ -13,7 +13,7 @@ import { setFilter } from '../filters-store.ts';
 import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
-import { WarningCure } from '../shop/warning-cure.tsx';
+import { WarningFix } from '../shop/warning-fix.tsx';
 import { allOf } from './direct-start.ts';
 import { Open, Runs } from './buttons.tsx';
 import { ShadeButton } from './shade-button.tsx';
@@ -150,7 +150,7 @@ function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'wa
   if (warning.code === 'backupSameDisk') return <BackupPlaceAnswers />;
   const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
   const open = <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
-  return isOwn ? <WarningCure warning={warning} fallback={open} /> : open;
+  return isOwn ? <WarningFix warning={warning} fallback={open} /> : open;
 }
 
 function Approval({ id }: Readonly<{ id: string }>) {

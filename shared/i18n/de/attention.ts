@@ -113,7 +113,7 @@ export const attention: Translation<typeof english> = {
     choose: 'Modell wählen…',
   },
   heaters: { nozzle: 'Düse wurde geheizt', bed: 'Bett wurde geheizt', chamber: 'Kammer wurde geheizt' },
-  cures: {
+  fixes: {
     coolDown: 'Der Auftrag startet, sobald Sie die Platte erneut bestätigen.',
     dismissPrompt: 'Nach dem Schließen startet der Auftrag.',
     acceptFile: 'Nach dem Annehmen startet der Auftrag.',

@@ -48,7 +48,7 @@ export const ejection: Translation<typeof english> = {
         'Die Teile sind fertig. Womöglich wartet das Bett auf eine Temperatur unter der des Raums: Kühlen Sie es oder erhöhen Sie den Wert für den nächsten Druck.',
       cancellation: 'Der Drucker wartet womöglich auf eine Temperatur und nimmt bis dahin keinen Befehl an.',
     },
-    cures: {
+    fixes: {
       cancel: 'Um gleich weiterzumachen, stoppen Sie den Auswurf und räumen Sie die Platte.',
       emergencyStop: 'Sofort beendet nur der Not-Halt das Warten.',
       openPrinter: 'Stoppen Sie ihn am Drucker oder schalten Sie ihn aus.',

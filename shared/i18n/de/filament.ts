@@ -72,7 +72,7 @@ export const filament: Translation<typeof english> = {
   },
   about: {
     weight: 'ca. {{weight}}',
-    cure: 'Wiegen zwischen zwei Drucken schafft Gewissheit.',
+    fix: 'Wiegen zwischen zwei Drucken schafft Gewissheit.',
     unwatched: 'PrintRaft hatte zeitweise keinen Kontakt zum Drucker.',
     estimated: 'Ein Druck wurde nur geschätzt.',
     spool: 'Ein Teil des Filaments wurde von keiner Spule abgebucht.',

@@ -52,7 +52,7 @@ export const health: Translation<typeof english> = {
     restartAnyway: 'Wartet das Update dort auf diesen Computer, „Trotzdem neu starten“ wählen.',
     temporary: 'Es geht gleich von selbst weiter.',
   },
-  cures: {
+  fixes: {
     awake: 'Wach bleiben',
     login: 'Beim Anmelden starten',
     network: 'Netzwerk als privat einstufen …',

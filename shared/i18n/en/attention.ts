@@ -112,8 +112,8 @@ export const attention = {
     choose: 'Choose model…',
   },
   heaters: { nozzle: 'Nozzle was heated', bed: 'Bed was heated', chamber: 'Chamber was heated' },
-  /** The cures after which a job starts without another question. */
-  cures: {
+  /** The fixes after which a job starts without another question. */
+  fixes: {
     coolDown: 'The job starts once you confirm the plate again.',
     dismissPrompt: 'Closing the prompt starts the job.',
     acceptFile: 'Accepting it starts the job.',

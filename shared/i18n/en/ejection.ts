@@ -44,7 +44,7 @@ export const ejection = {
         'The parts are made. The bed may be waiting for a temperature below the room’s: cool it, or raise that temperature for the next print.',
       cancellation: 'The printer may be waiting for a temperature, and takes no command until then.',
     },
-    cures: {
+    fixes: {
       cancel: 'To go on now, stop the ejection and clear the plate.',
       emergencyStop: 'Only the emergency stop ends the wait now.',
       openPrinter: 'Stop it at the printer, or switch it off.',

@@ -70,7 +70,7 @@ export const filament = {
   },
   about: {
     weight: 'about {{weight}}',
-    cure: 'Weigh it between two prints to be sure.',
+    fix: 'Weigh it between two prints to be sure.',
     unwatched: 'PrintRaft was out of contact with the printer for a while.',
     estimated: 'A print was only estimated.',
     spool: 'Some filament was charged to no spool.',

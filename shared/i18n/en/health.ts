@@ -61,7 +61,7 @@ export const health = {
     other:
       'The other computer’s firewall must allow PrintRaft. Windows needs the network set to private, and a Mac needs the Local Network permission.',
   },
-  cures: { awake: 'Stay awake', login: 'Start at login', network: 'Make the network private…' },
+  fixes: { awake: 'Stay awake', login: 'Start at login', network: 'Make the network private…' },
   /** Health warnings about this workstation, each with advice. */
   warnings: {
     dataDamaged: 'A problem was found in this computer’s data: {{detail}}',

@@ -75,7 +75,7 @@ export class Waits {
     for (const machine of this.#floor.machines) {
       const { id, printer } = machine;
       if (printer.active || printer.now >= (this.#hindrances.get(machine)?.until ?? Infinity))
-        this.#cure(machine);
+        this.#removeHindrance(machine);
       if (view === null || printer.active || !hasWork(machine, view.shop))
         this.#accountedAt.set(machine, printer.now);
       const silentMs = printer.now - (this.#accountedAt.get(machine) ?? printer.now);
@@ -91,11 +91,11 @@ export class Waits {
       if (items.length > 0) this.#accountedAt.set(machine, printer.now);
       if (kind === undefined || !items.some((item) => item.kind === 'waiting')) continue;
       this.#floor.count(`${kind} on Today`, id);
-      this.#cure(machine);
+      this.#removeHindrance(machine);
     }
   }
 
-  #cure(machine: Machine): void {
+  #removeHindrance(machine: Machine): void {
     if (this.#hindrances.delete(machine)) machine.show({});
   }
 }

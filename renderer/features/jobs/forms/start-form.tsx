@@ -19,7 +19,7 @@ import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { closeDialog, type OpenDialog, reopenAfterwards } from '../../../store/ui-store.ts';
-import { Fixes } from '../../today/cure.tsx';
+import { Fixes } from '../../today/fix-buttons.tsx';
 import { useNextJobs } from '../../dispatch/plan-store.ts';
 import { PlateThumbnail } from '../../files/thumbnail.tsx';
 import { useQueueShop } from '../queue-store.ts';

@@ -21,7 +21,7 @@ import { JobSummary } from '../../jobs/job-summary.tsx';
 import { jobsFor, nextOn, startLabel, type StartOption } from '../../jobs/queue-selectors.ts';
 import { useQueueShop } from '../../jobs/queue-store.ts';
 import { startOrReview } from '../../jobs/start-job.tsx';
-import { Fixes } from '../../today/cure.tsx';
+import { Fixes } from '../../today/fix-buttons.tsx';
 import { JobByline } from '../running-job.tsx';
 import { useDelay, useNextJob } from '../use-condition.ts';
 

@@ -8,34 +8,34 @@ import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { showMessage } from '../../store/ui-store.ts';
 
-const CURES = {
+const FIXES = {
   awake: { type: 'change', change: { keepAwake: true } },
   login: { type: 'startAtLogin', on: true },
   network: { type: 'openNetworkSettings' },
 } as const satisfies Record<string, DesktopParams>;
 
-function cureFor({ code }: HealthWarning, isLoginFixed: boolean): keyof typeof CURES | null {
+function fixFor({ code }: HealthWarning, isLoginFixed: boolean): keyof typeof FIXES | null {
   if (code === 'maySleep') return 'awake';
   if (code === 'noAutostart' && !isLoginFixed) return 'login';
   return code === 'publicNetwork' ? 'network' : null;
 }
 
 /** Shows `fallback` if this person cannot end the warning here. */
-export function WarningCure({
+export function WarningFix({
   warning,
   fallback,
 }: Readonly<{ warning: HealthWarning; fallback?: ReactNode }>) {
   const { t } = useTranslator();
   const { request, problem } = useDesktopRequest();
-  const cure = useDesktopStore(({ state }) => state && cureFor(warning, state.startAtLogin.fixed));
+  const fix = useDesktopStore(({ state }) => state && fixFor(warning, state.startAtLogin.fixed));
   const allows = useAllows();
   useEffect(() => {
     if (problem !== null) showMessage('page', problem);
   }, [problem]);
-  if (cure === null || !allows('settings.manage')) return fallback;
+  if (fix === null || !allows('settings.manage')) return fallback;
   return (
-    <button type="button" className="button" onClick={() => void request(CURES[cure])}>
-      {t(`health.cures.${cure}`)}
+    <button type="button" className="button" onClick={() => void request(FIXES[fix])}>
+      {t(`health.fixes.${fix}`)}
     </button>
   );
 }

@@ -20,10 +20,10 @@ import { useDirectStart } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
 import { ShadeButton } from './shade-button.tsx';
 
-/** The items whose every action is one of the planner's cures. */
-type Curable = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
+/** The items whose actions are all in `WAIT_ACTIONS`. */
+type WaitItem = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
 
-export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean }>) {
+export function WaitFix({ item, roomy }: Readonly<{ item: WaitItem; roomy?: boolean }>) {
   const cause = 'wait' in item ? causeOf(item.wait) : undefined;
   // A start is the shortest way on, and its dialog has the other fixes.
   const [fix = item.action] = cause && !STARTS.has(item.action) ? fixesFor(cause) : [];
