@@ -108,7 +108,7 @@ const DOMAIN_ROWS = [
   ['bookkeeping', 'buying', 'notifications', 'undo'],
   ['templates'],
   ['slicing'],
-  ['folder', 'stores'],
+  ['detector', 'folder', 'stores'],
   ['costing'],
   ['orders', 'power', 'spoolman'],
   ['inventory'],

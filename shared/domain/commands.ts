@@ -99,6 +99,7 @@ import {
   setCredentials,
 } from './access/handlers.ts';
 import { deleteAllSecrets, deleteSecret, setSecret } from './secrets/handlers.ts';
+import { connectDetector, disconnectDetector } from './detector/handlers.ts';
 import {
   assignOwners,
   connectPrinter,
@@ -381,6 +382,8 @@ const INTERNAL_COMMANDS = {
   'store.report': reportStore,
   'store.markWrittenBack': markWrittenBack,
   'order.sync': syncOrder,
+  'detector.connect': connectDetector,
+  'detector.disconnect': disconnectDetector,
   'channel.save': saveChannel,
   'channel.remove': removeChannel,
   'channel.report': reportDelivery,

@@ -24,6 +24,7 @@ import { settingsFields } from './settings/schema.ts';
 import { credentialFields, formerNameFields, tokenFields, userFields } from './access/schema.ts';
 import { extraFieldFields, spoolmanSettingFields, vendorFields } from './spoolman/schema.ts';
 import { storeFields } from './stores/schema.ts';
+import { detectorFields } from './detector/schema.ts';
 import { secretFields } from './secrets/schema.ts';
 import { alertFields, channelFields, outboxFields } from './notifications/schema.ts';
 
@@ -83,6 +84,7 @@ const ALL_TABLES = {
   renderers: { fields: rendererFields },
   slicings: { fields: slicingFields },
   stores: { fields: storeFields },
+  detectors: { fields: detectorFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   formerNames: { fields: formerNameFields },

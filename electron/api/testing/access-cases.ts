@@ -184,6 +184,8 @@ const CASES: Cases = {
   ],
   'store.save': ['admin', { id, settings: {} }],
   'store.remove': ['admin', { id }],
+  'detector.connect': ['admin', { url: 'http://printguard.local', secret: null }],
+  'detector.disconnect': ['admin', {}],
   'store.report': ['nobody', { id, secretName: id }],
   'store.markWrittenBack': ['nobody', { id }],
   'store.dismiss': ['operator', { store: id, notices: 'printed' }],

@@ -126,6 +126,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   renderers: SHOP_ONLY,
   slicings: SHOP_ONLY,
   stores: SHOP_ONLY,
+  detectors: SHOP_ONLY,
 };
 
 // Each table is paired with its rule, but TypeScript cannot correlate them across a union.

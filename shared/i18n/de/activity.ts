@@ -234,6 +234,8 @@ export const activity: Translation<typeof english> = {
       secretDeleteAll: 'alle Secrets gelöscht',
       storeSave: 'Onlineshop {{name}} gespeichert',
       storeRemove: 'Onlineshop {{name}} getrennt',
+      detectorConnect: 'Fehldruckerkennung {{name}} verbunden',
+      detectorDisconnect: 'Fehldruckerkennung {{name}} getrennt',
       channelSave: 'Benachrichtigungskanal {{name}} gespeichert',
       channelRemove: 'Benachrichtigungskanal {{name}} entfernt',
       approvalEnable: 'Freigabe von Aufträgen eingeschaltet',

@@ -235,6 +235,8 @@ export const activity = {
       secretDeleteAll: 'deleted all secrets',
       storeSave: 'saved the online store {{name}}',
       storeRemove: 'disconnected the online store {{name}}',
+      detectorConnect: 'connected the failure detector {{name}}',
+      detectorDisconnect: 'disconnected the failure detector {{name}}',
       channelSave: 'saved the notification channel {{name}}',
       channelRemove: 'removed the notification channel {{name}}',
       approvalEnable: 'turned on job approval',
