@@ -33,6 +33,13 @@ export default {
       'Import the units of time from #shared/lib/time.ts.',
       'VariableDeclarator[id.name=/^(SECOND_MS|MS_PER_SECOND|(MINUTE|HOUR|DAY)(_MS)?)$/]',
     ),
+    // id-denylist would also forbid `one` as the key of a message's singular form.
+    'no-vague-names': forbid(
+      'Name a value for what it is, such as `order` or `spool`.',
+      ":function > Identifier.params[name='one']",
+      "VariableDeclarator > Identifier.id[name='one']",
+      "ArrayPattern > Identifier[name='one']",
+    ),
     'no-unicode-tables': forbid(
       "This depends on the runtime's Unicode tables: see shared/domain/letter-case.ts.",
       'MemberExpression[property.name=/^(to(Locale)?(Lower|Upper)Case|localeCompare|normalize)$/]',

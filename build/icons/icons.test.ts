@@ -81,8 +81,8 @@ describe('tray icons', () => {
 
   it('differ in shape for every state, even at the smallest size', async () => {
     const shapes = await Promise.all(TRAY_STATES.map(async (state) => mask(await smallest(state))));
-    for (const [n, one] of shapes.entries()) {
-      for (const other of shapes.slice(n + 1)) expect(difference(one, other)).toBeGreaterThan(0.4);
+    for (const [n, shape] of shapes.entries()) {
+      for (const other of shapes.slice(n + 1)) expect(difference(shape, other)).toBeGreaterThan(0.4);
     }
   });
 

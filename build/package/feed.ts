@@ -31,8 +31,8 @@ const ARCHITECTURES: Partial<Record<string, string>> = {
 
 /** Recognises electron-builder's `artifactName`, and the name that `makeDeb` gives. */
 function identify(file: string, version: string): Pick<Package, 'type' | 'arch'> | null {
-  const prefix = [`PrintRaft-${version}-`, `printraft_${debVersion(version)}_`].find((one) =>
-    file.startsWith(one),
+  const prefix = [`PrintRaft-${version}-`, `printraft_${debVersion(version)}_`].find((candidate) =>
+    file.startsWith(candidate),
   );
   if (prefix === undefined) return null;
   const [, name = '', extension = ''] =

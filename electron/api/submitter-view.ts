@@ -78,8 +78,8 @@ function filterTable<R>(table: Table<R>, show: (record: R | undefined) => R | un
   const copy = () => {
     const shown = new Map<Id, R>();
     for (const [id, record] of table) {
-      const one = show(record);
-      if (one !== undefined) shown.set(id, one);
+      const view = show(record);
+      if (view !== undefined) shown.set(id, view);
     }
     return shown;
   };

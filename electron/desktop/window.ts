@@ -158,7 +158,7 @@ export function openWindow(options: WindowOptions): AppWindow {
     },
     (url) => {
       // A compromised page must not be able to send data anywhere else.
-      const page = options.printerPages().find((one) => URL.parse(one)?.href === url);
+      const page = options.printerPages().find((address) => URL.parse(address)?.href === url);
       if (page !== undefined)
         shell
           .openExternal(page)

@@ -142,9 +142,9 @@ function textPaths(
     textPaths(inner as typeof schema, [...path, ...step]);
   return [
     ...([schema.type].flat().includes('string') && !schema.enum ? [path] : []),
-    ...(schema.anyOf ?? []).flatMap((one) => within(one)),
+    ...(schema.anyOf ?? []).flatMap((alternative) => within(alternative)),
     ...(schema.items ? within(schema.items, 0) : []),
-    ...Object.entries(schema.properties ?? {}).flatMap(([name, one]) => within(one, name)),
+    ...Object.entries(schema.properties ?? {}).flatMap(([name, property]) => within(property, name)),
   ];
 }
 
@@ -208,7 +208,7 @@ it.each(['submitter', 'viewer'] as const)(
       { table: 'activity', id: '9' },
     ];
     const targets = all.filter(({ table, id }) => id !== own.fileId && table !== 'credentials');
-    const idsOf = (table: string) => targets.filter((one) => one.table === table).map(({ id }) => id);
+    const idsOf = (table: string) => targets.filter((target) => target.table === table).map(({ id }) => id);
 
     // Each text of each command names each record in turn, and the rest of the command is valid and their own.
     const OWN: Partial<Record<CommandType, object>> = {
@@ -228,7 +228,9 @@ it.each(['submitter', 'viewer'] as const)(
       };
       return error?.code ?? (result?.ok === false ? result.refusal.code : 'accepted');
     };
-    for (const { command, lowest } of COMMAND_CASES.filter((one) => one.command.type in COMMANDS)) {
+    for (const { command, lowest } of COMMAND_CASES.filter(
+      (commandCase) => commandCase.command.type in COMMANDS,
+    )) {
       const type = command.type as CommandType;
       const { method, path } = routeFor(type);
       const { type: _, [idField(type)]: _id, ...body } = command as Record<string, unknown>;
@@ -261,7 +263,7 @@ it.each(['submitter', 'viewer'] as const)(
         for (const id of ['P', 'S', ...idsOf('prints'), ...idsOf('files')])
           await ask(request, { ...search, id, printer: id, print: id, kind: 'file', action: 'get' });
       for (const archive of ARCHIVES) await ask('page', { ...search, archive });
-      for (const { table, id } of all.filter((one) => PUBLIC_TABLES.some((name) => name === one.table)))
+      for (const { table, id } of all.filter((target) => PUBLIC_TABLES.some((name) => name === target.table)))
         expect((await ask('read', { table, id })).error).toBeUndefined();
       await ask('subscribe', {});
     }
@@ -269,9 +271,9 @@ it.each(['submitter', 'viewer'] as const)(
     const { paths } = (await call(served, 'GET', '/api/v2/openapi.json')).body as {
       paths: Record<string, object>;
     };
-    for (const [path, methods] of Object.entries(paths).filter(([one]) => !one.endsWith('/events'))) {
+    for (const [path, methods] of Object.entries(paths).filter(([route]) => !route.endsWith('/events'))) {
       const ids = path.includes('{id}') ? idsOf(path.split('/')[3] ?? '') : [];
-      for (const method of Object.keys(methods).map((one) => one.toUpperCase())) {
+      for (const method of Object.keys(methods).map((verb) => verb.toUpperCase())) {
         const send = (id: string) =>
           rest(
             method,

@@ -252,7 +252,9 @@ function replicaWarnings({
   const older = members.filter(({ id }) => otherVersions.get(id) === 'older');
   const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
   return [
-    ...new Map(divergences.map((one) => [one.id, { code: 'diverged', ...one } as const])).values(),
+    ...new Map(
+      divergences.map((divergence) => [divergence.id, { code: 'diverged', ...divergence } as const]),
+    ).values(),
     ...(rolledBack.length > 0 ? [{ code: 'rolledBack', names: names(rolledBack) } as const] : []),
     ...(status.forked ? [{ code: 'forked' } as const] : []),
     ...(forked.length > 0 ? [{ code: 'lostChanges', names: names(forked) } as const] : []),

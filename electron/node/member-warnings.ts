@@ -11,7 +11,7 @@ const RESEND_TICKS = 20;
 const Message = z
   .array(z.unknown())
   .max(MAX_WARNINGS)
-  .transform((list) => list.flatMap((one) => WorkstationWarning.safeParse(one).data ?? []));
+  .transform((list) => list.flatMap((warning) => WorkstationWarning.safeParse(warning).data ?? []));
 
 export type MemberWarningsPorts = Readonly<{
   channel: Channel;

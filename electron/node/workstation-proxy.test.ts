@@ -51,7 +51,7 @@ describe('createWorkstationProxy', () => {
     const first = createSolo();
     const second = createSolo();
     const proxy = createWorkstationProxy(first);
-    const subscriptions = () => [first, second].map((one) => one.healthWatchers);
+    const subscriptions = () => [first, second].map((node) => node.healthWatchers);
     expect(subscriptions()).toEqual([0, 0]);
     const unsubscribe = proxy.watchHealth(() => undefined);
     expect(subscriptions()).toEqual([1, 0]);

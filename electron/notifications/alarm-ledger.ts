@@ -122,7 +122,7 @@ export class AlarmLedger {
 
   /** An alarm counts as sent along with its cause, so it stays quiet even if it outlasts the cause. */
   #follow(key: string, cause: string, now: number): void {
-    const isSent = (one: string) => this.#sent.get(one)?.isOver === false;
+    const isSent = (alarmKey: string) => this.#sent.get(alarmKey)?.isOver === false;
     if (isSent(cause) && !isSent(key)) this.sent(key, now);
   }
 

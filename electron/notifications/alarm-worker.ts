@@ -61,7 +61,7 @@ export class AlarmWorker {
 
   receive(from: string, { type, told, holdMs }: AlarmSync): void {
     const now = this.#ports.now();
-    for (const one of told) this.ledger[type === 'sent' ? 'heard' : 'merge'](one, now);
+    for (const alarm of told) this.ledger[type === 'sent' ? 'heard' : 'merge'](alarm, now);
     if (type === 'sent') this.#holds.set(from, now + Math.min(holdMs, MAX_HOLD_MS));
   }
 

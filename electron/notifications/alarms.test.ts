@@ -440,7 +440,7 @@ describe('when workstations fail', () => {
     ['a desk that was shut down', { members: members('Laser-PC') }, true, []],
     [
       'an always-on computer that was shut down',
-      { members: members('Laser-PC').map((one) => ({ ...one, pinned: true })) },
+      { members: members('Laser-PC').map((member) => ({ ...member, pinned: true })) },
       true,
       [/Laser-PC/],
     ],

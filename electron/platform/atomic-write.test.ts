@@ -40,10 +40,10 @@ describe('openAtomicFile', () => {
 
   it('does not clash with user files or concurrent writers', async () => {
     await writeFile(`${path}.part`, 'mine');
-    const [one, other] = await Promise.all([openAtomicFile(path), openAtomicFile(path)]);
-    await Promise.all([one.write('1'.repeat(50)), other.write('2'.repeat(100))]);
-    await one.commit();
-    await other.commit();
+    const [first, second] = await Promise.all([openAtomicFile(path), openAtomicFile(path)]);
+    await Promise.all([first.write('1'.repeat(50)), second.write('2'.repeat(100))]);
+    await first.commit();
+    await second.commit();
     expect(await readFile(path, 'utf8')).toBe('2'.repeat(100));
     expect(await readFile(`${path}.part`, 'utf8')).toBe('mine');
     expect(await readdir(folder)).toEqual(['spools.csv', 'spools.csv.part']);

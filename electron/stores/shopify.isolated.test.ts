@@ -55,8 +55,10 @@ async function start() {
     const shown = orders.filter(
       ({ processedAt }) => Date.now() - Date.parse(String(processedAt)) < 60 * DAY_MS,
     );
-    const one = shown.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
-    if (variables.id) return { data: { result: one ? present(one, 80, Number(variables.after)) : null } };
+    const match = shown.find(({ legacyResourceId }) =>
+      variables.id?.endsWith(`/${String(legacyResourceId)}`),
+    );
+    if (variables.id) return { data: { result: match ? present(match, 80, Number(variables.after)) : null } };
     const position = Number(variables.after);
     const pageInfo = { hasNextPage: position + 1 < shown.length, endCursor: String(position + 1) };
     return {

@@ -309,8 +309,8 @@ describe('changes', () => {
       { id: 2, quantity: 3 },
     ];
     shop.do({ type: 'order.edit', id: 'O-0001', lines });
-    store.edit(id, (one) => Object.assign(one.lines[0]!, { sku: null, product_id: 0 }));
-    store.edit(id, (one) => (one.lines[1]!.sku = 'LID-NEW'));
+    store.edit(id, (edited) => Object.assign(edited.lines[0]!, { sku: null, product_id: 0 }));
+    store.edit(id, (edited) => (edited.lines[1]!.sku = 'LID-NEW'));
     store.refund(id, 0, 1);
     await poll();
     expect([orders(), today()]).toEqual([['woocommerce:101, open, 4 LID Green, 3 LID'], []]);
@@ -341,7 +341,7 @@ describe('changes', () => {
     shop.printPlates('J-0001');
     const second = store.place([lid(1)]);
     await poll();
-    for (const one of [id, second]) store.setStatus(one, 'completed');
+    for (const orderId of [id, second]) store.setStatus(orderId, 'completed');
     await poll();
     expect(orders()).toEqual(['woocommerce:101, delivered, 4 LID', 'woocommerce:102, open, 1 LID']);
     expect(today()).toEqual([expect.stringContaining('parts are missing 102')]);
@@ -474,7 +474,7 @@ describe('writing back', () => {
     const second = store.place([lid(4)]);
     await poll();
     shop.printPlates('J-0001').printPlates('J-0002').do({ type: 'order.deliver', id: 'O-0002' });
-    store.edit(id, (one) => Object.assign(one, { status: 'packing', isBroken: true }));
+    store.edit(id, (edited) => Object.assign(edited, { status: 'packing', isBroken: true }));
     clock.ms += HOUR_MS;
     await poll();
     expect(store.orders.get(second)?.notes).toHaveLength(1);
@@ -574,12 +574,12 @@ it("makes an order's price what was paid, also after it has been delivered", asy
   }
   expect(shop.order('O-0001').price.cents).toBe(1_000);
   shop.printPlates('J-0001');
-  expect(await priceAfter((one) => (one.status = 'completed'))).toBe(1_000);
+  expect(await priceAfter((edited) => (edited.status = 'completed'))).toBe(1_000);
   expect(await priceAfter(({ refunds }) => refunds.push({ quantity: 0, amount: 1.5 }))).toBe(850);
   expect(
     await priceAfter(({ refunds, lines }) => refunds.push({ line: lines[0]!.id, quantity: 1, amount: 3.33 })),
   ).toBe(517);
-  expect(await priceAfter((one) => (one.status = 'refunded'))).toBe(0);
+  expect(await priceAfter((edited) => (edited.status = 'refunded'))).toBe(0);
   expect(shop.order('O-0001').state).toBe('delivered');
 });
 

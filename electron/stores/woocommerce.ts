@@ -298,7 +298,8 @@ export const connect: Connect = (sendRequest, connection) => {
       const response = await request(`/${ref}/notes`, { type: 'internal', _fields: 'note' });
       if (isGone(response)) return;
       // A repeat would add a second note, and an earlier leader may have added it.
-      if (parse(response, z.array(z.object({ note: Text }))).some((one) => one.note === note)) return;
+      if (parse(response, z.array(z.object({ note: Text }))).some((existing) => existing.note === note))
+        return;
       const added = await request(`/${ref}/notes`, {}, { note, customer_note: false });
       if (added.status === 401 || added.status === 403) throw new DeliveryError('rejected');
       parse(added, z.object({}));

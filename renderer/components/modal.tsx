@@ -34,7 +34,7 @@ export const hasTouchScreen = () => matchMedia('(pointer: coarse)').matches;
 /** On a touch screen, a search field's keyboard would cover the list that it searches. */
 const initialFocus = (dialog: HTMLElement | null) =>
   [...(dialog?.querySelectorAll<HTMLElement>(INITIAL_FOCUS) ?? [])].find(
-    (one) => !(one.matches('[cmdk-input]') && hasTouchScreen()) && !one.matches(UNCHOSEN_RADIO),
+    (element) => !(element.matches('[cmdk-input]') && hasTouchScreen()) && !element.matches(UNCHOSEN_RADIO),
   );
 
 /**

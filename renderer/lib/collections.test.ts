@@ -7,8 +7,8 @@ it('computes once per argument identity', () => {
     computed += 1;
     return set.size;
   });
-  const one = new Set([1]);
-  expect([size(one), size(one), size(new Set([1, 2]))]).toEqual([1, 1, 2]);
+  const single = new Set([1]);
+  expect([size(single), size(single), size(new Set([1, 2]))]).toEqual([1, 1, 2]);
   expect(computed).toBe(2);
 });
 

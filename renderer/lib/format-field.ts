@@ -111,7 +111,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'ejectSnippet' || field === 'terms')
     return t('ejection.lines', { count: value.split('\n').length });
   if (field === 'clears') return t(value === 'area' ? 'ejection.clears.area' : 'ejection.clears.plate');
-  const usageFrom = field === 'usageFrom' && USAGE_FROM.find((one) => one === value);
+  const usageFrom = field === 'usageFrom' && USAGE_FROM.find((source) => source === value);
   if (usageFrom) return t(`forms.printer.usageFrom.${usageFrom}`);
   if (field === 'spool') return filamentOn(value);
   if (field === 'filament') return filamentName(value);
@@ -152,12 +152,12 @@ function formatList(translator: Translator, field: string, values: readonly unkn
       .join(' + ');
   if (field === 'plates')
     return (values as Part['plates'])
-      .flatMap((one) => (one.replacedBy ? [] : number(one.quantity)))
+      .flatMap((plate) => (plate.replacedBy ? [] : number(plate.quantity)))
       .join(' / ');
   if (field === 'stock' || field === 'missing')
     return (values as Part['stock'])
-      .map((one) =>
-        t('orderActivity.line', { quantity: number(one.quantity), name: formatMadeOf(translator, one) }),
+      .map((entry) =>
+        t('orderActivity.line', { quantity: number(entry.quantity), name: formatMadeOf(translator, entry) }),
       )
       .join(' + ');
   if (field === 'nozzlesUm')

@@ -6,9 +6,9 @@ const idsOf = ({ ids }: { ids: ReadonlySet<string> }) => [...ids].sort();
 
 describe('a selection', () => {
   it('toggles a row', () => {
-    const one = toggleRow(EMPTY_SELECTION, 'B');
-    expect(idsOf(one)).toEqual(['B']);
-    expect(idsOf(toggleRow(one, 'B'))).toEqual([]);
+    const single = toggleRow(EMPTY_SELECTION, 'B');
+    expect(idsOf(single)).toEqual(['B']);
+    expect(idsOf(toggleRow(single, 'B'))).toEqual([]);
   });
 
   it('extends from the anchor in either direction', () => {

@@ -38,10 +38,10 @@ describe('replies', () => {
     const { channel, requests } = setup();
     const first = watch(requests.add('execute', 'a'));
     const second = watch(requests.add('subscribe', {}));
-    const [one, two] = channel.sent.map(({ id }) => id);
-    expect(one).not.toBe(two);
-    requests.result(two!, 'two');
-    requests.result(one!, 'one');
+    const [firstId, secondId] = channel.sent.map(({ id }) => id);
+    expect(firstId).not.toBe(secondId);
+    requests.result(secondId!, 'two');
+    requests.result(firstId!, 'one');
     await settle();
     expect([first.ended, second.ended]).toEqual([{ result: 'one' }, { result: 'two' }]);
   });

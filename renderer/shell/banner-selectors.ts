@@ -77,19 +77,19 @@ export function selectAlerts(
   // One line about clocks is enough. The leader's matters most, because dispatch waits for it.
   const clock = warnings.findLast(({ code }) => code === 'clockImplausible');
   const shown = warnings
-    .filter((one) => !clock || one === clock || !one.code.startsWith('clock'))
-    .filter((one) => one.code !== 'member' || CRITICAL.includes(one.warning.code))
+    .filter((warning) => !clock || warning === clock || !warning.code.startsWith('clock'))
+    .filter((warning) => warning.code !== 'member' || CRITICAL.includes(warning.warning.code))
     // The alert about being read-only says so already.
     .filter(({ code }) => code !== 'diskFull')
     .filter(({ code }) => !health?.waitingFor?.update || (code !== 'outdated' && code !== 'peerOutdated'));
-  const warningAlerts = URGENT.flatMap((code) => shown.filter((one) => unwrapWarning(one).code === code)).map(
-    (warning): BannerAlert => ({
-      key: keyOf(warning),
-      tone: CRITICAL.includes(unwrapWarning(warning).code) ? 'bad' : 'warn',
-      ...formatHealthWarning(translator, warning),
-      action: actionFor(warning),
-    }),
-  );
+  const warningAlerts = URGENT.flatMap((code) =>
+    shown.filter((warning) => unwrapWarning(warning).code === code),
+  ).map((warning): BannerAlert => ({
+    key: keyOf(warning),
+    tone: CRITICAL.includes(unwrapWarning(warning).code) ? 'bad' : 'warn',
+    ...formatHealthWarning(translator, warning),
+    action: actionFor(warning),
+  }));
   // Turning control on needs a writable shop, and is unsafe while a second shop is known to run.
   const control = isControlOff && shop.length === 0 ? [controlAlert(translator)] : [];
   return [...shop, ...warningAlerts, ...control].slice(0, MAX_ALERTS);

@@ -35,7 +35,8 @@ export const SCREENS = [...SECTIONS, 'products', 'stock', 'prints', 'activity'] 
 export type Screen = (typeof SCREENS)[number];
 
 export const sectionOf = (screen: Screen): Section =>
-  SECTIONS.find((one) => one === screen) ?? (ORDER_TABS.some((tab) => tab === screen) ? 'orders' : 'reports');
+  SECTIONS.find((section) => section === screen) ??
+  (ORDER_TABS.some((tab) => tab === screen) ? 'orders' : 'reports');
 
 /** `item` is the id of the record being viewed, or null for the screen itself. */
 export type Route = Readonly<{ screen: Screen; item: string | null }>;

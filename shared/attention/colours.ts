@@ -14,17 +14,17 @@ import { otherShade } from '../domain/filaments/shades.ts';
 export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
   const finder = new SpoolFinder(shop);
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
-  const unrecorded = printers.flatMap(unrecordedIn).filter((one) => one !== undefined);
+  const unrecorded = printers.flatMap(unrecordedIn).filter((content) => content !== undefined);
   const kept = [...shop.filaments.values(), ...unrecorded].filter(({ retired }) => !retired);
   const isKept = (entry: JobMaterial) =>
-    kept.some((one) => filamentSuits(entry, one)) ||
+    kept.some((filament) => filamentSuits(entry, filament)) ||
     printers.some((printer) => finder.loadedIn(printer, entry).length > 0);
   const hasOther = (entry: JobMaterial) => {
     const any = { ...entry, colourRequired: false };
-    return finder.inShop(any).length > 0 || unrecorded.some((one) => filamentSuits(any, one));
+    return finder.inShop(any).length > 0 || unrecorded.some((content) => filamentSuits(any, content));
   };
   const asked = [...shop.jobs.values()].flatMap((job) => {
-    const entry = fromFile(shop, job).find((one) => !isKept(one) && hasOther(one));
+    const entry = fromFile(shop, job).find((material) => !isKept(material) && hasOther(material));
     return entry ? { job, id: `colour/${entry.material}/${entry.colour}`, entry } : [];
   });
   return [...Map.groupBy(asked, ({ id }) => id)].map(([id, group]) => ({

@@ -244,7 +244,9 @@ describe('the queue', () => {
     expect(ids(shop)).toEqual([]);
     shop.do(job('J', { dueAt: Date.UTC(2100, 0) }), { type: 'printer.maintain', id: 'P1', on: true });
     expect(ids(shop)).toEqual(['staffedHours']);
-    expect(ids(shop, {}, { allows: (one) => ROLE_PERMISSIONS.operator.includes(one) })).toEqual([]);
+    expect(ids(shop, {}, { allows: (permission) => ROLE_PERMISSIONS.operator.includes(permission) })).toEqual(
+      [],
+    );
     expect(ids(shop.do({ type: 'settings.edit', quietHours: [] }))).toEqual(['staffedHours']);
     expect(ids(shop.do(ALWAYS_STAFFED))).toEqual([]);
   });

@@ -91,9 +91,9 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
       return [
         t(item.shortages.length > 0 ? 'attention.titles.shortage' : 'attention.titles.stock'),
         formatNames(translator, [
-          ...item.shortages.map((one) => {
-            const amount = translator.roundedWeight(one.shortMg);
-            return `${formatMaterial(translator, one)} (${one.isOnOrder ? t('buying.ordered', { amount }) : amount})`;
+          ...item.shortages.map((shortage) => {
+            const amount = translator.roundedWeight(shortage.shortMg);
+            return `${formatMaterial(translator, shortage)} (${shortage.isOnOrder ? t('buying.ordered', { amount }) : amount})`;
           }),
           ...namesOf([...item.filaments, ...item.parts]),
         ]),

@@ -227,7 +227,7 @@ describe('a model that an order waits for', () => {
   it('says elsewhere too that its slice waits for approval', () => {
     const shop = ordered().addProfile('review');
     const obstacle = () =>
-      [...shop.orders.values()].map((one) => orderOutlook(shop, one, { jobs: new Map(), now: 0 }))[0]
+      [...shop.orders.values()].map((stored) => orderOutlook(shop, stored, { jobs: new Map(), now: 0 }))[0]
         ?.obstacle;
     expect(obstacle()).toEqual({ code: 'toSlice', names: ['clip'] });
     shop.sliceAll();

@@ -19,7 +19,7 @@ export function partItems(shop: Shop, health: Health | null = null): AttentionIt
   const suggested = suggestionItems(shop).filter(({ affectsWork }) => affectsWork);
   // A sliced file that has come back for a model leaves only the question whether it is the right one.
   const toSlice = sliceItems(shop, health).filter(
-    ({ subject }) => !suggested.some((one) => one.subject.id === subject.id),
+    ({ subject }) => !suggested.some((suggestion) => suggestion.subject.id === subject.id),
   );
   return [...suggested, ...toSlice, ...newPlateItems(shop), ...quantityItems(shop)];
 }

@@ -295,7 +295,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
   const next = agenda?.next.get(printer.id)?.job;
   const waiting = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
   const isNeeded = (tool: number) =>
-    printer.slots === 1 || waiting?.materials.some((one) => one.tool === tool);
+    printer.slots === 1 || waiting?.materials.some((material) => material.tool === tool);
   return {
     ...about(NEEDS_CLEARING, 'task', subject),
     action: 'clearPlate',
@@ -330,7 +330,7 @@ function nextItems(facts: Facts): AttentionItem[] {
   const remaining = stall?.afterwards && waitingItem(facts, { ...stall, wait: stall.afterwards });
   const later = remaining ? [{ ...remaining, id: `${remaining.id}/later`, later: true as const }] : [];
   if (isPrinting) return later;
-  const change = agenda?.spoolChanges.find((one) => one.printer === printer.id);
+  const change = agenda?.spoolChanges.find((candidate) => candidate.printer === printer.id);
   const waiting = stall && waitingItem(facts, stall);
   // A wait for filament is the spool change itself.
   const isOwn = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
@@ -344,7 +344,7 @@ function nextItems(facts: Facts): AttentionItem[] {
 
 /** The plan may lag behind the records, so a start that has since happened is left out. */
 function startItem({ shop, printer, subject, status, agenda }: Facts): AttentionItem | null {
-  const start = agenda?.byHand.find((one) => one.printer === printer.id);
+  const start = agenda?.byHand.find((candidate) => candidate.printer === printer.id);
   if (start === undefined || printer.state !== 'ready' || status?.state === 'busy') return null;
   return { ...about('start', 'task', subject), action: 'start', job: namedJob(shop, start.job) };
 }

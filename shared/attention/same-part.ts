@@ -108,7 +108,7 @@ function suggestionItem(
   const work = matches.map((match) => workOf(shop, match, jobsOf));
   const isVersion = matches.some((match) => mayBeVersion(shop, match));
   const waiting =
-    models.length > 0 ? jobsOf(first.part).filter(isWaiting) : work.flatMap((one) => one.waiting);
+    models.length > 0 ? jobsOf(first.part).filter(isWaiting) : work.flatMap((entry) => entry.waiting);
   const copies = sumBy(waiting, waitingCopies);
   const isAwaited = matches.some((match) => suppliesOrder(shop, match));
   const isWanted = isVersion && matches.some(({ part }) => isOrderedOrSold(shop, part));
@@ -134,7 +134,7 @@ function suggestionItem(
       null,
     copies,
     kept: platesOf(shop, first.part).filter(
-      (plate) => !first.revisions.flat().some((one) => isSamePlate(one, plate)),
+      (plate) => !first.revisions.flat().some((revision) => isSamePlate(revision, plate)),
     ).length,
     affectsWork: isTask || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
     yes: canMerge ? [...withdrawn, ...matches.flatMap((match) => mergeCommands(shop, match))] : [],
@@ -212,7 +212,7 @@ function workOf(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, match: Match, jo
 function withdrawals({ waiting, extra }: Work): SingleInput[] {
   const unstarted = extra.filter(isWaiting);
   const commands = unstarted.map(({ id }): SingleInput => ({ type: 'job.cancel', id }));
-  const job = waiting.find((one) => !isOwned(one) && one.parts === null);
+  const job = waiting.find((candidate) => !isOwned(candidate) && candidate.parts === null);
   if (job === undefined || unstarted.length === extra.length) return commands;
   const copies = job.copies - Math.min(extra.length - unstarted.length, waitingCopies(job));
   return [

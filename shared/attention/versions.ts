@@ -143,7 +143,10 @@ export function newPlateItems(shop: Shop): ItemOf<'newPlates'>[] {
         printers.some(
           (printer) =>
             fitsFile(file, printer) &&
-            !usable.some((one) => fitsFile(one.file, printer) && isInMaterial(one, mainMaterial(filaments))),
+            !usable.some(
+              (candidate) =>
+                fitsFile(candidate.file, printer) && isInMaterial(candidate, mainMaterial(filaments)),
+            ),
         ),
       );
     const models = distinct(lacking.flatMap(({ file }) => file.printerModel ?? []));

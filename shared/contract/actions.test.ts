@@ -24,8 +24,9 @@ describe('ACTIONS', () => {
 
   it('has no key sequence that is a prefix of another', () => {
     const sequences = ACTIONS.flatMap(({ keys }) => keys ?? []);
-    for (const one of sequences)
-      for (const other of sequences) expect(one !== other && other.startsWith(`${one} `)).toBe(false);
+    for (const sequence of sequences)
+      for (const other of sequences)
+        expect(sequence !== other && other.startsWith(`${sequence} `)).toBe(false);
   });
 
   it('does not override standard window shortcuts', () => {

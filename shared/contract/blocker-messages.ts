@@ -28,9 +28,9 @@ export function formatMadeOf(translator: Translator, { material, colours }: Made
 
 /** Names what is wanted and what is there. Two shades may have one everyday name, and then only their values differ. */
 function contrast(translator: Translator, wants: Partial<Product>, has: readonly Partial<Product>[]) {
-  const named = (one: Partial<Product>) => formatMaterial(translator, one);
+  const named = (filament: Partial<Product>) => formatMaterial(translator, filament);
   const exact = ({ material, colour }: Partial<Product>) => [material, colour].filter(Boolean).join(' ');
-  const format = has.some((one) => named(one) === named(wants)) ? exact : named;
+  const format = has.some((loaded) => named(loaded) === named(wants)) ? exact : named;
   const texts = distinct(has.map(format));
   return { wants: format(wants), has: translator.andList(texts), isSame: texts.includes(format(wants)) };
 }
@@ -56,7 +56,7 @@ const formatFormats = ({ t }: Translator, formats: readonly string[]) =>
 /** Says what is wrong, with both values, as a sentence fragment. */
 export function formatBlocker(translator: Translator, blocker: Blocker): string {
   const { t, grams, number, millimetres, andList } = translator;
-  const product = (one: Product) => formatMaterial(translator, one);
+  const product = (filament: Product) => formatMaterial(translator, filament);
   switch (blocker.code) {
     case 'fault':
       return t(`blockers.fault.${blocker.fault.kind === 'temperature' ? 'temperature' : 'other'}`);
@@ -171,7 +171,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
 /** Says what to do about a blocker, as a sentence without its full stop. */
 export function formatFix(translator: Translator, blocker: Blocker): string {
   const { t, millimetres } = translator;
-  const product = (one: Partial<Product>) => formatMaterial(translator, one);
+  const product = (filament: Partial<Product>) => formatMaterial(translator, filament);
   const put = (verb: 'load' | 'move', wants: string, slot: string | null | undefined) =>
     slot ? t(`blockers.fixes.${verb}`, { wants, slot }) : t('blockers.fixes.loadAnywhere', { wants });
   switch (blocker.code) {

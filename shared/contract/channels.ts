@@ -70,8 +70,10 @@ export const Destination = z
       .default('')
       .meta({ description: "For email: the recipients' addresses, separated by commas." }),
   })
-  .overwrite((one) =>
-    one.kind === 'telegram' ? { ...one, url: one.url || TELEGRAM_URL, secret: one.secret.trim() } : one,
+  .overwrite((channel) =>
+    channel.kind === 'telegram'
+      ? { ...channel, url: channel.url || TELEGRAM_URL, secret: channel.secret.trim() }
+      : channel,
   )
   .superRefine(({ kind, url, username, secret, chatId, from, to }, context) => {
     const reject = (field: string, reason: keyof typeof ISSUES) =>

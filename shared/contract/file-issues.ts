@@ -191,7 +191,7 @@ const FORMATTERS: { readonly [C in keyof CompositeIssues]: Formatter<C> } = {
     t('imports.issues.columnsMissing', {
       alternatives: alternatives
         .map(andList)
-        .reduce((one, other) => t('imports.alternatives', { one, other })),
+        .reduce((earlier, other) => t('imports.alternatives', { one: earlier, other })),
     }),
   importTooLarge: ({ t }, { unit, parts, max, of }) =>
     t(`imports.issues.importTooLarge.${unit}`, { parts, max: t(`imports.limits.${of}`, { number: max }) }),

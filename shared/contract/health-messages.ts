@@ -283,7 +283,10 @@ export function dispatchHalt(health: Health | null): 'superseded' | 'clock' | nu
 
 /** Corrects a reading of this workstation's clock, in epoch ms, if that is implausible. */
 export const plausibleTime = ({ warnings }: Health, now: number): number =>
-  warnings.reduce((time, one) => time - (one.code === 'clockImplausible' ? (one.aheadMs ?? 0) : 0), now);
+  warnings.reduce(
+    (time, warning) => time - (warning.code === 'clockImplausible' ? (warning.aheadMs ?? 0) : 0),
+    now,
+  );
 
 /** Whether the action `confirmClock` would end the warning. */
 export const canConfirmClock = (warning: HealthWarning): boolean =>

@@ -73,7 +73,7 @@ export function runOutFeed(shop: Records, printer: Printer, status: Status | und
   const print = shop.prints.get(currentPrintId(printer));
   const used = [...(print?.materials ?? []), ...(print?.reading?.usage ?? [])];
   const clues = ({ slot, from, next, isFresh }: Feed) => {
-    const tray = status?.trays.find((one) => one.slot === slot);
+    const tray = status?.trays.find((candidate) => candidate.slot === slot);
     const isUsed =
       used.some((use) => (slot !== null && use.slot === slot) || (from !== null && use.spool === from)) ||
       (slot !== null && status?.toolSlots.includes(slot) === true);

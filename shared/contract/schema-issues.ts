@@ -116,7 +116,9 @@ export function toSchemaIssue(zodIssue: ZodIssue): SchemaIssue | null {
 }
 
 function customIssue(reason: unknown): SchemaIssue | null {
-  const kind = (['controls', 'illFormed', 'reserved', 'noCommand'] as const).find((one) => one === reason);
+  const kind = (['controls', 'illFormed', 'reserved', 'noCommand'] as const).find(
+    (known) => known === reason,
+  );
   return kind ? { kind } : null;
 }
 

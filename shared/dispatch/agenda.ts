@@ -106,7 +106,7 @@ export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
 function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
   const changed: PrinterState = { ...printer, slots: [] };
   for (const { need, spool } of supplies) {
-    const slot = need.slots?.find((one) => !changed.slots[one - 1]) ?? changed.slots.length + 1;
+    const slot = need.slots?.find((candidate) => !changed.slots[candidate - 1]) ?? changed.slots.length + 1;
     changed.slots[slot - 1] = spool;
   }
   const fits = [...printer.group.fits.values()].filter(

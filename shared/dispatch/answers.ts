@@ -76,7 +76,10 @@ export function packForecast({ timelines, jobs, plates, late, now }: TimedForeca
   return {
     timelines: [...timelines],
     jobs: [...jobs],
-    plates: Array.from(plates, ([job, planned]) => [job, planned.map((one) => getOrAdd(known, one, add))]),
+    plates: Array.from(plates, ([job, planned]) => [
+      job,
+      planned.map((entry) => getOrAdd(known, entry, add)),
+    ]),
     jobPlates,
     late,
     now,

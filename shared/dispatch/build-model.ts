@@ -267,7 +267,9 @@ function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonl
   const shelved = [...spools.values()].filter(({ holder }) => holder === null);
   for (const slot of printers.flatMap(({ present }) => present)) {
     if (!slot.unrecorded || slot.isStated) continue;
-    const spool = shelved.find((one) => !one.mayBeLoaded && mayAlreadyHold(slot, one.filament, one.tag));
+    const spool = shelved.find(
+      (candidate) => !candidate.mayBeLoaded && mayAlreadyHold(slot, candidate.filament, candidate.tag),
+    );
     if (spool) spool.mayBeLoaded = true;
   }
 }
@@ -275,7 +277,7 @@ function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonl
 function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState[]) {
   const all = new Set([
     ...spools.values(),
-    ...printers.flatMap(({ slots }) => slots.flatMap((one) => one ?? [])),
+    ...printers.flatMap(({ slots }) => slots.flatMap((spool) => spool ?? [])),
   ]);
   const requirements = new Map<string, Requirement>();
   const byFilament = Map.groupBy(all, ({ filament }) => filament);
@@ -317,7 +319,7 @@ function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState
       const { entry, slots } = sample;
       const requirement = byEntry.get(entry) ?? requirementOf(entry);
       const index = needs.findIndex(
-        (one) => one.requirement === requirement && String(one.slots) === String(slots),
+        (need) => need.requirement === requirement && String(need.slots) === String(slots),
       );
       const { mg = 0, tools: earlier = [] } = needs[index] ?? {};
       needs[index < 0 ? needs.length : index] = {

@@ -105,13 +105,15 @@ export const turnMs = ({ ms }: Fit): number => ms * OVERRUN + PAUSE_MS;
 /** The working time that a group's printers have, per printer. */
 function supplyOf(staffed: readonly Period[], group: Group, at: number) {
   const inService = group.printers.flatMap(({ freeAt }) => (freeAt < Infinity ? Math.max(at, freeAt) : []));
-  const times = (inService.length > 0 ? inService : [at]).map((one) =>
-    workingTime(staffed, one, nightMs(group)),
+  const times = (inService.length > 0 ? inService : [at]).map((start) =>
+    workingTime(staffed, start, nightMs(group)),
   );
   const meanFreeAt = sum(times) / times.length;
   const lastFreeAt = Math.max(...times);
   const until = (dueAt: number) =>
-    dueAt >= lastFreeAt ? dueAt - meanFreeAt : sumBy(times, (one) => Math.max(0, dueAt - one)) / times.length;
+    dueAt >= lastFreeAt
+      ? dueAt - meanFreeAt
+      : sumBy(times, (time) => Math.max(0, dueAt - time)) / times.length;
   return { meanFreeAt, until };
 }
 

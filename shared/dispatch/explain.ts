@@ -48,7 +48,9 @@ function nearestIncompatible(
 ): Nearest | undefined {
   for (const [job, printer] of pairs) {
     if ((job.printer ?? printer.id) !== printer.id) continue;
-    const blockers = facts.compatibility(job, printer).blockers.filter((one) => severityOf(one) !== 'manual');
+    const blockers = facts
+      .compatibility(job, printer)
+      .blockers.filter((blocker) => severityOf(blocker) !== 'manual');
     if (blockers.length > 0 && blockers.every(({ code }) => code !== 'model'))
       return { job: job.id, printer: printer.id, blockers };
   }

@@ -13,20 +13,23 @@ type IsAvailable = (printer: PrinterState, fit: Fit) => boolean;
  */
 export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvailable: IsAvailable) {
   const { job, fits, waiting } = fit.work;
-  function rate(one: Fit) {
-    const printers = one.group.printers.filter((printer) => isAvailable(printer, one));
-    const startAt = one === fit ? at : Math.max(at, ...printers.map(({ freeAt }) => freeAt));
-    let endAt = startAt + one.ms;
-    for (let round = 1; round < copiesOn(one) / Math.max(1, printers.length); round++)
-      endAt = (one.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + one.ms;
-    if (job.order !== null && !one.ejects) endAt = nextWithin(staffed, endAt);
+  function rate(option: Fit) {
+    const printers = option.group.printers.filter((printer) => isAvailable(printer, option));
+    const startAt = option === fit ? at : Math.max(at, ...printers.map(({ freeAt }) => freeAt));
+    let endAt = startAt + option.ms;
+    for (let round = 1; round < copiesOn(option) / Math.max(1, printers.length); round++)
+      endAt = (option.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + option.ms;
+    if (job.order !== null && !option.ejects) endAt = nextWithin(staffed, endAt);
     const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
-    return { fit: one, printers, lateMs, cost: costOfPlates(one.jobPlate, one.choices, waiting) };
+    return { fit: option, printers, lateMs, cost: costOfPlates(option.jobPlate, option.choices, waiting) };
   }
   type Rating = ReturnType<typeof rate>;
   const compare = (a: Rating, b: Rating) => a.lateMs - b.lateMs || a.cost - b.cost;
   const others = fits.filter(
-    (one) => one !== fit && (one.automatic || !fit.automatic) && Math.min(copiesOn(one), copiesOn(fit)) === 1,
+    (alternative) =>
+      alternative !== fit &&
+      (alternative.automatic || !fit.automatic) &&
+      Math.min(copiesOn(alternative), copiesOn(fit)) === 1,
   );
   const available = others.map(rate).filter(({ printers }) => printers.length > 0);
   if (available.length === 0) return [];

@@ -55,5 +55,7 @@ function workFor({ group }: PrinterState, spool: SpoolState) {
 const sharers = (printer: PrinterState, { filament }: SpoolState) =>
   printer.group.printers.filter(
     (other) =>
-      other !== printer && other.freeAt < Infinity && other.slots.some((one) => one?.filament === filament),
+      other !== printer &&
+      other.freeAt < Infinity &&
+      other.slots.some((spool) => spool?.filament === filament),
   ).length;

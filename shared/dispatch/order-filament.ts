@@ -26,7 +26,9 @@ export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs'])
   const uncounted = jobsOf(shop, order).flatMap(({ id }) => {
     const obstacle = forecast.get(id)?.obstacle;
     if (obstacle?.code !== 'blocked' || counted.has(id)) return [];
-    return obstacle.blockers.flatMap((one) => (one.code === 'shortfall' ? { ...one, jobs: [id] } : []));
+    return obstacle.blockers.flatMap((blocker) =>
+      blocker.code === 'shortfall' ? { ...blocker, jobs: [id] } : [],
+    );
   });
   const byKind = new Map(shortages.map((shortage) => [kindOf(shortage), shortage]));
   for (const { material, colour, shortMg, jobs } of uncounted) {
@@ -49,7 +51,10 @@ export function causedBy(order: Id, before: Shop, shortages: readonly Shortage[]
   const { filaments, spools, printers } = before;
   const jobs = new Map([...before.jobs].filter(([, job]) => job.order !== order));
   const known = new Map(
-    shortagesOf({ filaments, spools, printers, jobs }).map((one) => [kindOf(one), one.shortMg]),
+    shortagesOf({ filaments, spools, printers, jobs }).map((shortage) => [
+      kindOf(shortage),
+      shortage.shortMg,
+    ]),
   );
   return shortages.flatMap((shortage) => {
     const shortMg = shortage.shortMg - (known.get(kindOf(shortage)) ?? 0);

@@ -120,7 +120,9 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
     const blockers = compatible[0] ? facts.compatibility(job, compatible[0]).blockers : nearest;
     return blocked(job.printer, blockers, { code: 'noPrinter' });
   }
-  const shortfalls = facts.allocation.shortfalls(job).map((one) => ({ code: 'shortfall' as const, ...one }));
+  const shortfalls = facts.allocation
+    .shortfalls(job)
+    .map((shortfall) => ({ code: 'shortfall' as const, ...shortfall }));
   if (shortfalls.length > 0) return { code: 'blocked', printer: null, blockers: shortfalls };
   const canPrint = (state: PrinterState) =>
     inService.has(state) && sensorBlockers(model, job, state.printer).length === 0;
@@ -173,7 +175,7 @@ function unmetNeed(
   const { material, colour, colourRequired } = sample.entry;
   if (holder === undefined && material !== null)
     return [{ code: 'shortfall', material, colour: colourRequired ? colour : null, shortMg: copies * mg }];
-  return holder && holders.every((one) => one && !canPrint(one))
+  return holder && holders.every((user) => user && !canPrint(user))
     ? [{ code: 'spoolElsewhere', printer: holder.printer.id }]
     : [];
 }

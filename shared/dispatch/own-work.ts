@@ -69,7 +69,7 @@ const hasNoJob = (order: Order) =>
   order.items.some((item) => item.jobs.length === 0 || partsToSlice(order, item) > 0);
 
 function pictureOf(library: Library, part: Part | undefined): OwnPrint['picture'] {
-  const plate = platesOf(library, part).find((one) => one.plate.thumbnail);
+  const plate = platesOf(library, part).find((candidate) => candidate.plate.thumbnail);
   const mesh = library.files.get(part?.model?.meshId);
   if (plate) return refOf(plate);
   return mesh?.thumbnails.length ? { fileId: mesh.id, plateIndex: 1 } : null;
@@ -177,7 +177,7 @@ export function ownWork(input: Input): OwnWork {
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const listOf = (use: PrinterUse) => {
     const some = printers
-      .filter((one) => useOf(input, one) === use)
+      .filter((printer) => useOf(input, printer) === use)
       .sort((a, b) => compareNatural(a.name, b.name));
     return { count: some.length, names: [...within(NAMES_BYTES, some, ({ name }) => name).values()] };
   };

@@ -79,10 +79,12 @@ function jobWait(model: Model, job: Job, waits: Reasons['printers']): Wait | nul
   if (settings.dispatchPaused) return { code: 'paused' };
   if (!fits.some(({ jobPlate }) => facts.allocation.coversNextCopy(job, jobPlate)))
     return { code: 'shortfall' };
-  const hasSpool = fits.some((fit) => fit.group.printers.some((one) => hasFilament(one, fit)));
+  const hasSpool = fits.some((fit) => fit.group.printers.some((printer) => hasFilament(printer, fit)));
   if (hasSpool && jobs.get(job.id)?.isStock) return { code: 'stock' };
   const loaded = fits
-    .flatMap((fit) => (fit.automatic ? fit.group.printers.filter((one) => hasFilament(one, fit)) : []))
+    .flatMap((fit) =>
+      fit.automatic ? fit.group.printers.filter((printer) => hasFilament(printer, fit)) : [],
+    )
     .map(({ printer }) => printer)
     .filter(({ id }) => waits.get(id)?.code !== 'needsSpool');
   const [first] = loaded;

@@ -84,7 +84,8 @@ export class Round {
 
   /** Compares the match with the first job in the queue that the printer could start. Call it before `book`. */
   explain({ printer, fit, supplies }: Match): Decision {
-    const first = printer.group.fits.values().find((one) => this.#improve(printer, one, null)) ?? fit;
+    const first =
+      printer.group.fits.values().find((candidate) => this.#improve(printer, candidate, null)) ?? fit;
     const decision = this.#scorer.explain(fit, printer, first);
     if (decision !== null || first === fit) return decision ?? 'next';
     const skipped = this.#improve(printer, first, null);
@@ -236,7 +237,8 @@ export class Round {
         const spares = this.#sparesOf(printer);
         if (!spares.isReported(need)) score -= isForNight ? POINTS.nightChange : spares.cost(need);
         if (score <= toBeat || this.#isShort(fit)) return null;
-        const taken = from === 'any' ? supplies : printer.slots.flatMap((one) => (one ? { spool: one } : []));
+        const taken =
+          from === 'any' ? supplies : printer.slots.flatMap((loaded) => (loaded ? { spool: loaded } : []));
         spool = spares.best(need, taken);
         if (spool === undefined) return null;
       }
@@ -281,7 +283,7 @@ export class Round {
     if (isWanted === undefined) {
       const aided = new Round(this.#model, this.#mode === 'start' ? 'prepare' : 'predict', this.#at);
       const fits = [...printer.group.fits.values()].filter(({ work }) => !work.isStock);
-      isWanted = fits.some((one) => aided.#supply(printer, one, 0, -Infinity, 'any') !== null);
+      isWanted = fits.some((candidate) => aided.#supply(printer, candidate, 0, -Infinity, 'any') !== null);
       this.#isWanted.set(printer, isWanted);
     }
     return isWanted;
@@ -328,6 +330,6 @@ const isOnlySpool = (printers: readonly PrinterState[], spool: SpoolState) =>
         ([requirement, { ms }]) =>
           ms > 0 &&
           requirement.has(spool) &&
-          ![...requirement.keys()].some((one) => one !== spool && one.leftMg > 0),
+          ![...requirement.keys()].some((otherSpool) => otherSpool !== spool && otherSpool.leftMg > 0),
       ),
   );

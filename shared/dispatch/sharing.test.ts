@@ -48,7 +48,7 @@ function startAll(shop: OrderShop): string[] {
 
 function outlooks(shop: OrderShop) {
   const { jobs } = drain(simulate(inputOf(shop)));
-  return [...shop.orders.values()].map((one) => orderOutlook(shop, one, { jobs, now: shop.now }));
+  return [...shop.orders.values()].map((stored) => orderOutlook(shop, stored, { jobs, now: shop.now }));
 }
 const finishes = (shop: OrderShop) => outlooks(shop).map((outlook) => outlook?.finishAt);
 

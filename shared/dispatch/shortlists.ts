@@ -37,7 +37,8 @@ export class Shortlists {
   }
 
   #kindOf({ needs, ms, automatic, ejects }: Fit): string {
-    const idOf = (one: Requirement) => getOrAdd(this.#requirements, one, () => this.#requirements.size);
+    const idOf = (requirement: Requirement) =>
+      getOrAdd(this.#requirements, requirement, () => this.#requirements.size);
     return getOrAdd(this.#kinds, needs, () =>
       JSON.stringify([
         needs.map(({ requirement, slots }) => [idOf(requirement), slots]),

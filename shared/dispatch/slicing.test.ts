@@ -33,7 +33,7 @@ const dispatchAll = (isOnline?: boolean) =>
   });
 
 function fail(code: 'timeout' | 'unavailable') {
-  for (const task of tasksOf(shop).map((one) => ofTask(one)))
+  for (const task of tasksOf(shop).map((wanted) => ofTask(wanted)))
     shop.do(
       { type: 'slice.claim', ...task, percent: 0, replaces: null },
       { type: 'slice.fail', ...task, problem: { code, detail: '' } },

@@ -75,7 +75,9 @@ export function* findStalls(
     const prepared = preparedOn(printer);
     const job =
       prepared ??
-      waiting.find((one) => (ownWait ?? (unclaimed.get(one.id) ?? 0) > 0) && suits(model, one, state));
+      waiting.find(
+        (candidate) => (ownWait ?? (unclaimed.get(candidate.id) ?? 0) > 0) && suits(model, candidate, state),
+      );
     yield;
     if (job === undefined) continue;
     const isOwnCopy = prepared === undefined && (unclaimed.get(job.id) ?? 0) > 0;
@@ -199,7 +201,9 @@ export function* heldForIdle(
   const found = new Map<Id, Id>();
   for (const { printer } of idle.toSorted(selfClearingFirst)) {
     if (next.has(printer.id) || !isInService(model, printer)) continue;
-    const job = held.find((one) => compatibilityAmong(model.facts, one, [printer]).compatible.length > 0);
+    const job = held.find(
+      (candidate) => compatibilityAmong(model.facts, candidate, [printer]).compatible.length > 0,
+    );
     const named = [...found.values()].filter((id) => id === job?.id).length;
     if (job && named < Math.min(MAX_HELD_PRINTERS, waitingCopies(job))) found.set(printer.id, job.id);
     yield;

@@ -49,7 +49,7 @@ export function loadedSpool(printer: PrinterState, need: Need, taken: readonly P
   for (const spool of slots) {
     if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
     // A printer continues on another spool of the same filament by itself.
-    const leftMg = sumBy(slots, (one) => (one?.filament === spool.filament ? one.leftMg : 0));
+    const leftMg = sumBy(slots, (loaded) => (loaded?.filament === spool.filament ? loaded.leftMg : 0));
     if (leftMg < mg) continue;
     if (requirement.get(spool)) return spool;
     found ??= spool;
@@ -83,12 +83,12 @@ export function demandMs({ printer, group }: PrinterState, spool: SpoolState): n
  */
 export function load({ printer, supplies }: Match, { need, spool }: Supply): Load {
   const values = printer.present.map((slot, index) => {
-    const one = printer.slots[index];
+    const loaded = printer.slots[index];
     const { content, tray } = slot;
     if (!canFeed(need, slot)) return Infinity;
-    if (supplies.some((supply) => supply.spool === one)) return Number.MAX_VALUE;
+    if (supplies.some((supply) => supply.spool === loaded)) return Number.MAX_VALUE;
     // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
-    return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
+    return loaded ? demandMs(printer, loaded) : tray?.external ? -0.25 : content ? -0.5 : -1;
   });
   const reported = reportedSlot(printer, need, spool);
   const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));

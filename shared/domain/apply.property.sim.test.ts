@@ -247,7 +247,7 @@ describe('invariants after every command', () => {
           expect(activity).toMatchObject({ operator: 'Ada', workstation: 'Office', action: command.type });
           // A plate gets its part without an entry.
           for (const { table, id, before, after } of activity.changes.filter(
-            (one) => one.table !== 'parts',
+            (change) => change.table !== 'parts',
           )) {
             const known = mirror.get(`${table}/${id}`);
             expect(known === undefined).toBe(before === null);
@@ -259,7 +259,7 @@ describe('invariants after every command', () => {
         // So does a job whose plate has gone to another part.
         for (const { table, id, entity } of changes) {
           const known = mirror.get(`${table}/${id}`);
-          const isMoved = changes.some((one) => one.table === 'parts' && one.id === known?.part);
+          const isMoved = changes.some((change) => change.table === 'parts' && change.id === known?.part);
           const view = viewRecord(shop, table, entity ?? undefined) as Record<string, unknown>;
           if (table === 'jobs' && known && isMoved)
             for (const name of Object.keys(known)) known[name] = view[name];

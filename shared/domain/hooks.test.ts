@@ -27,7 +27,7 @@ function watchHooks(): Set<string> {
       if (steps) drain(steps);
       for (const table of writers.flatMap(({ mock }) => mock.calls.map(([written]) => written))) {
         if (!writes.includes(table)) faults.add(`${name} writes ${table}`);
-        if (watches !== 'any' && !watches.some((one) => touched.has(one)))
+        if (watches !== 'any' && !watches.some((candidate) => touched.has(candidate)))
           faults.add(`${name} reacts to ${[...touched].join()}`);
       }
     });

@@ -52,7 +52,8 @@ export type Archived = Readonly<{ jobs: Job; prints: Print; orders: Order; activ
 export type ArchiveName = keyof Archived;
 export const ARCHIVES = ['jobs', 'prints', 'orders', 'activity'] as const satisfies readonly ArchiveName[];
 export type ArchivedTable = ArchiveName & TableName;
-export const hasArchive = (table: TableName): table is ArchivedTable => ARCHIVES.some((one) => one === table);
+export const hasArchive = (table: TableName): table is ArchivedTable =>
+  ARCHIVES.some((archive) => archive === table);
 /** The tables whose records are archived in the order in which they finished. Prints go with their jobs. */
 export type FinishingTable = 'jobs' | 'orders';
 

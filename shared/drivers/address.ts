@@ -28,7 +28,9 @@ const WITH_QUERY = /^([^?=]*[?=]?)(.*)$/s;
 
 function parse(text: string, { schemes }: AddressSyntax) {
   const [, given, host, digits, path = '', query = ''] = ADDRESS.exec(text.trim()) ?? [];
-  const scheme = Object.keys(schemes).find((one) => given === undefined || one === given.toLowerCase());
+  const scheme = Object.keys(schemes).find(
+    (candidate) => given === undefined || candidate === given.toLowerCase(),
+  );
   if (host === undefined || scheme === undefined) return null;
   const port = Number(digits ?? schemes[scheme]);
   const origin = `${scheme}://${host.toLowerCase()}${port === schemes[scheme] ? '' : `:${port}`}`;

@@ -70,7 +70,7 @@ function rate(sheet: TableLayout, header: readonly string[], { columns }: Import
     isDistinctive: sheet.distinctiveColumns?.some(has) === true,
     count: matched.filter(({ column }) => !sheet.incidentalColumns?.includes(column?.field ?? '')).length,
     isSuggested:
-      sheet.isSuggestedBy?.(new Map(matched.map((one) => [one.column?.field, one.header]))) === true,
+      sheet.isSuggestedBy?.(new Map(matched.map((match) => [match.column?.field, match.header]))) === true,
     own: matched.filter(
       ({ column, isExact }) =>
         isExact && column?.computed === false && sheet.columns.some((own) => own === column),

@@ -204,9 +204,12 @@ describe('products', () => {
     ['Diameter', '1.75', '2.85 mm'],
     ['material_type', 'Basic', 'CF'],
     ['SKU', 'T-1', 'T-2'],
-  ])('stay apart by %s, also through an export', (header, one, other) => {
+  ])('stay apart by %s, also through an export', (header, first, second) => {
     const shop = shopOf([{ type: 'filament.create', material: 'PLA', colour: 'Teal' }]);
-    const { spools } = load(table(`remaining_grams,${header}`, `1,${one}`, `2,${other}`, `3,${one}`), shop);
+    const { spools } = load(
+      table(`remaining_grams,${header}`, `1,${first}`, `2,${second}`, `3,${first}`),
+      shop,
+    );
     const expected = [{ filament: 'F-0001' }, { filament: 'F-0002' }, { filament: 'F-0001' }];
     expect(spools).toMatchObject(expected);
     expect(load([...exportShop(shop)].join('')).spools).toMatchObject(expected);

@@ -202,8 +202,8 @@ it('survives a file whose merges or revisions form a cycle', () => {
   };
   for (const part of json.parts) {
     part.mergedInto &&= part.id;
-    part.plates = part.plates.map((one) => ({
-      ...one,
+    part.plates = part.plates.map((entry) => ({
+      ...entry,
       replacedBy: { fileId: fileId('old'), plateIndex: 1 },
     }));
   }
@@ -214,12 +214,12 @@ it('survives a file whose merges or revisions form a cycle', () => {
 
 it('refuses commands with a repeated plate or a cycle of revisions', () => {
   const { commands } = drain(planFileSteps('everything', exported(clipShop()), laterShop()));
-  const part = commands.find((one) => one.type === 'part.import');
+  const part = commands.find((command) => command.type === 'part.import');
   const plates = part?.plates ?? [];
   const isValid = (changed: unknown) => SingleSchema.safeParse({ ...part, plates: changed }).success;
   expect(isValid(plates)).toBe(true);
   expect(isValid([...plates, ...plates])).toBe(false);
-  expect(isValid(plates.map((one) => ({ ...one, replacedBy: one })))).toBe(false);
+  expect(isValid(plates.map((entry) => ({ ...entry, replacedBy: entry })))).toBe(false);
 });
 
 it('uploads every open order, and the latest thousand of the others with a warning', () => {
@@ -310,7 +310,7 @@ it.each([true, false])('keeps an earlier version from printing (old parts good: 
   const into = laterShop(LID_FILE);
   restore(exported(shop), into);
   into.do(fixed, order('A', [{ sku: 'LID', quantity: 1 }]), order('B', [{ fileId: LID, quantity: 1 }]));
-  const parts = into.openJobs().map(({ part }) => into.parts.get(part)?.plates.map((one) => one.fileId));
+  const parts = into.openJobs().map(({ part }) => into.parts.get(part)?.plates.map((entry) => entry.fileId));
   expect(parts).toEqual([[fixed.id], [fixed.id]]);
 });
 

@@ -62,12 +62,12 @@ export function planning(): Promise<Record<string, number>> {
 
 /** The same with six plates for each job, and how that compares with one. */
 export function plates(): Promise<Record<string, number>> {
-  const one = largeFarm({ multiPart: true, fleet: MIXED_FLEET, models: 'one' });
+  const oneModel = largeFarm({ multiPart: true, fleet: MIXED_FLEET, models: 'one' });
   const all = largeFarm({ multiPart: true, fleet: MIXED_FLEET, models: 'all' });
   const results: Record<string, number> = {};
   for (const [name, compute] of COMPUTATIONS) {
     const six = measure(compute(planInput(all)));
-    const single = measure(compute(planInput(one)));
+    const single = measure(compute(planInput(oneModel)));
     results[`${name}, six plates (ms${name === 'Plan' ? ', target ≤ 1,000' : ''})`] = six.totalMs;
     results[`${name}, six plates, CPU (ms)`] = six.cpuMs;
     results[`${name}, one plate, CPU (ms)`] = single.cpuMs;

@@ -66,8 +66,8 @@ await sleep(SETTLE_MS);
 await Promise.all(
   builds.map(async ({ alone, three, rounds }) => {
     for (const round of rounds) {
-      const [one, each] = await Promise.all([steadyLoad(alone, STEADY_MS), steadyLoad(three, STEADY_MS)]);
-      round['CPU with 10 printing (% of a core)'] = one.cpu;
+      const [single, each] = await Promise.all([steadyLoad(alone, STEADY_MS), steadyLoad(three, STEADY_MS)]);
+      round['CPU with 10 printing (% of a core)'] = single.cpu;
       round['CPU of each of three nodes, with 10 printing (% of a core)'] = each.cpu;
     }
     await three.stop();
@@ -104,5 +104,5 @@ for (let n = 0; n < ROUNDS; n++)
     };
   }
 console.log(formatResults(builds));
-await Promise.all(farm.map((one) => one.close()));
+await Promise.all(farm.map((simulator) => simulator.close()));
 await rm(root, { recursive: true, force: true });

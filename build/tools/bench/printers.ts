@@ -177,7 +177,7 @@ export async function printers(
     cluster,
     farm.map(({ id }) => ({ type: 'printer.disconnect', id })),
   );
-  await Promise.all(farm.map((one) => one.close()));
+  await Promise.all(farm.map((simulator) => simulator.close()));
   return {
     ...load,
     'Pushed event to a client of every node, p95 (ms, target ≤ 250)': quantile(latencies, 0.95),

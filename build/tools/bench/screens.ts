@@ -55,7 +55,7 @@ async function measureRound(browser: Browser, url: string, measure: Measure): Pr
   await page.locator('.nav-badges [data-severity=task]').waitFor({ timeout: FARM_MS });
   await sleep(OPENING_MS);
   const results: Record<string, number> = {};
-  for (const section of SECTIONS.filter((one) => one !== 'orders')) {
+  for (const section of SECTIONS.filter((name) => name !== 'orders')) {
     results[section] = await measure(follow(`nav.nav > a[href="#/${section}"]`), cpuMs);
     if (section === 'printers') results['printer panel'] = await measure(follow('.printer-link'), cpuMs);
   }

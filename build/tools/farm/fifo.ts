@@ -39,8 +39,8 @@ function startFirst(farm: Farm, mayLoad: boolean, idle: readonly Printer[]): boo
   for (const job of queue) {
     const fitting = idle.filter((printer) => facts.compatibility(job, printer).blockers.length === 0);
     const printer =
-      fitting.find((one) => preflight(facts, job, one).blockers.length === 0) ??
-      fitting.find((one) => mayLoad && loadFor(farm, facts, job, one, queue));
+      fitting.find((candidate) => preflight(facts, job, candidate).blockers.length === 0) ??
+      fitting.find((candidate) => mayLoad && loadFor(farm, facts, job, candidate, queue));
     if (printer === undefined) continue;
     farm.do({ type: 'job.start', id: job.id, printer: printer.id });
     return true;
@@ -61,7 +61,7 @@ function loadFor(farm: Farm, facts: ShopFacts, job: Job, printer: Printer, queue
     );
   };
   const spool = [...spools.values()]
-    .filter((one) => one.printer === null && supplies(one, job))
+    .filter((candidate) => candidate.printer === null && supplies(candidate, job))
     .sort((a, b) => b.remainingMg - a.remainingMg)
     .find(({ id }) =>
       preflight(facts, job, printer, { chosen: [{ tool: 0, spool: id }] }).blockers.every(needsLoading),

@@ -78,7 +78,7 @@ function sumOver<R extends Record<string, number>>(play: (seed: number) => R): R
 
 function total(chosen: Policy): Result {
   const variation = { lengths: workload, selfClearing, multiPart: orders, models };
-  return sumOver((one) => playWeek(createWorkload(one, variation), chosen));
+  return sumOver((weekSeed) => playWeek(createWorkload(weekSeed, variation), chosen));
 }
 
 const rowOf = ({
@@ -116,7 +116,7 @@ if (namesPerDay !== undefined) {
   else console.table(Object.fromEntries(results.map(([name, result]) => [name, rowOf(result)])));
   if (check && !json) console.table({ agreed: agreement.counts });
 } else {
-  const result = sumOver((one) => playSeller(one, SELLER_DAYS, seller));
+  const result = sumOver((sellerSeed) => playSeller(sellerSeed, SELLER_DAYS, seller));
   if (json) console.log(JSON.stringify(result));
   else console.table({ planner: result });
 }

@@ -47,8 +47,8 @@ it('delivers more of the same orders if every model has a plate', () => {
     [1, 2, 3].map((seed) =>
       playWeek(createWorkload(seed, { scale: 0.5, jobs: 100, multiPart: true, models }), planner),
     );
-  const one = play('one');
+  const oneModel = play('one');
   const all = play('all');
-  expect(sumBy(all, 'orderedHours')).toBe(sumBy(one, 'orderedHours'));
-  expect(sumBy(all, 'deliveredParts')).toBeGreaterThan(sumBy(one, 'deliveredParts'));
+  expect(sumBy(all, 'orderedHours')).toBe(sumBy(oneModel, 'orderedHours'));
+  expect(sumBy(all, 'deliveredParts')).toBeGreaterThan(sumBy(oneModel, 'deliveredParts'));
 });

@@ -64,7 +64,8 @@ class Week {
   /** A printer that waits for a spool change after the last visit stays observed, and goes on at closing time. */
   #close(closesAt: number): void {
     const farm = this.#farm;
-    const cleared = () => farm.idle().filter((one) => one.cycles > 0 && plateState(one, farm.now) === 'free');
+    const cleared = () =>
+      farm.idle().filter((printer) => printer.cycles > 0 && plateState(printer, farm.now) === 'free');
     while (farm.now < closesAt) {
       this.#runUntil(farm.now + RENEWAL_MS);
       const seen = cleared().map(({ id }) => id);

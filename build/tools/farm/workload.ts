@@ -203,7 +203,7 @@ function asPart(
   };
   const line: Line = {
     ...request.line,
-    plates: new Map(plates.map((one) => [one.upload.id, one.hours])),
+    plates: new Map(plates.map((sliced) => [sliced.upload.id, sliced.hours])),
     quantity,
     hours: (quantity * hours) / perPlate,
   };

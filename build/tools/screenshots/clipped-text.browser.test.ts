@@ -70,7 +70,9 @@ const settle = (page: Page) =>
 const countWhollyVisible = (page: Page, selector: string) =>
   page
     .locator(selector)
-    .evaluateAll((all) => all.filter((one) => one.getBoundingClientRect().bottom <= innerHeight).length);
+    .evaluateAll(
+      (all) => all.filter((element) => element.getBoundingClientRect().bottom <= innerHeight).length,
+    );
 
 describe('the farm', () => {
   let url: string;

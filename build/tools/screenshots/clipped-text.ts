@@ -11,15 +11,15 @@ export function findClippedText(): readonly string[] {
   };
   const isShown = (element: Element) =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
-    ancestry(element).every((one) => getComputedStyle(one).clipPath !== 'inset(50%)');
+    ancestry(element).every((ancestor) => getComputedStyle(ancestor).clipPath !== 'inset(50%)');
   const isCut = (element: Element, line: DOMRect) => {
     // A line's box is taller than its letters.
     const leading = line.height * 0.15;
     let scrollsAcross = false;
     let scrollsDown = false;
-    return ancestry(element).some((one) => {
-      const { overflowX, overflowY } = getComputedStyle(one);
-      const { left, right, top, bottom } = one.getBoundingClientRect();
+    return ancestry(element).some((ancestor) => {
+      const { overflowX, overflowY } = getComputedStyle(ancestor);
+      const { left, right, top, bottom } = ancestor.getBoundingClientRect();
       scrollsAcross ||= ['auto', 'scroll'].includes(overflowX);
       scrollsDown ||= ['auto', 'scroll'].includes(overflowY);
       const across = line.left < left - 1 || line.right > right + 1;

@@ -53,7 +53,7 @@ export function findLowContrast(minRatio: number | null): LowContrast[] {
     const back = backgroundOf(element);
     const [r, g, b, a] = parseColour(style.color);
     const front = blend([r, g, b, a * opacityOf(element)], back);
-    const [light, dark] = [luminance(front), luminance(back)].sort((one, other) => other - one);
+    const [light, dark] = [luminance(front), luminance(back)].sort((first, second) => second - first);
     const ratio = ((light ?? 0) + 0.05) / ((dark ?? 0) + 0.05);
     const size = Number.parseFloat(style.fontSize);
     const large = size >= 24 || (size >= 18.66 && Number(style.fontWeight) >= 700);

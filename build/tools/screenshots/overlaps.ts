@@ -1,11 +1,11 @@
 /** Lists text that overlaps a control. Runs in the page. */
 export function findOverlaps(): readonly string[] {
   type Box = Readonly<{ left: number; top: number; right: number; bottom: number }>;
-  const overlap = (one: Box, other: Box): Box => ({
-    left: Math.max(one.left, other.left),
-    top: Math.max(one.top, other.top),
-    right: Math.min(one.right, other.right),
-    bottom: Math.min(one.bottom, other.bottom),
+  const overlap = (a: Box, b: Box): Box => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
   });
   /** Ignores overlaps no larger than a line's leading. */
   const isVisible = ({ left, top, right, bottom }: Box) => right - left > 2 && bottom - top > 6;

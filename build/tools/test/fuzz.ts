@@ -44,7 +44,7 @@ let passed = 0;
 
 // The suites share the time equally, and the files of each take turns.
 for (;;) {
-  const [suite] = suites.sort((one, other) => one.spentMs - other.spentMs);
+  const [suite] = suites.sort((a, b) => a.spentMs - b.spentMs);
   const file = suite?.files[suite.turn++ % suite.files.length];
   if (suite === undefined || file === undefined)
     program.error(`No randomised test matches ${filters.join(' or ')}.`);

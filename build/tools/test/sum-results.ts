@@ -100,7 +100,7 @@ function formatFailure(file: string, test: string, message: string, label = 'FAI
 export function formatSlowest(all: readonly unknown[], count: number): readonly string[] {
   return filesOf(all)
     .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1_000) }))
-    .sort((one, other) => other.seconds - one.seconds)
+    .sort((a, b) => b.seconds - a.seconds)
     .slice(0, count)
     .map(({ name, seconds }) => `${String(seconds).padStart(6)} s  ${relative('.', name)}`);
 }

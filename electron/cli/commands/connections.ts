@@ -270,8 +270,8 @@ function formatNotes(
   const { busyWith, faults } = status;
   const notes = [
     ...(connection?.plug?.shutdown ? [] : formatReportedProblems(ENGLISH, status)),
-    ...[connection?.failure, attempt?.reason, status.plug?.problem].flatMap((one) =>
-      one ? formatPrinterProblem(ENGLISH, one) : [],
+    ...[connection?.failure, attempt?.reason, status.plug?.problem].flatMap((problem) =>
+      problem ? formatPrinterProblem(ENGLISH, problem) : [],
     ),
     ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),
     ...faults.map((fault) => formatPrinterFault(ENGLISH, fault)),

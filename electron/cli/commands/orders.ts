@@ -103,8 +103,8 @@ const formatAmount = ({ cents, complete }: Order['cost'], bound = 'at least') =>
 async function listOrders({ reader, printList }: CliContext, state?: string, customer?: string) {
   const shop = reader();
   const rows: Order[] = [];
-  for (const one of state === undefined ? ['ready', 'open'] : [state === 'all' ? undefined : state])
-    rows.push(...(await shop.list('orders', Order, { state: one, customer })));
+  for (const listedState of state === undefined ? ['ready', 'open'] : [state === 'all' ? undefined : state])
+    rows.push(...(await shop.list('orders', Order, { state: listedState, customer })));
   rows.sort((a, b) => a.createdAt - b.createdAt);
   const timeZone = await shop.timeZone();
   printList('orders', rows, {

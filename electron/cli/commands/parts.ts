@@ -122,7 +122,7 @@ export function addPartCommands(program: Command, context: CliContext): void {
       const model = named.find(({ fileId }) => library.get(fileId)?.plates.length === 0);
       return {
         model: model?.fileId,
-        plates: named.filter((one) => one !== model),
+        plates: named.filter((file) => file !== model),
         oldPartsGood: oldPartsGood === true,
       };
     },

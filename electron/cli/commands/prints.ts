@@ -70,7 +70,7 @@ export function addPrintCommands(program: Command, context: CliContext): void {
         printer: printer && (await shop.findPrinter(printer)).id,
       };
       const found = await shop.list('prints', Print, query, limit);
-      const rows = found.filter((one) => !isUndoneStart(one)).slice(0, limit);
+      const rows = found.filter((print) => !isUndoneStart(print)).slice(0, limit);
       const printers = await shop.table('printers', Printer);
       printList('prints', rows, {
         ID: 'id',

@@ -22,5 +22,5 @@ it('contains no command that is refused', () => {
 
 it('is in chronological order', () => {
   const ago = events.map((event) => event.ago);
-  expect(ago).toEqual(ago.toSorted((one, other) => other - one));
+  expect(ago).toEqual(ago.toSorted((a, b) => b - a));
 });

@@ -92,7 +92,7 @@ export function sampleHistory(): readonly Event[] {
   });
   const cleared = { hour: 60.7, command: { type: 'printer.clear', id: 'P1S-1' } } as const;
   return [...timed, cleared, ...maintenance()]
-    .sort((one, other) => one.hour - other.hour)
+    .sort((a, b) => a.hour - b.hour)
     .map(({ hour, command }, n) => ({
       ago: Math.max(MINUTE_MS, Math.round((CAPTURE_HOUR - hour) * HOUR_MS)),
       operator: OPERATORS[Math.floor(n / 4) % OPERATORS.length] ?? OPERATORS[0],

@@ -57,12 +57,12 @@ describe('Advertiser', () => {
   });
 
   it('is independent of other advertisers in the process', () => {
-    const one = new Advertiser();
+    const first = new Advertiser();
     const other = new Advertiser();
-    one.set(toService(announcement()));
+    first.set(toService(announcement()));
     other.set(toService(announcement({ node: 'node-2' })));
-    one.set(toService(announcement({ name: 'Renamed' })));
-    expect(roundTrip(one)).toEqual([[120, announcement({ name: 'Renamed' })]]);
+    first.set(toService(announcement({ name: 'Renamed' })));
+    expect(roundTrip(first)).toEqual([[120, announcement({ name: 'Renamed' })]]);
     expect(roundTrip(other)).toEqual([[120, announcement({ node: 'node-2' })]]);
   });
 

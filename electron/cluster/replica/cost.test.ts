@@ -51,10 +51,10 @@ describe('one command on three nodes', () => {
 
 describe('200 concurrent commands on three nodes', () => {
   it('cost about as many writes and messages as one', async () => {
-    const one = await costOf(1);
+    const single = await costOf(1);
     const many = await costOf(200);
-    expect(many.writes).toBeLessThanOrEqual(one.writes + 3);
-    expect(many.messages).toBeLessThanOrEqual(one.messages + 6);
+    expect(many.writes).toBeLessThanOrEqual(single.writes + 3);
+    expect(many.messages).toBeLessThanOrEqual(single.messages + 6);
   });
 });
 

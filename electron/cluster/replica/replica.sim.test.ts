@@ -106,7 +106,7 @@ describe('a write', () => {
     };
     expect(both).toMatchObject([notApplied, notApplied]);
     expect(shop.now - from).toBeLessThanOrEqual(2_050);
-    for (const id of ['a', 'b', 'c'].filter((one) => one !== leader)) await shop.start(id);
+    for (const id of ['a', 'b', 'c'].filter((candidate) => candidate !== leader)) await shop.start(id);
     await shop.ready();
     expect(shop.node(leader).printers('MK4')).toBe(0);
   });
@@ -298,12 +298,12 @@ describe('a node', () => {
   it('reports a damaged log to its peers until it is repaired', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
-    const [one] = shop.followers();
-    const reportedDamaged = (at: string) => shop.node(at).running.status().peers.get(one!)?.damaged;
+    const [follower] = shop.followers();
+    const reportedDamaged = (at: string) => shop.node(at).running.status().peers.get(follower!)?.damaged;
     await shop.until('the log is reported intact', () => reportedDamaged(leader) === false);
-    await shop.stop(one!);
-    shop.node(one!).storage.damaged = true;
-    await shop.start(one!);
+    await shop.stop(follower!);
+    shop.node(follower!).storage.damaged = true;
+    await shop.start(follower!);
     await shop.until('the log is reported damaged', () => reportedDamaged(leader) === true);
     // Only a leader elected after the damage can determine what was lost.
     await shop.stop(leader);

@@ -72,7 +72,7 @@ describe('toDocuments', () => {
       fc.property(fc.array(fc.oneof(long, payload)), (payloads) => {
         const entries = numbered(payloads);
         const lines = [...toDocuments({ hardState, firstIndex: 7, entries }, 5, true)].map(toLine);
-        const read = lines.map((one) => readLine(one));
+        const read = lines.map((written) => readLine(written));
         expect(read).toMatchObject(lines.map((_, n) => ({ number: 5 + n, reset: n === 0 })));
         expect(read.flatMap((write) => (typeof write === 'string' ? [] : write.entries))).toEqual(entries);
       }),

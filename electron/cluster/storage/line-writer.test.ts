@@ -28,7 +28,7 @@ it('writes lines of any length and characters and returns their hash', async () 
   const times = fc.oneof(fc.nat(3), fc.nat(BUFFER_BYTES / 2));
   const line = fc
     .tuple(fc.constantFrom('a', 'ü', '€', '🖨', '\ud800'), times)
-    .map(([one, n]) => one.repeat(n));
+    .map(([character, n]) => character.repeat(n));
   await fc.assert(fc.property(fc.array(fc.array(line, { maxLength: 3 }), { maxLength: 4 }), expectRoundTrip));
 });
 

@@ -165,13 +165,13 @@ describe('channels of the TLS transport', () => {
     define(closed);
     closed.close();
     define(b.transport.channel('one'));
-    const one = a.transport.channel('one');
+    const first = a.transport.channel('one');
 
     define(a.transport.channel('closed'))('b', 1);
     define(a.transport.channel('unknown'))('b', 2);
-    define(one, 'unknown')('b', 3);
-    define(one)('b', 4.5);
-    define(one)('b', 5);
+    define(first, 'unknown')('b', 3);
+    define(first)('b', 4.5);
+    define(first)('b', 5);
     a.transport.send('b', { type: 'last' });
     await b.untilMessages(1);
     expect([listener.mock.calls, b.messages]).toEqual([[['a', 5]], [{ type: 'last' }]]);

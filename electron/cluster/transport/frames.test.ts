@@ -168,13 +168,13 @@ describe('FrameReader', () => {
 describe('FrameEncoder', () => {
   it('reuses the frame only for the same object twice in a row', () => {
     const encoder = new FrameEncoder();
-    const one = { is: 'one' };
+    const first = { is: 'one' };
     const other = { is: 'other' };
-    const frame = encoder.encode(one);
-    expect(frame).toEqual(encodeFrame(one));
-    expect(encoder.encode(one)).toBe(frame);
+    const frame = encoder.encode(first);
+    expect(frame).toEqual(encodeFrame(first));
+    expect(encoder.encode(first)).toBe(frame);
     expect(encoder.encode(other)).toEqual(encodeFrame(other));
-    expect(encoder.encode({ ...one })).not.toBe(frame);
+    expect(encoder.encode({ ...first })).not.toBe(frame);
     expect(new FrameEncoder().encode(undefined)).toEqual(encodeFrame(undefined));
   });
 });

@@ -165,7 +165,7 @@ export function createUpdater(type: PackageType, configFile: string, app: AppAda
     async check(feed, { version, packages }) {
       // The manifest of a prerelease is signed with the same key.
       if (version.includes('-') && !app.version.includes('-')) return null;
-      const ours = packages.find((one) => one.type === type && one.arch === process.arch);
+      const ours = packages.find((candidate) => candidate.type === type && candidate.arch === process.arch);
       updater.setFeedURL({ provider: 'custom', updateProvider: offering(feed, version, ours ? [ours] : []) });
       const result = await updater.checkForUpdates();
       if (result?.isUpdateAvailable !== true) return null;

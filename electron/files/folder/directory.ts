@@ -34,7 +34,7 @@ export const toFolderProblem = (error: unknown): FolderProblem =>
  */
 export async function listFolder(folder: string): Promise<Entry[]> {
   const entries: Entry[] = [];
-  for (const name of (await readdir(folder)).filter((one) => WANTED_NAME.test(one)).sort()) {
+  for (const name of (await readdir(folder)).filter((candidate) => WANTED_NAME.test(candidate)).sort()) {
     const path = join(folder, name);
     // If `lstat` fails, reading will too, and that failure is reported unless the file is gone by then.
     const stats = await lstat(path).catch(() => null);

@@ -73,7 +73,9 @@ export class Scanner {
     const open = files.filter(({ id }) => id === null || !seenFiles.has(id));
     if (open.length > 0 && open.every(({ outcome }) => outcome === null)) return null;
     const rejected = new Map(
-      open.flatMap((file) => this.#rejection(file, shown) ?? []).map((one) => [one.id, one]),
+      open
+        .flatMap((file) => this.#rejection(file, shown) ?? [])
+        .map((rejection) => [rejection.id, rejection]),
     );
     return {
       skipped: new Set(open.flatMap(({ id, outcome }) => (outcome === 'skipped' ? id : []))).size,
@@ -86,17 +88,21 @@ export class Scanner {
     shown: readonly RejectedFile[],
   ): RejectedFile | undefined {
     const name = printable(entry.name).trim();
-    if (id === null || outcome === null) return shown.find((one) => one.name === name);
+    if (id === null || outcome === null) return shown.find((shownFile) => shownFile.name === name);
     if (outcome === 'done' || outcome === 'skipped' || outcome === 'changed' || outcome === 'mayGrow') return;
     const isEarly = WHILE_WRITTEN.includes(outcome) && this.#ports.now() - since < QUIET_MS;
-    return isEarly && !shown.some((one) => one.id === id) ? undefined : { id, name, reason: outcome };
+    return isEarly && !shown.some((shownFile) => shownFile.id === id)
+      ? undefined
+      : { id, name, reason: outcome };
   }
 
   #isSkipped({ id, entry }: Tracked): boolean {
     const { self, shop } = this.#ports;
     const { seenFiles, watchedFolders } = shop();
     if (watchedFolders.get(self)?.includeExisting) return false;
-    return [id, fallbackId(entry)].some((one) => one !== null && seenFiles.has(skipKey(self, one)));
+    return [id, fallbackId(entry)].some(
+      (fileKey) => fileKey !== null && seenFiles.has(skipKey(self, fileKey)),
+    );
   }
 
   async #examine(file: Tracked, now: number): Promise<void> {

@@ -382,7 +382,7 @@ export class FileLibrary implements Library {
   async openThumbnail(id: string, plateIndex?: number) {
     const file = await this.#find(id);
     const thumbnail = file.thumbnails.find(
-      (one) => plateIndex === undefined || one.plateIndex === plateIndex,
+      (candidate) => plateIndex === undefined || candidate.plateIndex === plateIndex,
     );
     if (thumbnail === undefined) throw new LibraryError('noThumbnail');
     const blob = thumbnailBlob(id, thumbnail);
@@ -450,7 +450,7 @@ export class FileLibrary implements Library {
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
     this.#ports.channel.close();
     await Promise.all(
-      [this.#locks, this.#parser, this.#modelReader, this.#profiles].map((one) => one.idle()),
+      [this.#locks, this.#parser, this.#modelReader, this.#profiles].map((worker) => worker.idle()),
     );
   }
 

@@ -57,7 +57,9 @@ export function plan(situation: Situation): readonly Step[] {
   }
   // Thumbnails are small, so every workstation keeps all of them, outside the quota.
   const thumbnails = files
-    .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
+    .filter(({ id, thumbnails }) =>
+      thumbnails.some((thumbnail) => !stored.has(thumbnailBlob(id, thumbnail).name)),
+    )
     .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
   const isDue = (file: StoredFile) => !isScanned(file) || lacksHotends(file);

@@ -115,7 +115,7 @@ describe('drawing', () => {
   const id = sha256(WALL);
   const blobs = () => [
     id,
-    ...(shop.files.get(id)?.thumbnails ?? []).map((one) => thumbnailBlob(id, one).name),
+    ...(shop.files.get(id)?.thumbnails ?? []).map((thumbnail) => thumbnailBlob(id, thumbnail).name),
   ];
 
   it('gives a plate a picture, which reaches a peer that had the file before', async () => {

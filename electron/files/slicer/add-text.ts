@@ -63,7 +63,7 @@ export async function repack(
   let source: Readable | undefined;
   zip.on('error', fail);
   try {
-    for (const name of archive.names.filter((one) => !one.endsWith('/'))) {
+    for (const name of archive.names.filter((entryName) => !entryName.endsWith('/'))) {
       const { path, isCompressed } = archive.describe(name);
       zip.addReadStreamLazy(path, { ...ENTRY, compress: compresses && isCompressed }, (provide) => {
         source = Readable.from(contentOf(name), { objectMode: false }).on('error', fail);

@@ -26,7 +26,8 @@ const FILES = [
 async function judge(name: string, bytes: Uint8Array | string) {
   const path = join(await createTempDir(), name);
   await writeFile(path, bytes);
-  const format = (['3mf', 'ufp', 'bgcode'] as const).find((one) => name.endsWith(`.${one}`)) ?? 'gcode';
+  const format =
+    (['3mf', 'ufp', 'bgcode'] as const).find((extension) => name.endsWith(`.${extension}`)) ?? 'gcode';
   return judgeCompleteness(path, format);
 }
 
@@ -49,7 +50,7 @@ describe.each(FILES)('%s', (name, bytes) => {
       Buffer.from(bytes).fill(0, middle),
       Buffer.from(bytes).fill(0, middle, middle + 512),
     ];
-    for (const one of damaged) expect(await judge(name, one)).toBe('incomplete');
+    for (const copy of damaged) expect(await judge(name, copy)).toBe('incomplete');
   });
 });
 

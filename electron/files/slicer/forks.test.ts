@@ -126,7 +126,7 @@ it('waits for the totals if they follow the commands', async () => {
 describe('flushing', () => {
   it('says how much was added to what the slicer states', async () => {
     const flushed = async (printer: Printer) =>
-      (await filamentsOf(gcodeOf(printer))).map((one) => one.flushMg);
+      (await filamentsOf(gcodeOf(printer))).map((filament) => filament.flushMg);
     expect(await flushed(CREALITY)).toEqual([597, 597]);
     expect(await flushed(ELEGOO)).toEqual([undefined, undefined]);
   });

@@ -40,10 +40,10 @@ export function readLayout(path: string, index: number): Promise<PlateLayout> {
       fromBoxes(await readJson(archive, `metadata/plate_${index}.json`, Boxes), objects);
     return {
       bed,
-      objects: objects.map((one) => ({
-        id: one.id,
-        name: one.name.slice(0, MAX_STATUS_TEXT),
-        outline: outlineOf(one),
+      objects: objects.map((object) => ({
+        id: object.id,
+        name: object.name.slice(0, MAX_STATUS_TEXT),
+        outline: outlineOf(object),
       })),
     };
   });
@@ -114,7 +114,9 @@ function fromBoxes(
   return {
     bed: null,
     outlineOf({ id, name }) {
-      const [box, other] = boxes.filter((one) => (hasSameIds ? one.id === id : one.name === name));
+      const [box, other] = boxes.filter((candidate) =>
+        hasSameIds ? candidate.id === id : candidate.name === name,
+      );
       if (box === undefined || other !== undefined) return [];
       const [left, front, right, back] = box.bbox;
       return [

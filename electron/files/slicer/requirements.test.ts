@@ -84,7 +84,7 @@ describe('nozzles', () => {
     const { nozzleUm, plates } = await read(
       prusa({ 'filament used [mm]': '0, 1, 1, 1', nozzle_diameter: '0.25,0.4,0.6,0.4' }),
     );
-    expect([nozzleUm, ...plates[0]!.filaments.map((one) => one.nozzleUm)]).toEqual([
+    expect([nozzleUm, ...plates[0]!.filaments.map((filament) => filament.nozzleUm)]).toEqual([
       400,
       undefined,
       600,

@@ -141,8 +141,8 @@ export class ClaimService<T> {
   }
 
   #isWanted(task: T): boolean {
-    const identify = (one: T) => [this.#trade.keyOf(one), this.#trade.detailsOf?.(one)];
-    return this.#currentTasks().some((one) => isSameValue(identify(one), identify(task)));
+    const identify = (work: T) => [this.#trade.keyOf(work), this.#trade.detailsOf?.(work)];
+    return this.#currentTasks().some((current) => isSameValue(identify(current), identify(task)));
   }
 
   #canDo(version: string, task: T): boolean {

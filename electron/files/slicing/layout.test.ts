@@ -24,7 +24,7 @@ const shapeOf = (outline: Outline): Shape => ({
 
 const copiesOf = (outline: Outline, { isTurned, places }: Layout): Outline[] =>
   places.map(([x, y]) =>
-    outline.map((point) => toBed(point, isTurned)).map((one) => [one[0] + x, one[1] + y]),
+    outline.map((point) => toBed(point, isTurned)).map((point) => [point[0] + x, point[1] + y]),
   );
 
 /** The widest gap between two convex shapes, to within a degree. */
@@ -90,7 +90,7 @@ describe('fitPlate', () => {
       const placed = copiesOf(body, layout);
       const bodies = hullOf(placed.flat());
       const whole = hullOf(
-        bodies.flatMap(([x, y]) => circle(5).map((one): Vector => [x + one[0], y + one[1]])),
+        bodies.flatMap(([x, y]) => circle(5).map((corner): Vector => [x + corner[0], y + corner[1]])),
       );
       counts.push(placed.length);
       return Promise.resolve({

@@ -20,9 +20,9 @@ function descendantsOf(pid: number): number[] {
     .filter((name) => /^\d+$/.test(name))
     .map(Number);
   // The parent follows the name, which may hold brackets, and the state.
-  const byParent = Map.groupBy(all, (one) => Number(/.*\) \S+ (\d+)/s.exec(readProc(`${one}/stat`))?.[1]));
+  const byParent = Map.groupBy(all, (id) => Number(/.*\) \S+ (\d+)/s.exec(readProc(`${id}/stat`))?.[1]));
   const below = (parent: number): number[] =>
-    (byParent.get(parent) ?? []).flatMap((one) => [one, ...below(one)]);
+    (byParent.get(parent) ?? []).flatMap((child) => [child, ...below(child)]);
   return below(pid);
 }
 
@@ -59,8 +59,8 @@ const fromKibibytes = (text = '') => Number(text.replace(/\D/g, '')) * 1_024;
 /** Rejects, or gives 0, if the process has ended or the system does not tell. */
 export async function residentBytes(pid: number): Promise<number> {
   if (process.platform === 'linux')
-    return sumBy([pid, ...descendantsOf(pid)], (one) =>
-      fromKibibytes(/^VmRSS:(.*)/m.exec(readProc(`${one}/status`))?.[1]),
+    return sumBy([pid, ...descendantsOf(pid)], (id) =>
+      fromKibibytes(/^VmRSS:(.*)/m.exec(readProc(`${id}/status`))?.[1]),
     );
   if (process.platform !== 'win32') return fromKibibytes(await query('ps', '-o', 'rss=', '-p', String(pid)));
   return fromKibibytes(

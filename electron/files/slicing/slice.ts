@@ -116,7 +116,10 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
   /** A part that is larger than the cleared area stands alone, if possible on its middle. It may then need a person. */
   async function fit(count: number) {
     const rooms = clearedRooms(work.task);
-    for (const [n, room] of [...rooms, ...rooms.map((one) => around(one, settings.bed))].entries()) {
+    for (const [n, room] of [
+      ...rooms,
+      ...rooms.map((sharedRoom) => around(sharedRoom, settings.bed)),
+    ].entries()) {
       const plate = await fitIn([...bed, ...room], n === 0 ? count : 1).catch((error: unknown) => {
         if (!hasCode(error, 'tooLarge', 'offBed')) throw error;
       });

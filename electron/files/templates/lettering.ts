@@ -19,12 +19,12 @@ const RIGHT_TO_LEFT = /[\p{sc=Hebrew}\p{sc=Arabic}\p{sc=Syriac}\p{sc=Thaana}\p{s
 type Test = Readonly<{ shape: string; isEmpty: boolean; problem: SliceProblem }>;
 
 /** Only numbers get into the sheet's source. */
-const encode = (text: string) => `chr([${Array.from(text, (one) => one.codePointAt(0)).join()}])`;
+const encode = (text: string) => `chr([${Array.from(text, (character) => character.codePointAt(0)).join()}])`;
 const draw = (text: string, font: string) => `text(${encode(text)}, font = ${encode(font)}, $fn = 4);`;
 const differing = (a: string, b: string) => `difference() { ${a} ${b} } difference() { ${b} ${a} }`;
 
 function testsOf(font: string, texts: readonly string[]): Test[] {
-  const characters = distinct(Array.from(texts.join(''))).filter((one) => !INVISIBLE.test(one));
+  const characters = distinct(Array.from(texts.join(''))).filter((character) => !INVISIBLE.test(character));
   const [family = '', ...style] = font.split(':');
   // A font that is installed comes before whichever other is named after it.
   const before = (others: string) => draw('iM', [`${family},${others}`, ...style].join(':'));

@@ -61,14 +61,14 @@ export function letteringIn(csg: string, version: string): Lettering[] | null {
   const isEscaped = compareNatural(version, '2026.12') >= 0;
   const read = (quoted: string) => (isEscaped ? String(literalIn(`"${quoted}"`)) : quoted);
   const found: Lettering[] = [];
-  for (const line of csg.split('\n').filter((one) => /^[\s%#]*text\(/.test(one))) {
+  for (const line of csg.split('\n').filter((textLine) => /^[\s%#]*text\(/.test(textLine))) {
     const fontAt = line.lastIndexOf(', font = "');
     const text = line.slice(line.indexOf('"') + 1, line.lastIndexOf('", size = ', fontAt));
     const font = /^, font = "(.*)", direction = /s.exec(line.slice(fontAt))?.[1];
     if (font === undefined) return null;
     found.push({ text: read(text), font: read(font) });
   }
-  return distinctBy(found, (one) => JSON.stringify(one));
+  return distinctBy(found, (text) => JSON.stringify(text));
 }
 
 /** The files from which a CSG tree takes shapes, as `import`, `surface` and the two extrusions can. */

@@ -81,7 +81,8 @@ function correctSeconds(
   factor: number,
 ): number | null {
   if (factor === 1) return seconds;
-  const totalSeconds = statedSeconds.length === passes ? Math.round(sumBy(statedSeconds, (one) => one)) : 0;
+  const totalSeconds =
+    statedSeconds.length === passes ? Math.round(sumBy(statedSeconds, (passSeconds) => passSeconds)) : 0;
   return totalSeconds || times(seconds, factor);
 }
 
@@ -94,8 +95,11 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
   const repeated = summary.filaments.map((filament) => scale(filament, copies));
   const factor = contradiction(repeated, scan, movedMm);
   const showsTools = repeated.every(({ tool }) => movedBy(tool) > 0);
-  const corrected = repeated.map((one) =>
-    scale(one, factor !== 1 && showsTools && one.lengthMm ? movedBy(one.tool) / one.lengthMm : factor),
+  const corrected = repeated.map((filament) =>
+    scale(
+      filament,
+      factor !== 1 && showsTools && filament.lengthMm ? movedBy(filament.tool) / filament.lengthMm : factor,
+    ),
   );
   const unstated = [...commandedMm].flatMap(([tool, mm]) => (mm >= 1 ? { ...UNSTATED, tool } : []));
   const filaments = corrected.length === 0 && isContinuous ? unstated : corrected;
@@ -105,7 +109,9 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
   const { partCount, countInDoubt } = countSets(scan.objectNames, summary.objectCount ?? 0) ?? summary;
   return {
     scan: summary.scan && { ...summary.scan, repeats },
-    filaments: isContinuous ? filaments.map((one) => complete(one, movedBy(one.tool))) : filaments,
+    filaments: isContinuous
+      ? filaments.map((filament) => complete(filament, movedBy(filament.tool)))
+      : filaments,
     estimateSeconds: correctSeconds(summary.estimateSeconds, scan, growth),
     objectCount: repeats > 1 ? repeats * (summary.objectCount ?? 1) : summary.objectCount,
     ...(partCount && { partCount: partCount * repeats }),

@@ -25,7 +25,7 @@ export const lightOn = (x: number, y: number, z: number): number =>
 /** A square PNG with a transparent background. */
 export async function paint(map: Surface, filaments: readonly PlateFilament[]): Promise<Thumbnail> {
   const colours = Array.from({ length: MAX_TOOLS + 1 }, (_, tool) =>
-    visibleColour(filaments.find((one) => one.tool === tool) ?? filaments[0]),
+    visibleColour(filaments.find((filament) => filament.tool === tool) ?? filaments[0]),
   );
   const step = (1.1 * Math.max(map.right - map.left, map.top - map.bottom)) / PIXELS;
   const left = (map.left + map.right - step * PIXELS) / 2;

@@ -66,7 +66,7 @@ describe('without a credential', () => {
     const routes: [string, string][] = [];
     const collect = (message: unknown) =>
       (message as { fastify: FastifyInstance }).fastify.addHook('onRoute', ({ method, url }) => {
-        for (const one of [method].flat()) routes.push([one, url]);
+        for (const verb of [method].flat()) routes.push([verb, url]);
       });
     subscribe('fastify.initialization', collect);
     const served = await start().finally(() => unsubscribe('fastify.initialization', collect));

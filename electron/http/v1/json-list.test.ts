@@ -54,11 +54,11 @@ it('sorts by creation time and then ID, regardless of table order', async () => 
       fc.uniqueArray(entity, { selector: ({ id }) => id }),
       fc.iterator(fc.nat(), { minLength: Infinity }),
       (list, keys) => {
-        const table = (entities: typeof list) => new Map(entities.map((one) => [one.id, one]));
+        const table = (entities: typeof list) => new Map(entities.map((record) => [record.id, record]));
         const shuffled = list
-          .map((one) => ({ one, key: Number(keys.next().value) }))
+          .map((item) => ({ item, key: Number(keys.next().value) }))
           .sort((a, b) => a.key - b.key)
-          .map(({ one }) => one);
+          .map(({ item }) => item);
         const ordered = oldestFirst(table(list));
         expect(oldestFirst(table(shuffled))).toEqual(ordered);
         const ages = ordered.map(({ createdAt }) => createdAt);

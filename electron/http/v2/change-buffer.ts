@@ -59,11 +59,13 @@ function* serialiseBatch(
 /** Adds the jobs' figures at once, since the library may have changed by the time that the batch is serialised. */
 const withViews = (library: Library, batch: ChangeBatch): ChangeBatch => ({
   ...batch,
-  changes: batch.changes.map((one) =>
-    one.table === 'jobs' && one.entity ? { ...one, entity: viewJob(library, one.entity) } : one,
+  changes: batch.changes.map((change) =>
+    change.table === 'jobs' && change.entity
+      ? { ...change, entity: viewJob(library, change.entity) }
+      : change,
   ),
-  appends: batch.appends.map((one) =>
-    one.archive === 'jobs' ? { ...one, entity: viewJob(library, one.entity) } : one,
+  appends: batch.appends.map((append) =>
+    append.archive === 'jobs' ? { ...append, entity: viewJob(library, append.entity) } : append,
   ),
 });
 

@@ -28,7 +28,9 @@ export async function readForecast(workstation: AuthorizedWorkstation): Promise<
         code: obstacle.code,
         message: formatObstacle(translator, obstacle),
         blockers:
-          obstacle.code === 'blocked' ? obstacle.blockers.map((one) => toReason(translator, one)) : [],
+          obstacle.code === 'blocked'
+            ? obstacle.blockers.map((blocker) => toReason(translator, blocker))
+            : [],
       },
     };
   });
@@ -47,7 +49,7 @@ export async function readDispatch(workstation: Workstation): Promise<DispatchSt
         code: wait.code,
         message: formatWait(translator, wait, plan.now),
         ...(nearest && {
-          nearest: { ...nearest, blockers: nearest.blockers.map((one) => toReason(translator, one)) },
+          nearest: { ...nearest, blockers: nearest.blockers.map((blocker) => toReason(translator, blocker)) },
         }),
       };
     });

@@ -24,7 +24,8 @@ async function importFile(kind: string, body: string, key: string): Promise<{ st
   });
   return { status: response.status, body: (await response.json()) as Body };
 }
-const run = (...commands: CommandInput[]) => Promise.all(commands.map((one) => served.solo.execute(one)));
+const run = (...commands: CommandInput[]) =>
+  Promise.all(commands.map((command) => served.solo.execute(command)));
 
 const PRODUCT: CommandInput = { type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' };
 const spool = (id?: string): CommandInput => ({
@@ -56,7 +57,7 @@ describe('same file and key', () => {
     expect(retried).toMatchObject({ status: 200, body: { kind: 'spools', ignored: ['Invoice'] } });
     expect(retried.body.counts).toEqual(first.body.counts);
     expect(retried.body.changes).toEqual([{ line: 4, id: 'X2' }]);
-    const byLine = (rows: Row[]) => rows.toSorted((one, other) => (one.line ?? 0) - (other.line ?? 0));
+    const byLine = (rows: Row[]) => rows.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0));
     expect(byLine(retried.body.creates)).toEqual(byLine(first.body.creates));
   });
 
@@ -136,7 +137,7 @@ describe('concurrent changes during planning', () => {
   function interleave(...commands: CommandInput[]): void {
     const execute = served.solo.execute.bind(served.solo);
     vi.spyOn(served.solo, 'execute').mockImplementationOnce(async (command, options) => {
-      for (const one of commands) await execute(one);
+      for (const next of commands) await execute(next);
       return execute(command, options);
     });
   }

@@ -39,8 +39,10 @@ function examplesOf({ paths }: Document) {
     Object.entries(operations).flatMap(([method, { parameters, requestBody, responses }]) =>
       namesOf(requestBody ?? responses['200']).map((name) => {
         const paramsIn = (where: string) =>
-          parameters.flatMap((one) =>
-            one.in === where && one.examples?.[name] ? [[one.name, String(one.examples[name].value)]] : [],
+          parameters.flatMap((parameter) =>
+            parameter.in === where && parameter.examples?.[name]
+              ? [[parameter.name, String(parameter.examples[name].value)]]
+              : [],
           );
         const [status, type, answer] = findResponse(responses, name);
         const [[, id = ''] = []] = paramsIn('path');
@@ -51,7 +53,7 @@ function examplesOf({ paths }: Document) {
       }),
     ),
   );
-  return found.sort((one, other) => (one.name < other.name ? -1 : 1));
+  return found.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 const namesOf = (payload?: { content: Record<string, { examples?: Examples }> }) =>

@@ -52,7 +52,8 @@ const toOutlook = (translator: Translator, { finishAt, lateMs, obstacle, ...rest
     code: obstacle.code,
     message: formatOrderObstacle(translator, obstacle),
     job: 'job' in obstacle ? obstacle.job : null,
-    blockers: obstacle.code === 'blocked' ? obstacle.blockers.map((one) => toReason(translator, one)) : [],
+    blockers:
+      obstacle.code === 'blocked' ? obstacle.blockers.map((blocker) => toReason(translator, blocker)) : [],
   },
 });
 

@@ -46,7 +46,10 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
       canStartAnyway: isAccepted(true),
       canDispatch: wait === null && all.length + result.manual.length + result.changes === 0,
       dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, now) },
-      mapping: result.mapping.map((one) => ({ ...one, label: slots[(one.slot ?? 0) - 1]?.label ?? null })),
+      mapping: result.mapping.map((assignment) => ({
+        ...assignment,
+        label: slots[(assignment.slot ?? 0) - 1]?.label ?? null,
+      })),
       blockers: [...all, ...result.manual].map((blocker) => toReason(translator, blocker)),
     };
   });

@@ -97,7 +97,7 @@ async function pruneArchives(directory: string, current: string, others: number)
 async function pruneBlobs(directory: string, store: BlobStore): Promise<void> {
   const unused = new Set(await store.list());
   // macOS adds a hidden `._NAME` to each file on a FAT drive.
-  for (const name of (await listDirectory(directory)).filter((one) => /^[^.].*\.zip$/.test(one))) {
+  for (const name of (await listDirectory(directory)).filter((fileName) => /^[^.].*\.zip$/.test(fileName))) {
     const manifest = await peekArchive(join(directory, name)).catch(() => null);
     // An archive that cannot be read now may still need any of them. An encrypted one holds its own.
     if (manifest === null) return;

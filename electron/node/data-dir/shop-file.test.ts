@@ -63,16 +63,16 @@ describe('readShopFile', () => {
 });
 
 it('createSingleNodeShop creates a unique shop with this workstation as its only member', async () => {
-  const { membership: one, bootstrapped } = await shop();
+  const { membership: founder, bootstrapped } = await shop();
   const { membership: other } = await shop();
   const key = fingerprintOf(Buffer.from(publicKeyOf(bootstrapped.identities[0]!.key), 'base64'));
-  expect(one.bootstrap.members).toEqual([
-    { id: one.node, name: 'Office', http: address(5100), peerAddress: address(7100), key },
+  expect(founder.bootstrap.members).toEqual([
+    { id: founder.node, name: 'Office', http: address(5100), peerAddress: address(7100), key },
   ]);
-  expect(one.bootstrap).toMatchObject({ shop: 'Northside', epoch: 0 });
-  expect(one.started).toBe(false);
-  expect(other.node).not.toBe(one.node);
-  expect(other.bootstrap.clusterId).not.toBe(one.bootstrap.clusterId);
+  expect(founder.bootstrap).toMatchObject({ shop: 'Northside', epoch: 0 });
+  expect(founder.started).toBe(false);
+  expect(other.node).not.toBe(founder.node);
+  expect(other.bootstrap.clusterId).not.toBe(founder.bootstrap.clusterId);
 });
 
 it('the creator certificate verifies against the first log entry', async () => {

@@ -134,7 +134,7 @@ export class NoticeExchange {
   /** Ends the warnings about other shops. Warnings about a recovery elsewhere end on every member. */
   staySeparate(): Promise<void> {
     const { leftBehind } = this;
-    this.#update({ recipients: this.recipients.filter((one) => !leftBehind.includes(one)) });
+    this.#update({ recipients: this.recipients.filter((recipient) => !leftBehind.includes(recipient)) });
     this.#clear(() => true);
     return this.#writes;
   }
@@ -143,7 +143,7 @@ export class NoticeExchange {
   onPeerConnected(peer: string, address: Address): void {
     if (this.#notices.received.length > 0) this.#share(peer, this.#notices.received);
     this.#update({ recipients: this.recipients.filter(({ id }) => id !== peer) });
-    this.#clear((one) => one.code === 'recoveredTwice' && isDeepStrictEqual(one.address, address));
+    this.#clear((notice) => notice.code === 'recoveredTwice' && isDeepStrictEqual(notice.address, address));
   }
 
   tick(): void {
@@ -247,14 +247,18 @@ export class NoticeExchange {
     const mayFollow = code === 'recoveredElsewhere' && grant !== null && known?.cleared !== true;
     if (mayFollow && this.#responses.follow(grant, origin)) return;
     if (known !== undefined)
-      return this.#update({ received: received.map((one) => (one === known ? { ...one, address } : one)) });
+      return this.#update({
+        received: received.map((entry) => (entry === known ? { ...entry, address } : entry)),
+      });
     log.warn(`${formatHealthWarning(ENGLISH, { code, ...origin }).message} See "printraft recover --help".`);
     this.#update({ received: mergeReceived(received, [{ ...origin, code, address, cleared: false }]) });
   }
 
   #clear(matches: (notice: Received) => boolean): void {
     this.#update({
-      received: this.#notices.received.map((one) => (matches(one) ? { ...one, cleared: true } : one)),
+      received: this.#notices.received.map((notice) =>
+        matches(notice) ? { ...notice, cleared: true } : notice,
+      ),
     });
   }
 

@@ -85,10 +85,10 @@ export const MAX_RECEIVED = 16;
 
 /** Adds what another member of this shop knows. A choice that was made on either counts for both. Pure. */
 export function mergeReceived(own: readonly Received[], theirs: readonly Received[]): Received[] {
-  const merged = new Map(own.map((one) => [one.epoch, one]));
-  for (const one of theirs) {
-    const known = merged.get(one.epoch) ?? one;
-    merged.set(one.epoch, { ...known, cleared: known.cleared || one.cleared });
+  const merged = new Map(own.map((recovery) => [recovery.epoch, recovery]));
+  for (const theirRecovery of theirs) {
+    const known = merged.get(theirRecovery.epoch) ?? theirRecovery;
+    merged.set(theirRecovery.epoch, { ...known, cleared: known.cleared || theirRecovery.cleared });
   }
   return [...merged.values()].slice(-MAX_RECEIVED);
 }

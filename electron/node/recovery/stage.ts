@@ -116,7 +116,10 @@ function addNotices(
   const chain = trusted()
     .authorities.slice(-NOTICE_CHAIN)
     .map(({ certificate }) => certificate);
-  const earlier = recipients.map((one) => ({ ...one, notice: { ...one.notice, origin, grant: null } }));
+  const earlier = recipients.map((recipient) => ({
+    ...recipient,
+    notice: { ...recipient.notice, origin, grant: null },
+  }));
   const added = members.map(({ id, name, key, addresses }) => ({
     id,
     name,

@@ -52,8 +52,8 @@ it('refuses a row with a field that no step has renamed', async () => {
 it('changes only the archived records that contain the text, in the order of the steps', async () => {
   const archived = orders(600).with(300, order('O-300', { note: 'old' }));
   const shop = await migrated(snapshotRecords({}, { orders: archived }), (old) => {
-    old.change('orders', (one) => ({ ...one, note: 'new' }), { containing: '"note":"old"' });
-    old.change('orders', (one) => ({ ...one, externalId: '#1' }), { containing: '"note":"new"' });
+    old.change('orders', (stored) => ({ ...stored, note: 'new' }), { containing: '"note":"old"' });
+    old.change('orders', (stored) => ({ ...stored, externalId: '#1' }), { containing: '"note":"new"' });
   });
   expect(archived.map(({ id }) => shop.archive.orders.get(id))).toEqual(
     archived.with(300, order('O-300', { note: 'new', externalId: '#1' })),
@@ -79,7 +79,7 @@ it("changes one table's values in the activity log", async () => {
 
 it('fills a table from an archive, as the earlier steps have left it', async () => {
   const shop = await migrated(snapshotRecords({}, { orders: orders(300) }), (old) => {
-    old.change('orders', (one) => ({ ...one, priority: 1 }));
+    old.change('orders', (stored) => ({ ...stored, priority: 1 }));
     const urgent = [...old.archived('orders')].filter(({ priority }) => priority === 1);
     old.rows('counters').push({ id: 'orders', next: urgent.length });
   });

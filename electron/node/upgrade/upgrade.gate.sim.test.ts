@@ -108,7 +108,7 @@ it('is untouched, or converted and refused by the old build, after a crash at an
     if (operation === 'copyFile') return;
     cpSync(directory, join(copies, String(steps.length)), {
       recursive: true,
-      filter: (one) => !/reserve/.test(one),
+      filter: (name) => !/reserve/.test(name),
     });
     steps.push(`${operation} ${posix(relative(directory, path))}`);
   };

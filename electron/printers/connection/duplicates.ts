@@ -51,10 +51,10 @@ function isNamesake(first: Answer, second: Answer): boolean {
 
 /** Whether two addresses lead to one server. A host's standard port is a proxy for the server that has the same id. */
 async function isSameServer(ports: DuplicatePorts, { url, identity }: Answer, otherUrl: string) {
-  const one = new URL(url);
+  const parsed = new URL(url);
   const other = new URL(otherUrl);
-  const isProxied = identity !== null && (one.port === '' || other.port === '');
-  if (one.pathname !== other.pathname || (one.port !== other.port && !isProxied)) return false;
+  const isProxied = identity !== null && (parsed.port === '' || other.port === '');
+  if (parsed.pathname !== other.pathname || (parsed.port !== other.port && !isProxied)) return false;
   return isSameHost(ports, url, otherUrl);
 }
 

@@ -97,8 +97,10 @@ export class PreheatTimer {
     if (!fresh?.mustCool) return;
     fresh.watched.retryAt = performance.now() + REPORT_MS;
     const { heated } = fresh;
-    const off = (heater: string) => (heated.some((one) => one.heater === heater) ? 0 : undefined);
-    const isAllOurs = fresh.situation.report.temperatures.every((one) => !one.target || heated.includes(one));
+    const off = (heater: string) => (heated.some((heating) => heating.heater === heater) ? 0 : undefined);
+    const isAllOurs = fresh.situation.report.temperatures.every(
+      (temperature) => !temperature.target || heated.includes(temperature),
+    );
     if (isAllOurs) await driver.controls['cool-down']?.();
     // No control turns off a chamber alone, so that waits until the other heaters are off.
     else if (heated.some(({ heater }) => heater !== 'chamber'))

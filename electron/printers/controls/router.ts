@@ -288,7 +288,7 @@ export class ControlRouter {
         !status ||
         status.stale ||
         status.file !== file ||
-        !CONTROLS.cancel.states.some((one) => one === status.state)
+        !CONTROLS.cancel.states.some((allowed) => allowed === status.state)
       )
         return;
       await sleep(STOP_POLL_MS);

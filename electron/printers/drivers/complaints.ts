@@ -22,6 +22,6 @@ export function complaintOf(line: string, byte: number | null = null): Complaint
 /** Adds a complaint, or moves it to the end. A repeat at the same position changes nothing, and so causes no report. */
 export function withComplaint(list: readonly Complaint[], complaint: Complaint): Complaint[] {
   const { text, byte } = complaint;
-  if (list.some((one) => one.text === text && one.byte === byte)) return [...list];
-  return [...list.filter((one) => one.text !== text), complaint].slice(-MAX_COMPLAINTS);
+  if (list.some((candidate) => candidate.text === text && candidate.byte === byte)) return [...list];
+  return [...list.filter((candidate) => candidate.text !== text), complaint].slice(-MAX_COMPLAINTS);
 }

@@ -134,7 +134,7 @@ export class Outbox {
 
   #runAfter(ending: RunEnding): RunIdentity | null {
     const runs = [...this.#entries.values()].filter(
-      (one): one is RunEnding => 'file' in one && one.printer === ending.printer,
+      (entry): entry is RunEnding => 'file' in entry && entry.printer === ending.printer,
     );
     const next = runs[runs.indexOf(ending) + 1];
     return next ? identityOf(next) : null;
@@ -178,7 +178,7 @@ function endCommand(
   if (!hasLiveAttempt(print)) {
     const { reading } = ending;
     // A workstation that was cut off from the shop may have missed a change of spool.
-    const isInStep = reading.usage.every(({ spool }) => print.usage.some((one) => one.spool === spool));
+    const isInStep = reading.usage.every(({ spool }) => print.usage.some((figure) => figure.spool === spool));
     const knowsMore =
       isInStep && print.reading?.track?.hasGap && !reading.track?.hasGap && print.outcome === ending.outcome;
     return knowsMore

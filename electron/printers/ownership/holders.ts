@@ -90,7 +90,8 @@ export class Holders {
     const rank = ([node, reading]: [string, Reading]) =>
       4 * Number(isLive(reading)) + 2 * Number(reading.connected) + Number(node === owner);
     let best: [string, Reading] | undefined;
-    for (const one of this.telemetry.readingsOf(id)) if (!best || rank(one) > rank(best)) best = one;
+    for (const reading of this.telemetry.readingsOf(id))
+      if (!best || rank(reading) > rank(best)) best = reading;
     return best;
   }
 }

@@ -40,7 +40,7 @@ export class PlugReader {
     const { signal } = session.closing;
     try {
       const client = (session.client ??= await this.#ports.openPlug(connection, plug, signal));
-      const relay = (await client.read(channel)).relays.find((one) => one.channel === channel);
+      const relay = (await client.read(channel)).relays.find((candidate) => candidate.channel === channel);
       if (relay === undefined) throw new DriverError('noRelay');
       const { on, watts } = relay;
       if (on === null || signal.aborted) throw new DriverError('plugUnreachable');

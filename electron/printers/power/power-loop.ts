@@ -273,7 +273,7 @@ export class PowerLoop {
     const relay = await this.#reader.read(printer.connection, plug);
     const watts = relay instanceof DriverError ? null : relay.watts;
     // A print may begin or end while the plug is asked.
-    if ([report, this.#ports.report()].every((one) => hasOtherLoad(one, watts)))
+    if ([report, this.#ports.report()].every((checked) => hasOtherLoad(checked, watts)))
       this.#loadedAt = this.#ports.uptime();
     this.#track('off', !(relay instanceof DriverError) && !relay.on);
     return relay;

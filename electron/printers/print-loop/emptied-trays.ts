@@ -25,7 +25,7 @@ export function trackEmptied(
   const added = (settled?.trays ?? [])
     // An external holder may read empty with a spool on it, because its sensor may sit behind the extruder.
     .filter((tray) => tray.loaded === false && !tray.external)
-    .filter((tray) => !last.some((one) => isSameTray(tray)(one.tray)))
+    .filter((tray) => !last.some((earlier) => isSameTray(tray)(earlier.tray)))
     .map((tray) => ({ tray, spool: spoolIn(tray) }));
   return [...last, ...added].filter(({ tray, spool }) => {
     const committed = connection.machine.trays.find(isSameTray(tray));
@@ -43,6 +43,8 @@ export function withEmptied(
 ): Machine | null {
   if (emptied.length === 0) return settled;
   const machine = settled ?? committed;
-  const trays = machine.trays.map((tray) => emptied.map((one) => one.tray).find(isSameTray(tray)) ?? tray);
+  const trays = machine.trays.map(
+    (tray) => emptied.map((entry) => entry.tray).find(isSameTray(tray)) ?? tray,
+  );
   return { ...machine, trays };
 }

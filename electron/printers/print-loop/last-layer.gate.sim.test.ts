@@ -39,13 +39,16 @@ class Farm extends UsageFixture {
   /** As in a driver, the position is that of the last status. */
   complain(command: string): void {
     const complaint = { text: `Unknown command:"${command}"`, command, byte: this.machine.run?.byte ?? null };
-    this.complaints = [...(this.complaints ?? []).filter((one) => one.command !== command), complaint];
+    this.complaints = [
+      ...(this.complaints ?? []).filter((earlier) => earlier.command !== command),
+      complaint,
+    ];
   }
 
   /** A new connection reads the console's log, which has no positions. */
   override failOver(): void {
     super.failOver();
-    this.complaints = this.complaints?.map((one) => ({ ...one, byte: null })) ?? null;
+    this.complaints = this.complaints?.map((complaint) => ({ ...complaint, byte: null })) ?? null;
   }
 
   override report() {

@@ -27,7 +27,7 @@ export function dueTray(
     const spool = spools.get(printer.loaded[slot - 1]);
     const filament = spool?.link.setsTray ? filaments.get(spool.filament) : undefined;
     if (spool === undefined || filament === undefined || spool.doubt !== null) continue;
-    const tray = report.trays.find((one) => one.slot === slot && one.label === label);
+    const tray = report.trays.find((candidate) => candidate.slot === slot && candidate.label === label);
     // An uncommitted change may be a setting that a person made at the printer, which must not be overwritten.
     if (tray === undefined || tray.loaded === false || descriptionOf(tray) !== descriptionOf(committed))
       continue;

@@ -293,7 +293,7 @@ describe.each(DRIVER_KINDS)('a recording of %s', (kind) => {
         ) as Traffic;
         const all = [planted, ...extra];
         extra = [];
-        for (const one of all) raw += String('request' in one ? one.body : one.message);
+        for (const exchange of all) raw += String('request' in exchange ? exchange.body : exchange.message);
         return all;
       },
     );

@@ -215,7 +215,7 @@ export function memoryDriver(
   return {
     ...(hasHistory && { listRuns }),
     ...(hasHistory && kind !== 'elegoo-sdcp' && { describeFile }),
-    ...(SERVING_KINDS.some((one) => one === kind) && { download }),
+    ...(SERVING_KINDS.some((servingKind) => servingKind === kind) && { download }),
     ...(!lacks(MANIFESTS[kind], 'deletion') && { remove }),
     lastShutdown: halted?.haltedBy && { runId: String(halted.id), fault: halted.haltedBy },
     uptime() {

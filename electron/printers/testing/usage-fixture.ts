@@ -33,7 +33,7 @@ function gcodeOf(toolOf: (layer: number) => number, endCode: string): Buffer {
 function plateOf(toolOf: (layer: number) => number, flushMg?: number) {
   const tools = Array.from({ length: LAYERS }, (_, layer) => toolOf(layer));
   const filaments = [...new Set(tools)].sort().map((tool) => {
-    const share = tools.filter((one) => one === tool).length / LAYERS;
+    const share = tools.filter((usedTool) => usedTool === tool).length / LAYERS;
     const amount = { weightMg: Math.round(100_000 * share), lengthMm: FILE_MM * share };
     return {
       tool,

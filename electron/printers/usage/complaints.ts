@@ -29,13 +29,15 @@ export function withComplaints(track: Track, { complaints, filePosition }: Print
   for (const complaint of complaints) {
     const { text, command, byte } = complaint;
     if (HARMLESS.some((pattern) => pattern.test(command ?? ''))) continue;
-    const old = known.find((one) => one.text === text);
+    const old = known.find((candidate) => candidate.text === text);
     // A complaint that a new connection reads from the console's log has no position.
     const isRepeated = old === undefined || (byte !== null && byte !== old.byte);
     // A complaint overtakes the status, so only a later position shows how far the file had been read.
     const before = filePosition !== null && filePosition.byte > (byte ?? 0) ? shareOf(track.mark) : null;
     if (isRepeated || (old.before === null && before !== null))
-      known = [...known.filter((one) => one !== old), { ...complaint, before }].slice(-MAX_COMPLAINTS);
+      known = [...known.filter((candidate) => candidate !== old), { ...complaint, before }].slice(
+        -MAX_COMPLAINTS,
+      );
   }
   return known === track.complaints ? track : { ...track, complaints: known };
 }

@@ -125,7 +125,7 @@ export class HistoryReader {
     const attempt = this.#ports.shop().prints.get(printer.print)?.attempt;
     if (mayRecord && attempt?.state === 'uploading') this.#task.hurry();
     if (!this.#task.isReady) return;
-    const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
+    const entry = mayRecord ? this.#unrecorded.find((run) => !this.#isUnderWay(run, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
     else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
     else if (mayRecord && this.#unreadUpTo(printer) !== null && !this.#ports.mayOweGap?.())
@@ -246,7 +246,7 @@ export class HistoryReader {
     // If only a run's result was seen, the history tells when it ended, and therefore which spools were loaded.
     const earlier =
       stored?.seenAt === null && print?.outside
-        ? { ...stored, inDoubt, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
+        ? { ...stored, inDoubt, stretches: stored.stretches.map((stretch) => ({ ...stretch, spools })) }
         : stored;
     const track = earlier
       ? withEntry(earlier, entry, earlier.end ? undefined : spools)

@@ -63,7 +63,7 @@ export const countsOf = (entries: readonly HistoryEntry[]): FileCount[] =>
 export function withRepeats(entry: DatedEntry, counts: Journal['counts'], since: number): DatedEntry[] {
   const { file, key, successes, outcome, endedAt } = entry;
   const isComplete = counts !== null && counts.length < MAX_COUNTED_FILES;
-  const recorded = counts?.find((one) => one.file === file)?.successes ?? (isComplete ? 0 : undefined);
+  const recorded = counts?.find((count) => count.file === file)?.successes ?? (isComplete ? 0 : undefined);
   if (successes === undefined || recorded === undefined) return [entry];
   const isDone = outcome === 'done';
   const durationSeconds = isDone ? entry.durationSeconds : null;

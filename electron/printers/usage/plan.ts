@@ -71,17 +71,17 @@ export function extruded(
   const kept = Math.max(0, 1 - unknown / Math.max(plan.objects ?? plan.parts ?? 0, unknown + 1));
   const lengths = profile
     ? [...extrudedMm(profile, from, to, skipped)]
-    : filaments.map((one) => [one.tool, totalMm(plan, one) * Math.max(0, to - from)] as const);
+    : filaments.map((filament) => [filament.tool, totalMm(plan, filament) * Math.max(0, to - from)] as const);
   return new Map(lengths.map(([tool, mm]) => [tool, mm * kept]));
 }
 
 export function planOfPlate(plate: Plate, profile: UsageProfile | null, fileId: string | null): Plan {
-  const stated = plate.filaments.map((one) => ({
-    ...one,
-    weightMg: one.lengthMm ? one.weightMg : weightOf(one, one.material ?? ''),
+  const stated = plate.filaments.map((filament) => ({
+    ...filament,
+    weightMg: filament.lengthMm ? filament.weightMg : weightOf(filament, filament.material ?? ''),
   }));
   const filaments = profile
-    ? profile.tools.map((tool) => stated.find((one) => one.tool === tool) ?? { ...UNSTATED, tool })
+    ? profile.tools.map((tool) => stated.find((filament) => filament.tool === tool) ?? { ...UNSTATED, tool })
     : stated.filter(({ weightMg, lengthMm }) => weightMg || lengthMm);
   const objects = profile?.objects.length || plate.objectCount;
   const { estimateSeconds, index: plateIndex } = plate;
@@ -99,10 +99,10 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
   const { materials, fileId, plateIndex, parts } = print;
   const plate = shop.files.get(fileId)?.plates.find(({ index }) => index === plateIndex);
   const filaments = materials.map(({ tool, slot, spool, weightMg }) => {
-    const sliced = plate?.filaments.find((one) => one.tool === tool);
+    const sliced = plate?.filaments.find((filament) => filament.tool === tool);
     return { ...UNSTATED, ...sliced, tool, slot, spool, weightMg };
   });
-  const fits = profile?.tools.every((tool) => materials.some((one) => one.tool === tool)) === true;
+  const fits = profile?.tools.every((tool) => materials.some((material) => material.tool === tool)) === true;
   return {
     filaments,
     profile: fits ? profile : null,
@@ -117,12 +117,15 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
 }
 
 export const weightsOf = (plan: Plan): FileDetails['weights'] =>
-  plan.filaments.map((one) => ({
-    tool: one.tool,
-    weightMg: Math.min(MAX_MG, Math.round(one.weightMg ?? totalMm(plan, one) * mgPerMm(undefined, one))),
-    ...(one.material &&
+  plan.filaments.map((filament) => ({
+    tool: filament.tool,
+    weightMg: Math.min(
+      MAX_MG,
+      Math.round(filament.weightMg ?? totalMm(plan, filament) * mgPerMm(undefined, filament)),
+    ),
+    ...(filament.material &&
       !plan.isGuess && {
-        sliced: { material: one.material.slice(0, 80).toWellFormed(), colour: one.colourHex },
+        sliced: { material: filament.material.slice(0, 80).toWellFormed(), colour: filament.colourHex },
       }),
   }));
 

@@ -145,7 +145,7 @@ export class Plans {
   #namesake({ file, plateIndex }: Subject) {
     const name = stem(file ?? '');
     const [stored] = [...this.#ports.shop().files.values()]
-      .filter((one) => file !== null && stem(one.name) === name)
+      .filter((libraryFile) => file !== null && stem(libraryFile.name) === name)
       .sort((a, b) => b.createdAt - a.createdAt);
     const plate = stored?.plates.find(({ index }) => index === plateIndex) ?? stored?.plates[0];
     return stored && plate ? { id: stored.id, plate } : null;

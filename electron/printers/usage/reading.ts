@@ -123,7 +123,7 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
   const factor =
     1 + (surplus > 0 && skipped.length > 0 && usedMm > 0 ? (surplus * fileMm) / usedMm : surplus);
   const usage = uses.slice(0, MAX_FIGURES).flatMap(({ tool, slot, spool, mm, isGuess }): Figure[] => {
-    const planned = plan.filaments.find((one) => one.tool === tool);
+    const planned = plan.filaments.find((candidate) => candidate.tool === tool);
     if (planned === undefined) return [];
     const filament = shop.filaments.get(shop.spools.get(spool)?.filament);
     const perMm =
@@ -145,8 +145,8 @@ type Use = Feed & { readonly tool: number; readonly isGuess: boolean; mm: number
 /** Whether the figures include enough of what the firmware is only thought to flush, and no count has confirmed it. */
 function restsOnFlushing({ filaments }: Plan, uses: readonly Use[], measured: Stop | null): boolean {
   const hasChanged = new Set(uses.filter(({ mm }) => mm > 0).map(({ tool }) => tool)).size > 1;
-  const flushMg = sum(filaments.map((one) => one.flushMg ?? 0));
-  const weightMg = sum(filaments.map((one) => one.weightMg ?? 0));
+  const flushMg = sum(filaments.map((filament) => filament.flushMg ?? 0));
+  const weightMg = sum(filaments.map((filament) => filament.weightMg ?? 0));
   return measured === null && hasChanged && flushMg > weightMg * MAX_OPEN_AMOUNT;
 }
 
@@ -205,9 +205,9 @@ function tally(track: Track, plan: Plan, stop: Stop, shop: LiveState, printer: P
     addPart(span, Math.max(middle, before.to), span.to);
     openAmountMm += Math.abs(sum(old.values()) - sum(next.values()));
     for (const [tool, mm] of old) {
-      const [from, to] = [before, span].map((one) => {
-        const { slot } = feedOf(one, tool);
-        return String([slot, one.stretch.spools[(slot ?? 0) - 1] ?? '?']);
+      const [from, to] = [before, span].map((moment) => {
+        const { slot } = feedOf(moment, tool);
+        return String([slot, moment.stretch.spools[(slot ?? 0) - 1] ?? '?']);
       });
       if (from !== to) openSplitMm += mm;
     }

@@ -304,7 +304,7 @@ export class UsageRecorder {
     // Other runs may have ended while an attempt was waiting for a person.
     const ended = prints
       .slice(open < 0 ? prints.length : open)
-      .filter((one) => one.endedAt !== null && one.run?.file === file);
+      .filter((print) => print.endedAt !== null && print.run?.file === file);
     this.#since.files.push(file);
     return { after, index: Math.max(seen, ended.length) };
   }
@@ -477,7 +477,9 @@ export class UsageRecorder {
   /** Recomputes a provisional reading once its file has been read, or has turned out to be unavailable. */
   #revise(printer: ConnectedPrinter, load: (subject: Subject) => void): void {
     const { prints } = this.#ports.shop();
-    const print = this.#provisional.map((id) => prints.get(id)).find((one) => one?.reading?.provisional);
+    const print = this.#provisional
+      .map((id) => prints.get(id))
+      .find((candidate) => candidate?.reading?.provisional);
     const track = print?.reading?.track;
     if (print === undefined || track === undefined || !this.#revisions.isReady) return;
     const subject = { print, file: print.run?.file ?? null, plateIndex: track.plateIndex };

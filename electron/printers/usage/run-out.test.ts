@@ -29,7 +29,9 @@ async function runOut(farm: UsageFixture, origin: 'job' | 'outside', atPrinter?:
   await farm.wait(10);
   expect(feedOf(farm)).toMatchObject({ from: 'NEW', isFresh: false });
   await farm.wait(70);
-  const grams = farm.prints.flatMap(({ usage }) => usage).map((one) => [one.spool, one.usedMg / 1_000]);
+  const grams = farm.prints
+    .flatMap(({ usage }) => usage)
+    .map((figure) => [figure.spool, figure.usedMg / 1_000]);
   return {
     grams,
     old: expect.closeTo(expected, -0.5) as unknown,

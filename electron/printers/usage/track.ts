@@ -187,8 +187,7 @@ const setupOf = ({ flow, skipped, toolSlots, feeding, spools }: Conditions) => [
   spools,
 ];
 
-export const isSameSetup = (one: Conditions, other: Conditions): boolean =>
-  isSameValue(setupOf(one), setupOf(other));
+export const isSameSetup = (a: Conditions, b: Conditions): boolean => isSameValue(setupOf(a), setupOf(b));
 
 function extend(
   { stretches, earlierSeconds }: Track,

@@ -15,9 +15,10 @@ import { UsageFixture } from '../testing/usage-fixture.ts';
 const WHOLE = [100, 0, 0, 0];
 /** 90 g of black, then 10 g of white. */
 const SIGN = (layer: number) => Number(layer >= 90);
-const near = (...grams: number[]) => grams.map((one): unknown => (one ? expect.closeTo(one, -0.7) : 0));
+const near = (...grams: number[]) =>
+  grams.map((weight): unknown => (weight ? expect.closeTo(weight, -0.7) : 0));
 const sourcesOf = ({ prints }: UsageFixture) => [
-  ...new Set(prints.flatMap(({ usage }) => usage.map((one) => one.source))),
+  ...new Set(prints.flatMap(({ usage }) => usage.map((figure) => figure.source))),
 ];
 const entriesOf = ({ calls }: UsageFixture) => calls.filter((call) => /\.|ing$/.test(call)).length;
 

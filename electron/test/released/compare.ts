@@ -29,7 +29,7 @@ export function compare(expected: unknown, actual: unknown, { mayAdd, isSame }: 
       const known = before.slice(0, -1);
       return visit(
         known,
-        after.filter((one) => known.map(idOf).includes(idOf(one))),
+        after.filter((record) => known.map(idOf).includes(idOf(record))),
         path,
       );
     }

@@ -43,7 +43,7 @@ function withViews(records: Fields): Fields {
     parts = [],
     files = [],
   } = records as Partial<{ jobs: Job[]; parts: Part[]; files: LibraryFile[] }>;
-  const byId = <R extends { id: string }>(list: R[]) => new Map(list.map((one) => [one.id, one]));
+  const byId = <R extends { id: string }>(list: R[]) => new Map(list.map((record) => [record.id, record]));
   const library = { parts: byId(parts), files: byId(files) };
   return { ...records, jobs: jobs.map((job) => viewJob(library, job)) };
 }
@@ -51,7 +51,7 @@ function withViews(records: Fields): Fields {
 it('has a data folder and a backup of every release', () => {
   for (const { format, commit } of RELEASES)
     for (const name of ['folder', 'backup'])
-      expect(FIXTURES.map((one) => [one.format, one.name, one.commit])).toContainEqual([
+      expect(FIXTURES.map((fixture) => [fixture.format, fixture.name, fixture.commit])).toContainEqual([
         format,
         name,
         commit,
@@ -174,8 +174,8 @@ describe.each(FIXTURES)('the $name of format $format', (fixture) => {
     });
 
     it('keeps its keys, its token, its photos and its backup settings', async () => {
-      for (const name of Object.keys(files).filter((one) =>
-        /^(identity\/(authority|shop-keys)|api-token|photos)/.test(one),
+      for (const name of Object.keys(files).filter((path) =>
+        /^(identity\/(authority|shop-keys)|api-token|photos)/.test(path),
       ))
         expect(readFileSync(join(shop.directory, name)).equals(files[name]!), name).toBe(true);
       expect(await shop.api.get('/backups')).toMatchObject({ enabled: false, keep: 3 });

@@ -21,18 +21,18 @@ export type Stage = Readonly<{
 /** Whatever any other disk knew to be committed must end up in the shop or in an export. */
 export async function rollBack({ shop, random, work, heal }: Stage): Promise<void> {
   const victim = random.pick(shop);
-  const others = shop.filter((one) => one !== victim);
+  const others = shop.filter((workstation) => workstation !== victim);
   const absent = others.filter(() => random.chance(0.5));
   const restore = victim.copyFolder();
-  for (const one of absent) one.crash();
+  for (const workstation of absent) workstation.crash();
   if (random.chance(0.5)) victim.crash();
   victim.start();
   await work();
-  for (const one of random.chance(0.7) ? shop : [victim]) one.crash();
+  for (const workstation of random.chance(0.7) ? shop : [victim]) workstation.crash();
   restore();
   const committed = committedRecords(shop);
-  for (const one of shop) one.exports = [];
-  for (const one of [victim, ...absent]) one.start();
+  for (const workstation of shop) workstation.exports = [];
+  for (const workstation of [victim, ...absent]) workstation.start();
   await work();
   committed.push(...committedRecords(shop));
   await heal();
@@ -42,9 +42,9 @@ export async function rollBack({ shop, random, work, heal }: Stage): Promise<voi
 /** Whatever any survivor knew to be committed must be in the recovered shop. */
 export async function recover({ shop, random, work, continueWith, heal }: Stage): Promise<void> {
   await work();
-  for (const one of shop) one.crash();
+  for (const workstation of shop) workstation.crash();
   const creator = random.pick(shop);
-  const survivors = shop.filter((one) => one === creator || random.chance(0.4));
+  const survivors = shop.filter((workstation) => workstation === creator || random.chance(0.4));
   const committed = committedRecords(survivors);
   const machine = survivors
     .map(({ disk }) => disk.state('all'))
@@ -53,9 +53,13 @@ export async function recover({ shop, random, work, continueWith, heal }: Stage)
   if (bootstrap === null) throw new Error('the survivors have no shop');
   machine.startEpoch(
     { ...bootstrap, epoch: 1, members: bootstrap.members.filter(({ id }) => id === creator.id) },
-    { ...roster, members: roster.members.filter(({ id }) => survivors.some((one) => one.id === id)) },
+    {
+      ...roster,
+      members: roster.members.filter(({ id }) => survivors.some((survivor) => survivor.id === id)),
+    },
   );
-  for (const one of survivors) one.startEpoch(creator.id, one === creator ? machine.freeze() : null);
+  for (const survivor of survivors)
+    survivor.startEpoch(creator.id, survivor === creator ? machine.freeze() : null);
   continueWith(survivors);
   await work();
   committed.push(...committedRecords(survivors));

@@ -107,9 +107,9 @@ export function injectFault({ shop, network, random }: World, fault: Fault): str
       return `${id} to ${other.id}`;
     case 'partition': {
       const side = shop.filter(() => random.chance(0.5));
-      for (const one of side)
-        for (const two of shop) if (!side.includes(two)) network.cutBoth(one.id, two.id);
-      return side.map((one) => one.id).join(' ');
+      for (const near of side)
+        for (const far of shop) if (!side.includes(far)) network.cutBoth(near.id, far.id);
+      return side.map((workstation) => workstation.id).join(' ');
     }
     case 'disconnect':
       if (other === victim) return null;

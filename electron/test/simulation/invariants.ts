@@ -91,7 +91,7 @@ export class InvariantChecker {
     );
     for (const voter of voters) {
       if (before.voters.includes(voter) || voter === id) continue;
-      const { snapshot, entries } = shop.find((one) => one.id === voter)?.disk.read() ?? {
+      const { snapshot, entries } = shop.find((workstation) => workstation.id === voter)?.disk.read() ?? {
         snapshot: null,
         entries: [],
       };
@@ -121,7 +121,7 @@ export class InvariantChecker {
     const isOnMajority = (term: Term) =>
       isQuorum(
         configuration,
-        (voter) => shop.find((one) => one.id === voter)?.disk.hasEntry(commit, term) ?? false,
+        (voter) => shop.find((workstation) => workstation.id === voter)?.disk.hasEntry(commit, term) ?? false,
       );
     ensure(
       [...terms].some((term) => term !== null && isOnMajority(term)),

@@ -117,14 +117,14 @@ export class SimNetwork {
   #connectLater(a: NodeId, b: NodeId): void {
     if (a === b) return;
     this.#timeline.after(this.#random.between(CONNECT_MS.from, CONNECT_MS.to), () => {
-      const one = this.#endpoints.get(a);
-      const other = this.#endpoints.get(b);
-      if (one === undefined || other === undefined || one.connected.has(b)) return;
-      if (one.format !== other.format || this.#isCut(a, b) || this.#isCut(b, a)) return;
-      one.connected.add(b);
-      other.connected.add(a);
-      one.whenAwake(() => one.events.up(b, other.hello, 'simulated'));
-      other.whenAwake(() => other.events.up(a, one.hello, 'simulated'));
+      const first = this.#endpoints.get(a);
+      const second = this.#endpoints.get(b);
+      if (first === undefined || second === undefined || first.connected.has(b)) return;
+      if (first.format !== second.format || this.#isCut(a, b) || this.#isCut(b, a)) return;
+      first.connected.add(b);
+      second.connected.add(a);
+      first.whenAwake(() => first.events.up(b, second.hello, 'simulated'));
+      second.whenAwake(() => second.events.up(a, first.hello, 'simulated'));
     });
   }
 

@@ -150,7 +150,10 @@ class Run {
     while (behind().length > 0) {
       await this.#until('a leader in the format of the majority', () => {
         const format = formatWithMajority(shop);
-        return format === undefined || shop.some((one) => one.format === format && isLeader(one));
+        return (
+          format === undefined ||
+          shop.some((workstation) => workstation.format === format && isLeader(workstation))
+        );
       });
       const next = this.#random.pick(behind());
       this.#options.trace?.(`${Math.round(this.timeline.now)} update: ${next.id} to ${newest}`);
@@ -291,7 +294,7 @@ class Run {
     for (const { id, replica } of this.#shop) {
       const models = [...(replica?.shop.printers.values() ?? [])].map(({ model }) => model);
       for (const [model, expected] of this.#clients.added) {
-        const times = models.filter((one) => one === model).length;
+        const times = models.filter((otherModel) => otherModel === model).length;
         ensure(times <= 1, () => `${model} was added ${times} times on ${id}`);
         ensure(expected !== 'once' || times === 1, () => `${model} was acknowledged but is missing on ${id}`);
         ensure(expected !== 'never' || times === 0, () => `${model} was refused but exists on ${id}`);

@@ -50,7 +50,7 @@ async function simulateMinute(syncsMs: readonly number[]) {
   for (const workstation of shop) workstation.start();
   await advance(3_000);
   const firstTerm = term();
-  shop.sort((one, other) => Number(isLeader(other)) - Number(isLeader(one)));
+  shop.sort((a, b) => Number(isLeader(b)) - Number(isLeader(a)));
   const waitsMs = shop.map((workstation, n) => {
     workstation.disk.syncMs = syncsMs[n] ?? 0;
     workstation.disk.latency += Math.round(JITTER * workstation.disk.syncMs);

@@ -91,9 +91,9 @@ function isBefore(a: ScheduledEvent | undefined, b: ScheduledEvent | undefined):
 }
 
 function swap(heap: ScheduledEvent[], a: number, b: number): void {
-  const one = heap[a];
-  const other = heap[b];
-  if (one === undefined || other === undefined) return;
-  heap[a] = other;
-  heap[b] = one;
+  const first = heap[a];
+  const second = heap[b];
+  if (first === undefined || second === undefined) return;
+  heap[a] = second;
+  heap[b] = first;
 }

@@ -29,6 +29,9 @@ export function formatWithMajority(
     const intact = workstations.flatMap(({ view }) => (view === null || view.damaged ? [] : [view]));
     const position = ({ lastTerm, lastIndex }: CoreView) => ({ term: lastTerm, index: lastIndex });
     const best = intact.toSorted((a, b) => compareLogs(position(b), position(a)))[0];
-    return best !== undefined && isQuorum(best.configuration, (id) => intact.some((one) => one.id === id));
+    return (
+      best !== undefined &&
+      isQuorum(best.configuration, (id) => intact.some((workstation) => workstation.id === id))
+    );
   })?.[0];
 }

@@ -298,7 +298,7 @@ export class SimWorkstation {
       void request(replica)
         .then(resolve, reject)
         .finally(() => {
-          this.#crashListeners = this.#crashListeners.filter((one) => one !== onCrash);
+          this.#crashListeners = this.#crashListeners.filter((listener) => listener !== onCrash);
         });
     });
   }

@@ -45,7 +45,7 @@ export function checkStarts(farm: Farm, books: Books, fileIds: ReadonlyMap<Desig
   const problems: string[] = [];
   for (const { id, printer, series } of farm.machines) {
     const names = printer.starts.map(({ name }) => name);
-    for (const name of names.filter((one, n) => names.indexOf(one) < n))
+    for (const name of names.filter((candidate, n) => names.indexOf(candidate) < n))
       problems.push(`${id} was told twice to start ${name}`);
     for (const run of printer.history)
       if (designOf(run)?.series !== series) problems.push(`${run.file.name} is no file for ${id}`);
@@ -77,10 +77,12 @@ const countOf = (entries: readonly StockEntry[], { filaments }: Article) =>
   sumBy(
     entries.filter(
       ({ colours }) =>
-        filaments.every((one) =>
-          colours.some(({ colour, hex }) => colour === one.colour || hex === one.hex),
+        filaments.every((filament) =>
+          colours.some(({ colour, hex }) => colour === filament.colour || hex === filament.hex),
         ) &&
-        colours.every(({ colour, hex }) => filaments.some((one) => colour === one.colour || hex === one.hex)),
+        colours.every(({ colour, hex }) =>
+          filaments.some((filament) => colour === filament.colour || hex === filament.hex),
+        ),
     ),
     'quantity',
   );
@@ -90,7 +92,7 @@ export function checkParts(farm: Farm, books: Books, sales: readonly Sale[]): st
   const pairs = pair(farm, books);
   for (const { id, lines } of sales)
     for (const [position, { article, quantity }] of lines.entries()) {
-      const order = books.orders.find((one) => one.id === id);
+      const order = books.orders.find((candidate) => candidate.id === id);
       const item = order?.items[position];
       const { shipped = [], jobs = [] } = item ?? {};
       const runs = pairs

@@ -113,4 +113,5 @@ export const CLIPS: readonly Article[] = [BLACK_PLA, WHITE_PLA].map((filament) =
 export const ARTICLES: readonly Article[] = [...SERIES.flatMap(articlesOf), ...CLIPS];
 export const DESIGNS: readonly Design[] = distinct(ARTICLES.flatMap(({ designs }) => designs));
 
-export const largestPlateOf = ({ designs }: Article) => Math.max(...designs.map((one) => one.partsPerPlate));
+export const largestPlateOf = ({ designs }: Article) =>
+  Math.max(...designs.map((design) => design.partsPerPlate));

@@ -123,11 +123,11 @@ export class Faults {
     const { farm, random, isOver } = this.#setting;
     const from = random.between(10, 70) / 100;
     const forMs = random.between(2_000, 8_000);
-    const isReady = (one: Machine) =>
-      one.series.kind === kind &&
-      !this.#victims.has(one) &&
-      one.printer.active?.state === 'printing' &&
-      one.printer.active.progress >= from;
+    const isReady = (candidate: Machine) =>
+      candidate.series.kind === kind &&
+      !this.#victims.has(candidate) &&
+      candidate.printer.active?.state === 'printing' &&
+      candidate.printer.active.progress >= from;
     let machine = farm.machines.find(isReady);
     for (; machine === undefined; machine = farm.machines.find(isReady)) {
       if (isOver()) return;

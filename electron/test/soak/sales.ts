@@ -12,7 +12,7 @@ const BACKLOG = 2;
 /** What is ordered together, and about how many printers it keeps busy. */
 const RANGES = [
   ...SERIES.map((series) => ({
-    articles: ARTICLES.filter((one) => !CLIPS.includes(one) && one.designs[0]?.series === series),
+    articles: ARTICLES.filter((article) => !CLIPS.includes(article) && article.designs[0]?.series === series),
     printers: series.count,
   })),
   { articles: CLIPS, printers: 6 },
@@ -56,7 +56,7 @@ export class Sales {
   async topUp(): Promise<void> {
     const { runs } = this.#farm;
     for (const { articles, printers } of RANGES) {
-      const left = sumBy(articles, (one) => this.#platesOf(one, partsIn(runs, one)));
+      const left = sumBy(articles, (article) => this.#platesOf(article, partsIn(runs, article)));
       if (left < BACKLOG * printers) await this.#order(articles, printers);
     }
   }

@@ -39,7 +39,7 @@ export async function setUpShop(client: Client, farm: Farm): Promise<Map<Design,
     ...distinctBy(ARTICLES, ({ part }) => part).flatMap(({ part, designs, sku }): SingleInput[] => {
       // Their quantities are left to the labels in the files.
       const plates = designs.map((design) => ({ fileId: fileIds.get(design) ?? '' }));
-      const colours = ARTICLES.flatMap((one) => (one.part === part ? (one.colour ?? []) : []));
+      const colours = ARTICLES.flatMap((article) => (article.part === part ? (article.colour ?? []) : []));
       const product = { name: part, priceCents: 500, colours, parts: [{ part, quantity: 1 }] };
       return [
         { type: 'part.create', id: part, name: part, plates },

@@ -99,7 +99,7 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
   };
   const wrongSpools = {
     ...books,
-    spools: books.spools.map((one) => ({ ...one, remainingMg: one.remainingMg - 1_000 })),
+    spools: books.spools.map((spool) => ({ ...spool, remainingMg: spool.remainingMg - 1_000 })),
   };
   expect.soft(checkStarts(farm, lostPrint, fileIds)).not.toEqual([]);
   expect.soft(checkParts(farm, lostPrint, [...sales.all.values()])).not.toEqual([]);

@@ -53,7 +53,7 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
       if (isSelling) await sales.topUp();
       await operator.round();
       const stalled = farm.machines
-        .filter((one) => Date.now() - lastProgressOf(one) > stallMsOf(one))
+        .filter((machine) => Date.now() - lastProgressOf(machine) > stallMsOf(machine))
         .map(({ id }) => id);
       if (stalled.length >= (isSelling ? 1 : farm.machines.length))
         throw new Error(`Nothing starts on ${stalled.join(', ')}. Today: ${JSON.stringify(operator.today)}`);

@@ -112,7 +112,9 @@ export function hostileRequests(port: number, token: string): fc.Arbitrary<strin
   return fc.oneof(
     {
       weight: 3,
-      arbitrary: fc.tuple(fc.constantFrom(post, ...single), times).map(([one, n]) => one.repeat(n)),
+      arbitrary: fc
+        .tuple(fc.constantFrom(post, ...single), times)
+        .map(([character, n]) => character.repeat(n)),
     },
     // A file response ends with an empty write.
     { weight: 3, arbitrary: fc.constantFrom(1, 8).map((n) => request('GET /', bearer).repeat(n)) },

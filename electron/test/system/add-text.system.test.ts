@@ -100,8 +100,8 @@ describe('text that is added to a 3MF', () => {
       expect(unzip('-t', copy)).toContain('No errors');
       const names = unzip('-Z1', path).trim().split('\n');
       expect(unzip('-Z1', copy).trim().split('\n')).toEqual(names);
-      expect(names.filter((one) => entry(copy, one) !== entry(path, one)).sort()).toEqual(
-        [name, `${name}.md5`].filter((one) => names.includes(one)),
+      expect(names.filter((entryName) => entry(copy, entryName) !== entry(path, entryName)).sort()).toEqual(
+        [name, `${name}.md5`].filter((entryName) => names.includes(entryName)),
       );
       const gcode = entry(copy, name);
       expect(gcode.replace(ADDED, '') === entry(path, name)).toBe(true);

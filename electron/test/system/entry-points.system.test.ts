@@ -197,14 +197,14 @@ describe('npm run node', () => {
 describe('data directory', () => {
   it('rejects a second process and names the lock holder', async () => {
     const data = await createTempDir();
-    const one = await freeAddresses();
-    const first = startEntry('headless', ['--data', data, '--create', 'A', ...one.args]);
+    const addresses = await freeAddresses();
+    const first = startEntry('headless', ['--data', data, '--create', 'A', ...addresses.args]);
     await first.waitForOutput(/A · /);
     const other = await freeAddresses();
     const second = startEntry('headless', ['--data', data, ...other.args]);
     expect(await fatalMessage(second)).toBe(`The data folder ${data} is in use by process ${first.pid}.`);
     expect(await readFile(join(data, 'printraft.pid'), 'utf8')).toBe(`${first.pid}\n`);
-    expect((await fetchAsOwner(`${one.url}/NodeStatus`)).ok).toBe(true);
+    expect((await fetchAsOwner(`${addresses.url}/NodeStatus`)).ok).toBe(true);
   });
 
   it('cannot be a file', async () => {

@@ -126,7 +126,9 @@ describe('importing', () => {
     const entries = unzipSync(TWO_PLATES);
     const second = 'Metadata/plate_2.gcode';
     const changed = { ...entries, [second]: Buffer.concat([Buffer.from('M140 S65\n'), entries[second]!]) };
-    const exports = [entries, entries, changed].map((one, n) => zipSync(one, { mtime: `2027-01-0${n + 1}` }));
+    const exports = [entries, entries, changed].map((contents, n) =>
+      zipSync(contents, { mtime: `2027-01-0${n + 1}` }),
+    );
     for (const contents of exports) await save('box.gcode.3mf', contents).then(() => pass());
     const [first, , third] = exports.map((contents) => sha256(Buffer.from(contents)));
     expect([shop.files.size, ...shop.liveJobs().map(({ fileId }) => fileId)]).toEqual([3, first, third]);
@@ -330,8 +332,8 @@ describe('choosing a folder', () => {
     const { shop, start, save, path } = await createWatchedShop();
     await save('file', '');
     const paths = { plates: 'relative', [path('none')]: 'missing', [path('file')]: 'missing' };
-    for (const [one, problem] of Object.entries(paths))
-      expect(await start().choose({ path: one })).toMatchObject({ refusal: { params: { problem } } });
+    for (const [refused, problem] of Object.entries(paths))
+      expect(await start().choose({ path: refused })).toMatchObject({ refusal: { params: { problem } } });
     expect(shop.watchedFolders.size).toBe(0);
   });
 });
@@ -366,7 +368,7 @@ describe('what needs a person', () => {
     expect(today()).toEqual(['sign.gcode: The computer’s disk is full.']);
     // Permissions would not stop a test that runs as root.
     start('a', {
-      list: async (folder) => (await listFolder(folder)).map((one) => ({ ...one, path: path('locked') })),
+      list: async (folder) => (await listFolder(folder)).map((entry) => ({ ...entry, path: path('locked') })),
     });
     await pass(3, MINUTE_MS);
     expect(today()).toEqual(['sign.gcode: Cannot be read. Check its permissions.']);

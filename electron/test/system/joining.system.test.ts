@@ -97,12 +97,12 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
       'six members everywhere',
       async () => {
         const joined = await Promise.all(all.map((workstation) => isActiveMember(workstation, 6)));
-        return joined.every((one) => one);
+        return joined.every((hasJoined) => hasJoined);
       },
       JOIN_TIMEOUT_MS,
     );
     console.info(`six are members ${Math.round(performance.now() - startedAt)} ms after five were started`);
-    const shops = await Promise.all(all.map(async (one) => (await one.membership())?.shop));
+    const shops = await Promise.all(all.map(async (workstation) => (await workstation.membership())?.shop));
     expect(new Set(shops)).toEqual(new Set(['Northside']));
   });
 
@@ -131,8 +131,10 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
     await until(
       'three members',
       async () => {
-        const joined = await Promise.all([first, ...joiner].map((one) => isActiveMember(one, 3)));
-        return joined.every((one) => one);
+        const joined = await Promise.all(
+          [first, ...joiner].map((workstation) => isActiveMember(workstation, 3)),
+        );
+        return joined.every((hasJoined) => hasJoined);
       },
       JOIN_TIMEOUT_MS,
     );

@@ -263,8 +263,8 @@ describe.concurrent('addresses', () => {
     const other = await simulate(kind, { name: 'other' });
     const moved = await move(kind, old);
     // Creality's answer to a search has no serial number.
-    for (const one of [other, moved])
-      announce(kind, one, { serial: kind === 'creality' ? null : one.identity });
+    for (const simulator of [other, moved])
+      announce(kind, simulator, { serial: kind === 'creality' ? null : simulator.identity });
     await shows('A', { newAddress: { url: moved.url, needsKey } });
     const accept = ({ url, secret }: RunningPrinter) =>
       service.handlers.setConnection(

@@ -53,7 +53,8 @@ async function openShop() {
         const text = await response.text();
         return response.ok && text;
       }),
-    divergence: async (at: number) => (await health(at)).warnings.find((one) => one.code === 'diverged'),
+    divergence: async (at: number) =>
+      (await health(at)).warnings.find((warning) => warning.code === 'diverged'),
     copyB: () => cp(shop.directory(B), backup, { recursive: true, verbatimSymlinks: true }),
     restoreB: async (how: string) => {
       if (how === 'replaced') await rm(shop.directory(B), { recursive: true });

@@ -14,14 +14,14 @@ it('a three-node shop survives losing its leader while one follower has a very s
   const shop = await startShop({ env: (number) => (slow.has(number) ? SLOW : {}) });
   onTestFinished(() => shop.stopAll());
   const leader = await shop.waitForLeader();
-  const [one = 1, other = 2] = shop.numbers.filter((number) => number !== leader);
-  slow.add(one);
-  await shop.restart(one);
+  const [first = 1, second = 2] = shop.numbers.filter((number) => number !== leader);
+  slow.add(first);
+  await shop.restart(first);
   await shop.waitForLeader();
 
   await shop.kill(leader);
-  await addPrinterWithRetry(shop.url(other), 'afterwards');
-  expect(await (await fetchAsOwner(`${shop.url(other)}/api/v1/printers`)).json()).toMatchObject([
+  await addPrinterWithRetry(shop.url(second), 'afterwards');
+  expect(await (await fetchAsOwner(`${shop.url(second)}/api/v1/printers`)).json()).toMatchObject([
     { id: 'afterwards' },
   ]);
 });

@@ -10,12 +10,12 @@ it('refuses records swapped between members and accepts them once swapped back',
   onTestFinished(() => shop.stopAll());
   await shop.kill(1, 'SIGTERM');
   await shop.kill(2, 'SIGTERM');
-  const one = recordsDir(shop.directory(1));
+  const first = recordsDir(shop.directory(1));
   const two = recordsDir(shop.directory(2));
   const temp = join(shop.root, 'aside');
   const swap = async () => {
-    await rename(one, temp);
-    await rename(two, one);
+    await rename(first, temp);
+    await rename(two, first);
     await rename(temp, two);
   };
   await swap();

@@ -71,7 +71,9 @@ it.skipIf(lacksWine)(
         model: `M${n}`,
       }));
       for (let n = 0; n < 3; n++) await send('POST', '/commands', { type: 'batch', commands });
-      await until('a snapshot', async () => (await snapshots()).some((one) => !before.includes(one)));
+      await until('a snapshot', async () =>
+        (await snapshots()).some((snapshot) => !before.includes(snapshot)),
+      );
     }
     await takeSnapshot();
     // On a slow machine, another snapshot may replace this one before it is locked.

@@ -437,7 +437,7 @@ it('names the jobs and spools that the window knows', () => {
   expect(
     activitiesFor(commands)
       .slice(-2)
-      .map((one) => formatAction(ENGLISH, one)),
+      .map((activity) => formatAction(ENGLISH, activity)),
   ).toEqual(['started job Bracket on P-1 with PLA Red', 'edited spool PLA Red: note set to dry']);
 });
 

@@ -42,7 +42,7 @@ export const useBoughtValues = (listed: Product['boughtParts'] = []): Values =>
   Object.fromEntries(
     useBoughtParts().map((part) => [
       fieldOf(part),
-      String(listed.find((one) => one.part === part.id)?.quantity ?? ''),
+      String(listed.find((entry) => entry.part === part.id)?.quantity ?? ''),
     ]),
   );
 

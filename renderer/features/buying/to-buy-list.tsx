@@ -35,8 +35,8 @@ function useRecentUse() {
   return use;
 }
 
-const keyOf = (one: Purchase) =>
-  `${one.kind}/${one.kind === 'part' ? one.part.id : one.kind === 'filament' ? one.filament.id : [one.material, one.colour].join()}`;
+const keyOf = (purchase: Purchase) =>
+  `${purchase.kind}/${purchase.kind === 'part' ? purchase.part.id : purchase.kind === 'filament' ? purchase.filament.id : [purchase.material, purchase.colour].join()}`;
 
 /** The filament or the bought parts that will run out. Hidden if there are none. */
 export function ToBuyList({ of }: Readonly<{ of: 'filament' | 'parts' }>) {
@@ -59,7 +59,7 @@ export function ToBuyList({ of }: Readonly<{ of: 'filament' | 'parts' }>) {
   const [showsAll, showAll] = useState(false);
   // Once a person works through the list, a row that they have marked must not make way for the next.
   const [known, setKnown] = useState<readonly string[]>([]);
-  const byKey = new Map(purchases.map((one) => [keyOf(one), one]));
+  const byKey = new Map(purchases.map((purchase) => [keyOf(purchase), purchase]));
   const keys = inKnownOrder(known, [...byKey.keys()]);
   const hold = () => setKnown(keys);
   if (purchases.length === 0) return null;

@@ -138,9 +138,9 @@ export function ChannelDialog({ channel, send, onClose }: ChannelDialogProps) {
         )}
         <ServiceFields />
         <SelectField name="language" label={t('channels.fields.language')} width={3}>
-          {LANGUAGES.map((one) => (
-            <option key={one} value={one} lang={one}>
-              {new Intl.DisplayNames(one, { type: 'language' }).of(one)}
+          {LANGUAGES.map((code) => (
+            <option key={code} value={code} lang={code}>
+              {new Intl.DisplayNames(code, { type: 'language' }).of(code)}
             </option>
           ))}
         </SelectField>

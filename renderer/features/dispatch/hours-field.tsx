@@ -38,7 +38,7 @@ export function HoursField({ name, newPeriod }: HoursFieldProps) {
       {periods.map((period, index) => {
         const edit = (fields: Partial<Period>) => save(periods.with(index, { ...period, ...fields }));
         const toggle = (day: number) =>
-          edit({ days: WEEK.filter((one) => period.days.includes(one) !== (one === day)) });
+          edit({ days: WEEK.filter((weekday) => period.days.includes(weekday) !== (weekday === day)) });
         return (
           <div
             key={index}

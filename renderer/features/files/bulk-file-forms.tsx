@@ -56,7 +56,7 @@ export function TagFiles({ ids }: BulkProps) {
         asOneCommand(
           ids.map((id) => {
             const kept = (files.get(id)?.tags ?? []).filter(
-              (tag) => !removeTags.some((one) => sameText(one, tag)),
+              (tag) => !removeTags.some((removed) => sameText(removed, tag)),
             );
             return { type: 'file.edit', id, tags: distinct([...kept, ...addTags]) };
           }),

@@ -27,7 +27,9 @@ const fileEdit = formSchema(fileFields, '.');
 
 export function EditFile({ file }: FileProps) {
   const { t } = useTranslator();
-  const canEject = useReplica(({ tables }) => [...tables.printers.values()].some((one) => one.selfClearing));
+  const canEject = useReplica(({ tables }) =>
+    [...tables.printers.values()].some((printer) => printer.selfClearing),
+  );
   return (
     <CommandForm
       title={t('files.edit.title')}

@@ -128,9 +128,10 @@ function Replace({ row: { part, plates }, plate }: PlateProps) {
 
 /** Every nozzle size that the file uses, in µm. */
 const nozzlesOf = ({ nozzleUm, plates }: LibraryFile) =>
-  distinct([nozzleUm, ...plates.flatMap(({ filaments }) => filaments.map((one) => one.nozzleUm))]).filter(
-    (um) => typeof um === 'number',
-  );
+  distinct([
+    nozzleUm,
+    ...plates.flatMap(({ filaments }) => filaments.map((filament) => filament.nozzleUm)),
+  ]).filter((um) => typeof um === 'number');
 
 function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: PlateFilament }>) {
   const { t, grams, millimetres } = useTranslator();
@@ -144,7 +145,7 @@ function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: Plate
     side,
     nozzleUm = file.nozzleUm,
   } = filament;
-  const hasTools = file.plates.some(({ filaments }) => filaments.some((one) => one.tool > 0));
+  const hasTools = file.plates.some(({ filaments }) => filaments.some((sibling) => sibling.tool > 0));
   return (
     <p className="product">
       <Swatch hex={defaultColour ? null : colourHex} />

@@ -23,7 +23,8 @@ const shadesByName = weakMemo(
 export const shadeOf = ({ filaments }: Pick<Shop, 'filaments'>, colour: string | null | undefined) =>
   colour ? (shadesByName(filaments).get(colour.toLowerCase()) ?? colourHex(colour)) : null;
 
-const hexOf = (shop: Tables, one: Coloured | null | undefined) => one?.hex ?? shadeOf(shop, one?.colour);
+const hexOf = (shop: Tables, coloured: Coloured | null | undefined) =>
+  coloured?.hex ?? shadeOf(shop, coloured?.colour);
 
 /** Supports and inlays weigh less than the part. */
 const heaviest = <T extends Readonly<{ weightMg: number }>>(materials: readonly T[]) =>
@@ -36,7 +37,7 @@ const spoolColour = (shop: Tables, spool: string | null | undefined) =>
 function slotColour(shop: Tables, printerId: string, slot: number | null | undefined): string | null {
   const printer = shop.printers.get(printerId);
   const slots = printer ? recordedSlots(shop, printer) : [];
-  const found = slots.find((one) => one.slot === (slot ?? (slots.length === 1 ? 1 : null)));
+  const found = slots.find((candidate) => candidate.slot === (slot ?? (slots.length === 1 ? 1 : null)));
   return hexOf(shop, (found?.inDoubt ? undefined : found?.linked?.filament) ?? found?.content);
 }
 

@@ -70,7 +70,7 @@ it.each([
     file('clip', { printerModel: 'MK4S', ...fields }),
     partOfFiles('clip', 'clip'),
   );
-  const models = platesOf(shop, shop.parts.get('clip')).flatMap((one) => modelsFor(shop.printers, one));
+  const models = platesOf(shop, shop.parts.get('clip')).flatMap((sliced) => modelsFor(shop.printers, sliced));
   expect(models).toMatchObject([{ name: 'MK4S', blockers: codes.map((code) => ({ code })) }]);
 });
 

@@ -52,7 +52,12 @@ describe('preview', () => {
 it('stores no file that may have addresses', () => {
   const columns = [{ header: 'Shipping Street', field: null, example: '' }];
   const variants = [{}, { kind: 'orders' }, { kind: null }, { columns }] as const;
-  expect(variants.map((one) => mayStoreFile({ ...planned, ...one }))).toEqual([true, false, false, false]);
+  expect(variants.map((variant) => mayStoreFile({ ...planned, ...variant }))).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
 });
 
 describe('after a reload', () => {

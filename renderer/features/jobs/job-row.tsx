@@ -209,9 +209,9 @@ function PrintStatus({ job }: JobProps) {
   const printers = useReplica(useShallow(({ tables }) => printersOf(tables, job)));
   const isRunning = job.status === 'Running';
   const only = isRunning && printers.length === 1 ? (printers[0] ?? '') : '';
-  const live = useLivePrinter(only, (one) => ({
-    state: liveStateOf(one),
-    percent: reportedProgressOf(one)?.percent ?? null,
+  const live = useLivePrinter(only, (printer) => ({
+    state: liveStateOf(printer),
+    percent: reportedProgressOf(printer)?.percent ?? null,
   }));
   const where = job.declineReason || printers.map(printerName).join(', ');
   return (

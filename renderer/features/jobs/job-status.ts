@@ -60,8 +60,10 @@ export function waitingFor(
     const { printer, spools, blockers, blocked, clearPlate, substitution } = start;
     const filamentsOn = (mapped: typeof spools) =>
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool)?.filament) ?? []);
-    const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
-    const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
+    const toLoad = filamentsOn(
+      spools.filter((assignment) => needsLoad(assignment) && !start.toLink.includes(assignment.tool)),
+    );
+    const filament = andList(distinct(toLoad.map((needed) => formatMaterial(translator, needed))));
     const isFixedByLoading = filament !== '' && start.toLink.length === 0 && blockers.every(needsLoading);
     if (blocked !== '' && !isFixedByLoading)
       return say('task', t('jobs.status.printer', { printer }), blocked);

@@ -29,10 +29,12 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   const printer = useRecord('printers', printerId);
   const library = useLibrary();
   const jobPlate = printer === undefined ? jobView(job) : jobPlateFor(library, job, printer);
-  const known = spools.flatMap((one): ShownMaterial | [] => {
-    if (one.spool) return one;
-    const filament = printer && unrecordedIn(printer)[(one.slot ?? 0) - 1];
-    return filament ? { ...one, spool: null, material: filament.material, colour: filament.colour } : [];
+  const known = spools.flatMap((assignment): ShownMaterial | [] => {
+    if (assignment.spool) return assignment;
+    const filament = printer && unrecordedIn(printer)[(assignment.slot ?? 0) - 1];
+    return filament
+      ? { ...assignment, spool: null, material: filament.material, colour: filament.colour }
+      : [];
   });
   const materials: readonly ShownMaterial[] =
     known.length > 0 && known.length === spools.length ? known : jobPlate.materials;

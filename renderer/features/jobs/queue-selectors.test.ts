@@ -20,7 +20,7 @@ function shopOf(
     printers: table(...printers),
     spools: table(
       ...spools.map((spool) => {
-        const printer = printers.find((one) => one.loaded.includes(spool.id));
+        const printer = printers.find((candidate) => candidate.loaded.includes(spool.id));
         return printer ? { ...spool, printer: printer.id, slot: 1 } : spool;
       }),
     ),
@@ -72,7 +72,7 @@ describe('nextOn', () => {
       shop().do(connect('XL')),
       shop().do(connect('XL'), { type: 'spool.move', id: 'A', printer: 'XL' }),
     ];
-    expect(shops.map((one) => nextOn(one, 'XL')?.needsReview)).toEqual([false, true, false]);
+    expect(shops.map((tables) => nextOn(tables, 'XL')?.needsReview)).toEqual([false, true, false]);
   });
 
   it('returns the first job that could start on the printer, named or not', () => {

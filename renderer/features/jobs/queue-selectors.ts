@@ -125,7 +125,7 @@ function formatSubstitution(translator: Translator, shop: QueueShop, id: string,
   if (!job || !printer) return '';
   const facts = factsOf(shop);
   const texts = jobPlateFor(shop, job, printer).materials.flatMap(({ tool, colour }) => {
-    const { spool = null, slot = null } = place.spools.find((one) => one.tool === tool) ?? {};
+    const { spool = null, slot = null } = place.spools.find((assignment) => assignment.tool === tool) ?? {};
     const found = facts.finder.get(spool);
     const content = found ? contentOf(found.filament) : facts.about(printer).slots[(slot ?? 0) - 1]?.content;
     if (colour === null || !content || hasColour(colour, content)) return [];
@@ -167,7 +167,7 @@ export function nextOn(
   printerId: string,
   planned: Pick<NextJob, 'job' | 'chosen'> | null | undefined,
 ): StartOption | null {
-  const isNext = (one: string) => isReleased(suggestionsFor(shop, one));
+  const isNext = (candidate: string) => isReleased(suggestionsFor(shop, candidate));
   const id = planned && isNext(planned.job) ? planned.job : jobsFor(shop, printerId).find(isNext);
   if (id === undefined) return null;
   const entry = suggestionsFor(shop, id);
@@ -177,7 +177,7 @@ export function nextOn(
   const place =
     planned?.job === job.id && planned.chosen.length > 0
       ? placementOf(factsOf(shop), job, printer, planned.chosen)
-      : entry.places.find((one) => one.printer === printerId);
+      : entry.places.find((candidate) => candidate.printer === printerId);
   return place
     ? startAt(translator, shop, job.id, place)
     : unplacedStart(translator, job.id, printerId, entry.reasons);
@@ -232,7 +232,9 @@ export function freeStart(
 export function nearestPrinter(shop: QueueShop, job: Job): string {
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const { compatible, closest } = compatibilityAmong(factsOf(shop), job, printers);
-  return (compatible.find((one) => recordBlockers(one).length === 0) ?? compatible[0] ?? closest)?.id ?? '';
+  return (
+    (compatible.find((printer) => recordBlockers(printer).length === 0) ?? compatible[0] ?? closest)?.id ?? ''
+  );
 }
 
 /** Returns all start options, best first. */
@@ -255,7 +257,7 @@ export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]
 
 /** Lists the spools that must be loaded first; empty if there are none. */
 export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>
-  formatSpools(spools.filter((one) => needsLoad(one) && !toLink.includes(one.tool)));
+  formatSpools(spools.filter((assignment) => needsLoad(assignment) && !toLink.includes(assignment.tool)));
 
 export function startCommand({ job, printer, spools, clearPlate, blocked }: StartOption) {
   return {

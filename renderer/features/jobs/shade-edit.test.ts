@@ -22,9 +22,9 @@ function shopWith(wanted: string) {
 
 it('says that only the shade differs, and prints in the shop’s own once that is chosen', () => {
   const { shop, job, shortfalls } = shopWith('#0000ff');
-  expect(shortfalls().map((one) => formatBlocker(ENGLISH, { code: 'shortfall', ...one }))).toEqual([
-    'needs another shade of PLA Blue than your Army Blue',
-  ]);
+  expect(
+    shortfalls().map((shortfall) => formatBlocker(ENGLISH, { code: 'shortfall', ...shortfall })),
+  ).toEqual(['needs another shade of PLA Blue than your Army Blue']);
   shop.do(shadeEdit(job(), { colour: '#0000ff', shade: 'Army Blue' }));
   expect(shortfalls()).toEqual([]);
   expect(job().materials).toMatchObject([

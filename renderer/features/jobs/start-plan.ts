@@ -89,14 +89,17 @@ export function planStart(
   // A tool for which the records have no spool to offer prints from a slot without one.
   const unrecorded = requirements.tools.flatMap(({ entry }, index): Choice[] => {
     const { tool, spool, slot = null } = { ...entry, ...withoutShelf.mapping[index] };
-    const isOffered = facts.finder.inShop(entry).some((one) => !isPrintingElsewhere(one.spool, printer.id));
+    const isOffered = facts.finder
+      .inShop(entry)
+      .some((offer) => !isPrintingElsewhere(offer.spool, printer.id));
     return spool !== null || slot === null || isOffered ? [] : [{ tool, slot }];
   });
   const suggested = preflight(facts, job, printer, { chosen: [...wanted, ...unrecorded], shelf: true });
   const { slots } = facts.about(printer);
   const acceptParts = values.acceptParts === 'yes';
   const first = supplyOf(shop, job, printer, suggested, suggested.mapping.filter(needsLoad), acceptParts);
-  const asLoaded = first.loads > 0 && [withoutShelf, suggested].find((one) => printsAsLoaded(one, slots));
+  const asLoaded =
+    first.loads > 0 && [withoutShelf, suggested].find((mapping) => printsAsLoaded(mapping, slots));
   const supplies = asLoaded ? [first, supplyOf(shop, job, printer, asLoaded, [], acceptParts)] : [first];
   const picked = asLoaded ? supplies.find(({ key }) => key === values.supply) : first;
   return { requirements, slots, supplies, shown: picked ?? first, canStart: picked?.blockers.length === 0 };
@@ -107,8 +110,8 @@ export const needsLoad = ({ spool, slot, loadInto }: MappedMaterial): boolean =>
 
 const printsAsLoaded = ({ mapping, blockers }: Preflight, slots: readonly SlotState[]) =>
   mapping.every(({ slot }) =>
-    slots.some((one) => one.slot === slot && (one.linked ?? one.content ?? one.tray?.loaded)),
-  ) && blockers.every((one) => !isHard(one) || isUnavailability(one));
+    slots.some((state) => state.slot === slot && (state.linked ?? state.content ?? state.tray?.loaded)),
+  ) && blockers.every((blocker) => !isHard(blocker) || isUnavailability(blocker));
 
 function supplyOf(
   shop: QueueShop,
@@ -128,7 +131,11 @@ function supplyOf(
     if (requirements.isSent || slot !== null) moves.set(spool.id, loadInto);
   }
   const spools = chosenSpools(
-    mapping.map((one) => (one.spool === null ? one : { ...one, slot: moves.get(one.spool) ?? one.slot })),
+    mapping.map((assignment) =>
+      assignment.spool === null
+        ? assignment
+        : { ...assignment, slot: moves.get(assignment.spool) ?? assignment.slot },
+    ),
     requirements.isSent,
   );
   const after = afterMoves(shop, printer, moves);

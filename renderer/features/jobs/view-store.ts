@@ -11,7 +11,7 @@ const UNFILTERED = { ...NO_CRITERIA, from: '', to: '' };
 function loadOrder(): JobOrder {
   try {
     const [saved, direction] = (localStorage.getItem(KEY) ?? '').split(' ');
-    const column = SORT_COLUMNS.find((one) => one === saved) ?? 'place';
+    const column = SORT_COLUMNS.find((candidate) => candidate === saved) ?? 'place';
     return { column, descending: direction === 'descending' };
   } catch {
     return { column: 'place', descending: false };

@@ -85,7 +85,7 @@ export function ModelPanel({
   const { id, model } = part;
   const shop = useReplica(({ tables }) => tables);
   const demands = demandsOf(shop).filter((demand) => demand.part.id === id);
-  const material = demands.find((one) => awaitsSlicing(shop, { ...one, part: id }))?.material ?? null;
+  const material = demands.find((demand) => awaitsSlicing(shop, { ...demand, part: id }))?.material ?? null;
   const found = useSlicingState(part, material);
   // Nothing is sliced until somebody wants it.
   const isIdle = found?.code === 'slicing' && demands.length === 0 && model.meshId !== null;

@@ -69,7 +69,7 @@ export function createScene(canvas: HTMLCanvasElement, context: WebGL2RenderingC
     },
     dispose() {
       observer.disconnect();
-      for (const one of [controls, geometry, model.material, bed, renderer]) one.dispose();
+      for (const resource of [controls, geometry, model.material, bed, renderer]) resource.dispose();
     },
   };
 }

@@ -72,8 +72,8 @@ export function SlicingSettings({
     .sort((a, b) => b.file.createdAt - a.file.createdAt)
     .slice(0, MAX_OFFERED)
     .flatMap(({ name, file }) =>
-      actionsFor(file).map((one) => ({
-        ...one,
+      actionsFor(file).map((action) => ({
+        ...action,
         key: file.id,
         label: name,
         hint: formatSetup(translator, file),

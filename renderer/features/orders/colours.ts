@@ -25,7 +25,9 @@ export const suitsChoice = (shop: Catalogue, choice: PartChoice) =>
 
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>
-  madeOf(wantedIn(shop, choice).map((one) => (one.colourRequired ? one : { ...one, colour: null })));
+  madeOf(
+    wantedIn(shop, choice).map((wanted) => (wanted.colourRequired ? wanted : { ...wanted, colour: null })),
+  );
 
 /** Leaves out a material that is the required one, and so goes without saying. */
 export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>

@@ -30,7 +30,7 @@ export const formatBuyersText = (line: OrderLine): string =>
 function nameOf(translator: Translator, { products }: Pick<Shop, 'products'>, line: OrderLine) {
   const name = line.sku === null ? line.name : (products.get(line.product)?.name ?? titleOf(line.name));
   const colour = coloursOf(line)
-    .flatMap((one) => (one ? formatMaterial(translator, { colour: one }) : []))
+    .flatMap((ordered) => (ordered ? formatMaterial(translator, { colour: ordered }) : []))
     .join('/');
   const text = formatBuyersText(line);
   if (text !== '') return { name, full: `${name}: ${text}` };

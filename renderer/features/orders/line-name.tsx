@@ -76,8 +76,8 @@ function Colours({ item, onSlip }: Readonly<{ item: OrderItem }> & SlipProps) {
   const anyColour = onSlip && contents.length === 1 ? '' : translator.t('forms.choose.anyColour');
   return contents.map((entry, position) => (
     <span key={position} className="colour-name">
-      {entry.colours.map((one) => (
-        <NamedSwatch key={one.colour} colour={one.colour} />
+      {entry.colours.map((colour) => (
+        <NamedSwatch key={colour.colour} colour={colour.colour} />
       ))}
       {contents.length > 1 && `${translator.number(entry.quantity)} × `}
       {joinFacts(formatMadeOf(translator, entry), entry.colours.length === 0 && anyColour)}

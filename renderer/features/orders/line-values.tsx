@@ -12,14 +12,14 @@ export function LineValues({ values }: Readonly<{ values: readonly LineValue[] }
   if (shown.length === 0) return null;
   return (
     <p className="order-line-facts" translate="no">
-      {shown.map((one, position) =>
-        one.isText ? (
+      {shown.map((value, position) =>
+        value.isText ? (
           <span key={position}>
-            {one.option && `${one.option}: `}
-            <bdi className="buyers-text">{one.value}</bdi>
+            {value.option && `${value.option}: `}
+            <bdi className="buyers-text">{value.value}</bdi>
           </span>
         ) : (
-          <span key={position}>{formatValue(one)}</span>
+          <span key={position}>{formatValue(value)}</span>
         ),
       )}
     </p>
@@ -29,7 +29,7 @@ export function LineValues({ values }: Readonly<{ values: readonly LineValue[] }
 function lineOfJob({ jobs, orders }: Shop, id: string | null | undefined): OrderLine | undefined {
   const job = jobs.get(id);
   const order = orders.get(job?.order);
-  const item = job && order?.items.find((one) => one.jobs.includes(job.id));
+  const item = job && order?.items.find((candidate) => candidate.jobs.includes(job.id));
   return item && order?.lines.find((line) => line.id === item.line);
 }
 

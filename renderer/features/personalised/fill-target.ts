@@ -31,7 +31,7 @@ export function targetOfPart(
   part: Part | undefined,
 ): FillTarget | undefined {
   for (const order of part?.personal ? orders.values() : []) {
-    const item = order.items.find((one) => one.part === part?.id && one.wanted > 0);
+    const item = order.items.find((candidate) => candidate.part === part?.id && candidate.wanted > 0);
     if (item) return { order: order.id, line: item.line, own: item.part };
   }
   return undefined;

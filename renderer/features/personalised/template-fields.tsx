@@ -81,18 +81,20 @@ export function ParameterFields({ option, kind }: Readonly<{ option: string; kin
   const chosen = values[name] ?? '';
   const parameters = distinctBy(
     templates.flatMap(({ template }) => parametersOf(template ?? '')),
-    (one) => one.name,
+    (declared) => declared.name,
   );
-  const parameter = parameters.find((one) => one.name === chosen);
+  const parameter = parameters.find((candidate) => candidate.name === chosen);
   const offered = parameters.filter(({ value }) => kind !== 'text' || typeof value !== 'boolean');
   const keys = kind === 'parts' && chosen !== '' ? splitKeys(values[optionField(option, 'values')]) : [];
   return (
     <div className="line-values">
       <SelectField name={name} label={t('personalised.template.parameter')}>
         <option value="">{t('personalised.template.noParameter')}</option>
-        {chosen !== '' && !offered.some((one) => one.name === chosen) && <option>{chosen}</option>}
-        {offered.map((one) => (
-          <option key={one.name}>{one.name}</option>
+        {chosen !== '' && !offered.some((candidate) => candidate.name === chosen) && (
+          <option>{chosen}</option>
+        )}
+        {offered.map((offer) => (
+          <option key={offer.name}>{offer.name}</option>
         ))}
       </SelectField>
       {keys.map((key) => {
@@ -103,7 +105,7 @@ export function ParameterFields({ option, kind }: Readonly<{ option: string; kin
               key={key}
               name={valueField(option, key, 'argument')}
               label={t('personalised.template.argument', { parameter: chosen, value })}
-              suggestions={parameter?.choices?.map((one) => String(one.value)) ?? []}
+              suggestions={parameter?.choices?.map((choice) => String(choice.value)) ?? []}
               placeholder={value}
             />
           )

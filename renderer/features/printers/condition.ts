@@ -113,6 +113,6 @@ export function rankPrinters(shop: LiveShop, printers: readonly Printer[], items
 
 /** Leaves out the tones that no printer has. */
 export const countTones = (ranked: readonly Ranked[]) =>
-  TONES.map((tone) => ({ tone, count: ranked.filter((one) => one.tone === tone).length })).filter(
+  TONES.map((tone) => ({ tone, count: ranked.filter((condition) => condition.tone === tone).length })).filter(
     ({ count }) => count > 0,
   );

@@ -10,7 +10,8 @@ type Machine = Pick<Printer, 'maker' | 'model'>;
 /** `P1S`, or `P1S 2` if that is taken. */
 function freeName(wanted: string, others: readonly Printer[]): string {
   const name = wanted.slice(0, 60).trim();
-  const isTaken = (text: string) => others.some((one) => !one.retired && sameText(one.name, text));
+  const isTaken = (text: string) =>
+    others.some((printer) => !printer.retired && sameText(printer.name, text));
   let free = name;
   for (let number = 2; isTaken(free); number++) free = `${name} ${number}`;
   return free;

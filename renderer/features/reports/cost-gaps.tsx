@@ -20,7 +20,7 @@ export function CostGaps({ jobs = [], open, printer }: CostGapsProps) {
   const prices = [
     ...filaments
       .flatMap((id) => table.get(id) ?? [])
-      .map((one) => t('reports.gaps.price', { name: productName(one) })),
+      .map((filament) => t('reports.gaps.price', { name: productName(filament) })),
     ...rates.map((name) => t(`reports.gaps.${name}`)),
   ];
   const gaps = [

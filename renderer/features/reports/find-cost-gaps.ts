@@ -28,7 +28,7 @@ export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly 
   ];
   const rates = open.map((job) => ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop)));
   const allRates = (name: keyof Rates) => [
-    ...rates.map((one) => one[name]),
+    ...rates.map((printerRates) => printerRates[name]),
     ...ended.map((print) => rateFor(shop, print, name)),
   ];
   const isFree = (name: keyof Rates) => allRates(name).every((rate) => rate === 0);
@@ -47,7 +47,7 @@ export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly 
     unmeasured: ended.find(
       ({ usage, duration }) =>
         duration?.source === 'unknown' ||
-        usage.some((one) => one.source === 'unknown' || (one.spool === null && one.usedMg > 0)),
+        usage.some((figure) => figure.source === 'unknown' || (figure.spool === null && figure.usedMg > 0)),
     )?.id,
   };
 }

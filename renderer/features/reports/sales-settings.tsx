@@ -40,7 +40,7 @@ export function salesShape(decimal: DecimalSeparator) {
 export function salesValues(settings: Settings, decimal: DecimalSeparator) {
   const { labourRateCents, postageCents, taxPercent, storeFees } = settings;
   const fees = FEE_STORES.flatMap((store) => {
-    const fee = storeFees.find((one) => one.store === store);
+    const fee = storeFees.find((candidate) => candidate.store === store);
     return [
       [`${store}Percent`, fee ? formatNumberInput(fee.percent, decimal, 1) : ''],
       [`${store}PerOrder`, formatPriceInput(fee?.perOrderCents ?? null, decimal)],

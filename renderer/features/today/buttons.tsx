@@ -42,7 +42,7 @@ export function Runs({ needs, command, printer, icon, kind, job = '', waits = fa
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>
-    [...byKey.values()].some((one) => JSON.stringify(one) === text),
+    [...byKey.values()].some((candidate) => JSON.stringify(candidate) === text),
   );
   return (
     <Allowed needs={needs}>

@@ -64,7 +64,7 @@ export type Loaded = Readonly<{ slot: number; spool: string | undefined }>;
 
 /** Whether this spool is all that a planned change loads. With any other, the start of its job would be refused. */
 export const isWholeChange = (planned: readonly Loaded[], { slot, spool }: Loaded): boolean =>
-  planned.every((one) => one.slot === slot && one.spool === spool);
+  planned.every((assignment) => assignment.slot === slot && assignment.spool === spool);
 
 /**
  * What an automatic printer starts as soon as its plate is confirmed, or null if that is not certain. Undefined until

@@ -190,7 +190,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
               !retry && { type: 'job.hold', id: job.id, held: true },
             ];
           }
-          const isFailure = FAILURES.some((one) => one === values.reason);
+          const isFailure = FAILURES.some((failure) => failure === values.reason);
           const { fileId, plateIndex } = print;
           return [
             { type: isFailure ? 'print.fail' : 'print.cancel', id, reason, retry: values.retry === 'yes' },
@@ -257,7 +257,9 @@ function ReasonFields({ reasons, isHeld }: Readonly<{ reasons: readonly Reason[]
   const { setValue } = useFormContext<Values>();
   const reason = useWatch<Values>({ name: 'reason' });
   const suggestRetry = (picked: string) =>
-    setValue('retry', !isHeld && FAILURES.some((one) => one === picked) ? 'yes' : '', { shouldDirty: true });
+    setValue('retry', !isHeld && FAILURES.some((failure) => failure === picked) ? 'yes' : '', {
+      shouldDirty: true,
+    });
   return (
     <>
       <ChoiceField

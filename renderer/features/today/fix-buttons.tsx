@@ -53,7 +53,7 @@ export function Fixes({
   return distinctBy(all, ({ fix }) => fix)
     .filter(({ fix }) => !except?.includes(fix))
     .slice(0, most)
-    .map((one) => <FixButton key={one.fix} {...one} {...place} />);
+    .map((remedy) => <FixButton key={remedy.fix} {...remedy} {...place} />);
 }
 
 type FixProps = Place & Readonly<{ fix: Fix; cause: Wait | Blocker | undefined; roomy?: boolean }>;

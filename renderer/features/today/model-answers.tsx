@@ -10,14 +10,14 @@ export function ModelAnswers({ item: { subject, suggestions } }: Readonly<{ item
   const { id } = subject;
   return (
     <>
-      {suggestions.map((one) => (
+      {suggestions.map((suggestion) => (
         <Runs
-          key={`${one.maker} ${one.model}`}
+          key={`${suggestion.maker} ${suggestion.model}`}
           needs="printer.edit"
-          command={{ type: 'printer.edit', id, ...one }}
+          command={{ type: 'printer.edit', id, ...suggestion }}
           printer={id}
         >
-          {suggestions.length === 1 ? t('attention.model.yes') : ownModelName(one)}
+          {suggestions.length === 1 ? t('attention.model.yes') : ownModelName(suggestion)}
         </Runs>
       ))}
       <DialogButton needs="printer.edit" dialog={{ form: 'printer.edit', id }}>

@@ -11,7 +11,10 @@ const of = (id: string, colour: string, more: object = {}) => spool(id, more, { 
 
 function shopWith(...trays: readonly Partial<TrayFacts>[]) {
   const shop = new ShopFixture().do(printer('P'), connect('P'));
-  const machine = { toolMapping: 'mapped', trays: trays.map((one, index) => tray(index + 1, one)) } as const;
+  const machine = {
+    toolMapping: 'mapped',
+    trays: trays.map((fields, index) => tray(index + 1, fields)),
+  } as const;
   return shop.do(reportsOf(shop, 'P').machine(machine));
 }
 const choices = (shop: ShopFixture) => slotChoices(shop, shop.printer('P'));
@@ -34,8 +37,8 @@ it('does not offer an unknown colour first', () => {
 
 it('settles all trays with one command, and gives no spool to two of them', () => {
   const shop = shopWith(BLUE, BLUE, { loaded: false }, pla('#ff0000')).do(of('B', 'Blue'));
-  const commands = choices(shop).map((one) =>
-    answerCommand('P', { ...one, spool: one.preselected, material: '', colour: '' }),
+  const commands = choices(shop).map((choice) =>
+    answerCommand('P', { ...choice, spool: choice.preselected, material: '', colour: '' }),
   );
   shop.do(allOf(...commands));
   expect(shop.printer('P').loaded).toEqual(['B', 'S-0001', null, 'S-0002']);

@@ -37,7 +37,7 @@ export function slotsToChoose(shop: Shop, printer: Printer, asked?: number): Slo
   const questions = slotQuestions(shop, printer.id).map(({ slot }) => slot);
   const isUnlinked = ({ linked, isStated, content, tray }: SlotState) =>
     !linked && !isStated && (content ?? tray?.loaded) && !isIdleHolder(tray, slots);
-  return slots.filter((one) => one.slot === asked || questions.includes(one.slot) || isUnlinked(one));
+  return slots.filter((slot) => slot.slot === asked || questions.includes(slot.slot) || isUnlinked(slot));
 }
 
 export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotChoice[] {
@@ -54,7 +54,7 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
     );
     const isFree = !linked?.spool.printingMg;
     const isDescribed = material !== null && hex !== null;
-    const match = likely.find((one) => tray && hasTagOf(tray, one)) ?? (isDescribed && onlyKind(likely));
+    const match = likely.find((spool) => tray && hasTagOf(tray, spool)) ?? (isDescribed && onlyKind(likely));
     const isNew = !mayHoldShelved(
       state,
       untaken.map(({ spool }) => spool),
@@ -66,7 +66,7 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
       isDescribed && likely.length === 0 && isNew && ADD,
       !keepsSpools(shop) && NO_RECORD,
     ];
-    const [preselected = ''] = answers.flatMap((one) => one || []);
+    const [preselected = ''] = answers.flatMap((answer) => answer || []);
     taken.add(preselected);
     const ids = (found: readonly SpoolWithFilament[]) => found.map(({ spool }) => spool.id);
     const offered = [
@@ -77,7 +77,14 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
       isFree && NO_RECORD,
       ...ids(rankSpools(spools, { material, colour: hex })),
     ];
-    return { slot, label, tray, from, preselected, offered: distinct(offered.flatMap((one) => one || [])) };
+    return {
+      slot,
+      label,
+      tray,
+      from,
+      preselected,
+      offered: distinct(offered.flatMap((spool) => spool || [])),
+    };
   });
 }
 

@@ -24,7 +24,9 @@ import { NO_RECORD } from './slot-choices.ts';
 export const isDescribed = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
 
 const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
-  print?.materials.filter((one) => one.spool === from || (one.spool === '' && one.slot === slot)) ?? [];
+  print?.materials.filter(
+    (material) => material.spool === from || (material.spool === '' && material.slot === slot),
+  ) ?? [];
 
 /** The filament that the running print takes from the feed, if that is known. */
 export function filamentFor(
@@ -55,7 +57,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
   const { from, next, slot } = feed;
   const printed = filamentFor(shop, live.printer, feed);
   const like = likeliestFilament(shop, from, printed);
-  const tray = live.printer.connection?.machine.trays.find((one) => one.slot === slot);
+  const tray = live.printer.connection?.machine.trays.find((candidate) => candidate.slot === slot);
   const wanted = printed ?? reportedContent(tray);
   const isPlanned = (id: string) => id === next || isInTurn(live.print, id);
   const spools = withFilaments(shop).filter(({ spool }) =>
@@ -93,7 +95,7 @@ export function replacementsFor(
   const same = wish.like?.retired === false ? [newSpoolOf(wish.like.id)] : [];
   if (printed && feed.from === null) same.push(...unrecorded);
   if (printed && !wish.like) same.push(NEW_FILAMENT);
-  const others = ranked.findIndex((one) => bestSpool([one], wish) === '');
+  const others = ranked.findIndex((spool) => bestSpool([spool], wish) === '');
   return distinct([...ids.toSpliced(others < 0 ? ids.length : others, 0, ...same), ...unrecorded]);
 }
 

@@ -93,7 +93,9 @@ function useWaitsForSpool(printer: string): boolean {
  * the change, so its start is left to dispatch.
  */
 function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
-  const change = useAgenda(({ spoolChanges }) => spoolChanges.find((one) => one.printer === printer));
+  const change = useAgenda(({ spoolChanges }) =>
+    spoolChanges.find((candidate) => candidate.printer === printer),
+  );
   const isDelayed = useAgenda(({ delay }) => delay !== null);
   const waits = useWaitsForSpool(printer);
   const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
@@ -159,7 +161,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       });
       const isUnrecorded =
         !keepsSpools(shop.tables) ||
-        current.stated.some((one) => one.slot === feed.slot) ||
+        current.stated.some((statement) => statement.slot === feed.slot) ||
         (feed.from === null && filamentFor(shop.tables, current, feed) !== null);
       const initial = { ...values, ...filamentValues(translator, shop.tables, current, feed), anyway: '' };
       const spool = values.spool || (isUnrecorded ? NO_RECORD : '');
@@ -372,7 +374,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
     rankedIds(
       tables,
       { first: [spool], like: tables.filaments.get(tables.spools.get(spool)?.filament) },
-      (one) => !one.spool.retired && one.spool.printingMg === 0,
+      (choice) => !choice.spool.retired && choice.spool.printingMg === 0,
     );
   return (
     <CommandForm

@@ -77,7 +77,7 @@ export function SpoolPicker({ inline = false, others, suits, replaces, ...field 
   );
   const values = () => {
     const addable = filamentsInOrder(filaments).filter(
-      (one) => mayAdd && !one.retired && (suits?.(one) ?? true),
+      (filament) => mayAdd && !filament.retired && (suits?.(filament) ?? true),
     );
     return distinct([
       ...field.values(),

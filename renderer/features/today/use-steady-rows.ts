@@ -68,7 +68,7 @@ function useMoveGuard() {
     // A button follows the plan without the list being rendered.
     const buttons = new MutationObserver(() => measure());
     if (list.current) buttons.observe(list.current, { subtree: true, attributeFilter: ['data-job'] });
-    return () => [observer, buttons].forEach((one) => one.disconnect());
+    return () => [observer, buttons].forEach((watcher) => watcher.disconnect());
   }, []);
   return list;
 }

@@ -253,9 +253,9 @@ describe('feedback for a batch', () => {
 
   it('reports an import as one undoable action', async () => {
     const make = { type: 'printer.create', maker: 'Prusa', model: 'XL' } as const;
-    const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((one) => ({
-      ...one,
-      changes: one.changes.map((change) => ({ ...change, table: 'printers', before: null }) as const),
+    const created = [anActivity(1, make.type, 'PR-1'), anActivity(2, make.type, 'PR-2')].map((activity) => ({
+      ...activity,
+      changes: activity.changes.map((change) => ({ ...change, table: 'printers', before: null }) as const),
     }));
     const { commandClient, reported } = setup([], created, accepted(0, 2));
     await commandClient.send(batch(make, { ...make }), 'key');
@@ -286,7 +286,7 @@ describe('feedback for a batch', () => {
 
 describe('undo store', () => {
   beforeEach(() => useUndoStore.setState({ toast: null, undoable: [] }));
-  const one = (id: number, undoable = true): CompletedAction => ({
+  const completed = (id: number, undoable = true): CompletedAction => ({
     id: String(id),
     subject: anActivity(id),
     undo: undoable ? [String(id)] : [],
@@ -297,18 +297,18 @@ describe('undo store', () => {
   };
 
   it('shows only the latest toast but keeps more actions undoable', () => {
-    for (const id of [1, 2, 3, 4]) reportCompleted(one(id, id !== 2));
+    for (const id of [1, 2, 3, 4]) reportCompleted(completed(id, id !== 2));
     expect(ids()).toEqual(['4', ['1', '3', '4']]);
   });
 
   it('orders the stack by activity, not by reporting order', () => {
-    reportCompleted(one(7));
+    reportCompleted(completed(7));
     reportCompleted({ id: '0–3', subject: { action: 'spool.create', count: 3 }, undo: ['3', '2', '1'] });
     expect(ids()[1]).toEqual(['3 2 1', '7']);
   });
 
   it('keeps a dismissed action undoable until it is undone', () => {
-    reportCompleted(one(1));
+    reportCompleted(completed(1));
     dismissToast();
     expect(ids()).toEqual([undefined, ['1']]);
     removeUndoable('1');

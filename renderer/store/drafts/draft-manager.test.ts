@@ -119,13 +119,13 @@ it('deletes the draft if its dialog closes before the lock is acquired', async (
 describe('two concurrent windows', () => {
   it('keep separate drafts of the same form', async () => {
     const { open, draftStorage } = fakeBrowser();
-    const one = await open();
+    const first = await open();
     const other = await open();
-    await one.begin(edit, 'd-1');
-    one.type({ note: 'one' });
+    await first.begin(edit, 'd-1');
+    first.type({ note: 'one' });
     await other.begin(edit, 'd-2');
     other.type({ note: 'other' });
-    one.type({ note: 'one more' });
+    first.type({ note: 'one more' });
     expect(new Map(draftStorage.all().map(([id, { values }]) => [id, values.note]))).toEqual(
       new Map([
         ['d-1', 'one more'],
@@ -136,11 +136,11 @@ describe('two concurrent windows', () => {
 
   it('do not restore a draft that is open in the other window', async () => {
     const { open } = fakeBrowser();
-    const one = await open();
-    await one.begin(edit, 'd-1');
-    one.type({ note: 'mine' });
+    const first = await open();
+    await first.begin(edit, 'd-1');
+    first.type({ note: 'mine' });
     expect((await open()).shown().dialog).toBeNull();
-    one.end();
+    first.end();
     const third = await open();
     expect(third.shown().draft?.values).toEqual({ note: 'mine' });
     expect((await open()).shown().dialog).toBeNull();
@@ -148,10 +148,10 @@ describe('two concurrent windows', () => {
 
   it('use different draft ids if one duplicates the other', async () => {
     const { open, draftStorage } = fakeBrowser();
-    const one = await open();
-    await one.begin(edit, 'd-1');
-    one.type({ note: 'mine' });
-    const copy = await open(one.session());
+    const first = await open();
+    await first.begin(edit, 'd-1');
+    first.type({ note: 'mine' });
+    const copy = await open(first.session());
     await copy.started;
     expect(copy.shown().draftId).not.toBe('d-1');
     copy.type({ note: 'copied' });

@@ -762,7 +762,7 @@ describe('every form', () => {
       }
 
       let page = first;
-      if (SAMPLE.some((one) => one === kind)) {
+      if (SAMPLE.some((sampleKind) => sampleKind === kind)) {
         page = await fixture().ui.crash(first);
         await expectRestored(page, title, values);
       }
@@ -796,14 +796,14 @@ describe('leader failure', () => {
 describe('two tabs', () => {
   it("keep separate drafts, and a closed tab's draft is offered in the same form", async () => {
     const { ui } = fixture();
-    const one = await ui.open(1);
+    const first = await ui.open(1);
     const other = await ui.open(1);
-    const abandoned = await FORMS['spool.edit'].open(one);
+    const abandoned = await FORMS['spool.edit'].open(first);
     await fillAll(abandoned, { note: 'typed in one' });
     const values = await readFields(abandoned);
     const active = await FORMS['printer.create'].open(other);
     await fillAll(active, { note: 'typed in the other' });
-    await one.close();
+    await first.close();
 
     const otherValues = await readFields(active);
     expect(otherValues.note).toBe('typed in the other');

@@ -36,7 +36,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   const { keyboard } = page;
   const row = page.getByRole('row', { name: 'Shelf kit' });
   const figures = () =>
-    row.locator('[data-label]').evaluateAll((cells) => cells.map((one) => parseInt(one.textContent)));
+    row.locator('[data-label]').evaluateAll((cells) => cells.map((cell) => parseInt(cell.textContent)));
   const count = async (part: string, colour: string, quantity: string) => {
     const title = `Count stock of ${part}`;
     const dialog = await openByButton(page.getByRole('row', { name: part }).first(), title, title);

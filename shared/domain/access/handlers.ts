@@ -69,7 +69,7 @@ function revokeExcessTokens(draft: Draft, id: Id, meta: Meta): void {
   const exceeds = (token: Token) =>
     role === undefined ||
     permissionsOf(draft.access, { kind: 'token', id: token.id }).some(
-      (one) => !ROLE_PERMISSIONS[role].includes(one),
+      (permission) => !ROLE_PERMISSIONS[role].includes(permission),
     );
   const own = [...draft.all('tokens')].filter(({ person }) => person === id);
   for (const token of own.filter(exceeds).sort(inIdOrder)) revoke(draft, token, meta);

@@ -17,7 +17,7 @@ export const Scope = z.enum([...ROLES, ...INTEGRATIONS]);
 export type Scope = z.infer<typeof Scope>;
 
 export const isIntegration = (scope: Scope): scope is Integration =>
-  INTEGRATIONS.some((one) => one === scope);
+  INTEGRATIONS.some((integration) => integration === scope);
 
 export const userFields = {
   id: managed(z.string()),

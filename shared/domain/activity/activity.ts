@@ -67,4 +67,4 @@ function diffRecord(table: LoggedTable, id: Id, before: object, after: object): 
 export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];
 
 export const isPrinterAction = (action: string): action is PrinterAction =>
-  PRINTER_ACTIONS.some((one) => one === action);
+  PRINTER_ACTIONS.some((printerAction) => printerAction === action);

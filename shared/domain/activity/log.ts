@@ -24,7 +24,7 @@ export function* logActivity(
   // An undo finds a ledger's rows through their spool, even if its weight has stayed the same.
   for (const { table, id: spool } of draft.touched()) {
     const isNamed = table === 'ledgers' && draft.get(table, spool)?.rows.some((row) => row.activity === id);
-    if (isNamed && !changes.some((one) => one.table === 'spools' && one.id === spool))
+    if (isNamed && !changes.some((change) => change.table === 'spools' && change.id === spool))
       changes.push({ after: {}, before: {}, id: spool, table: 'spools' });
   }
   const undoes = command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null;

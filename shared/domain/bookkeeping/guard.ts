@@ -134,8 +134,8 @@ function spoolsMadeDifferent(draft: Draft, { id, before }: Extract<Touched, { ta
 function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }> | null {
   const { settings } = draft;
   const printers = [...draft.all('printers')]
-    .map((one) => (isOnStandby(one, undefined) ? asIfOn(one) : one))
-    .filter((one) => printerBlock(one, settings, now) === null);
+    .map((printer) => (isOnStandby(printer, undefined) ? asIfOn(printer) : printer))
+    .filter((printer) => printerBlock(printer, settings, now) === null);
   if (printers.length === 0) return null;
   const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
   const before = factsIn(draft.unchanged());

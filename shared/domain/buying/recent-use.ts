@@ -60,8 +60,8 @@ class Meter {
 export function* recentUse(shop: State, now: number): Generator<undefined, RecentUse> {
   const isRecent = (at: number | null): at is number => at !== null && at > now - WINDOW_MS;
   const filaments = new Meter();
-  for (const { endedAt, usage } of latest([...shop.prints.values()], shop.archive.prints, (one) =>
-    isRecent(one.endedAt),
+  for (const { endedAt, usage } of latest([...shop.prints.values()], shop.archive.prints, (print) =>
+    isRecent(print.endedAt),
   )) {
     yield;
     if (!isRecent(endedAt)) continue;

@@ -40,7 +40,7 @@ type Resolve = (part: z.output<typeof ProductPart>) => Parts[number] | Refusal;
 const noSuchOption = (name: string): Refusal => ({ code: 'noSuchOption', params: { name } });
 const replaced = <T>(items: readonly T[], old: T | undefined, item: T) =>
   old !== undefined && items.includes(old)
-    ? items.map((one) => (one === old ? item : one))
+    ? items.map((existing) => (existing === old ? item : existing))
     : [...items, item];
 
 function answerValue(
@@ -51,7 +51,7 @@ function answerValue(
 ): Answered | Refusal {
   const { sameAs, parts, ...fields } = answer;
   const { option } = state;
-  const old = option.values.find((one) => isSpelt(one, sameAs ?? fields.value));
+  const old = option.values.find((candidate) => isSpelt(candidate, sameAs ?? fields.value));
   if (old === undefined && sameAs !== undefined) return noSuchOption(sameAs);
   const value: OptionValue = old
     ? {
@@ -75,14 +75,14 @@ function answerValue(
 
 function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer): Product | Refusal {
   const { sameAs, values, name, ...fields } = answer;
-  const isMeant = (one: ProductOption) => isCalled(one, sameAs ?? name);
+  const isMeant = (candidate: ProductOption) => isCalled(candidate, sameAs ?? name);
   const stored = product.options.find(isMeant);
   const old =
     stored ?? [...optionsOf(product), ...(fields.kind ? [] : [MAIN_COLOUR, PERSONALISATION])].find(isMeant);
   const kind = fields.kind ?? old?.kind;
   if (kind === undefined || (old === undefined && sameAs !== undefined)) return noSuchOption(sameAs ?? name);
   // The values that `colours` stands for stay there, unless one gets another spelling.
-  const isKept = (one: OptionValue) => values.some((given) => isSpelt(one, given.sameAs ?? given.value));
+  const isKept = (value: OptionValue) => values.some((given) => isSpelt(value, given.sameAs ?? given.value));
   const implied = optionsOf(product).find(isMeant)?.values.filter(isKept) ?? [];
   const option = old
     ? {
@@ -94,8 +94,8 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
     : toOption({ ...fields, name, kind });
   if (option.parts.some((position) => position >= product.parts.length))
     return { code: 'optionParts', params: { name } };
-  const elsewhere = product.options.flatMap((one) =>
-    one !== stored && one.kind === 'parts' ? one.parts : [],
+  const elsewhere = product.options.flatMap((sibling) =>
+    sibling !== stored && sibling.kind === 'parts' ? sibling.parts : [],
   );
   let state: Answered = { parts: product.parts, option };
   for (const value of values) {
@@ -105,10 +105,10 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
   }
   // A part that a value adds is coloured and lettered like those that it stands in for.
   const added = [...state.parts.keys()].slice(product.parts.length);
-  const options = product.options.map((one) =>
-    one.kind !== 'parts' && one.parts.some((position) => state.option.parts.includes(position))
-      ? { ...one, parts: [...one.parts, ...added] }
-      : one,
+  const options = product.options.map((sibling) =>
+    sibling.kind !== 'parts' && sibling.parts.some((position) => state.option.parts.includes(position))
+      ? { ...sibling, parts: [...sibling.parts, ...added] }
+      : sibling,
   );
   const position = stored === undefined ? options.length : product.options.indexOf(stored);
   return { ...product, parts: state.parts, options: options.toSpliced(position, 1, state.option) };

@@ -24,7 +24,9 @@ const count = (id: string, stock: number, colour: string): CommandInput => ({
 });
 const signs = (id: string, line: object = {}) => order(id, [{ part: 'sign', quantity: 1, ...line }]);
 const required = () =>
-  shop.openJobs().map(({ materials }) => materials.map((one) => (one.colourRequired ? one.colour : null)));
+  shop
+    .openJobs()
+    .map(({ materials }) => materials.map((material) => (material.colourRequired ? material.colour : null)));
 const coloursOf = (id: string) => shop.order(id).items.map(({ colours }) => colours);
 
 it("writes down the plate's material and colours", () => {

@@ -85,8 +85,8 @@ export function withColours<T extends PartChoice>(choice: T, colours: Colours): 
 /** Reads `Blue/Red` and `/Red`. Other separators count only between colours, since Salt & Pepper is one. */
 export function parseColours(text: string): Colours {
   const listed = text.split(isHyphenatedList(text) ? '-' : /[&+,]| [au]nd /i);
-  const isList = !text.includes('/') && listed.every((one) => colourHex(one.trim()) !== null);
-  return (isList ? listed : text.split('/')).map((one) => one.trim() || null);
+  const isList = !text.includes('/') && listed.every((name) => colourHex(name.trim()) !== null);
+  return (isList ? listed : text.split('/')).map((name) => name.trim() || null);
 }
 
 const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library, choice, false).length;
@@ -97,7 +97,7 @@ export function splitFor(library: Library, parts: readonly PartChoice[], colours
   const isKnown = (choice: PartChoice) =>
     defaultPlate(library, choice) !== undefined || bodiesOf(library, choice) >= split.length;
   const fits = (choice: PartChoice) => filamentCount(library, withColours(choice, split)) >= split.length;
-  return split.length > 1 && parts.some((one) => isKnown(one) && fits(one)) ? split : colours;
+  return split.length > 1 && parts.some((part) => isKnown(part) && fits(part)) ? split : colours;
 }
 
 /** A product's parts in the colours of a line. They go to the parts without any of their own, or to all if each has some. */
@@ -139,13 +139,13 @@ export function inEachColour(library: Library, { parts, colours, options }: Prod
  */
 export function keptApart(part: Id, products: Iterable<Product>) {
   const sold = [...products].flatMap(({ retired, parts, colours, options }) =>
-    parts.flatMap((one) =>
-      retired || one.part !== part
+    parts.flatMap((entry) =>
+      retired || entry.part !== part
         ? []
         : [
             ...colours.flatMap(parseColours),
             ...options.flatMap(({ values }) => values.map(({ colour }) => colour)),
-            ...coloursOf(one),
+            ...coloursOf(entry),
           ],
     ),
   );

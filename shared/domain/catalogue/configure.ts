@@ -129,7 +129,9 @@ export function optionsOf({
   const main = options.find(isMainColour) ?? MAIN_COLOUR;
   const added = colours.filter((colour) => !main.values.some((entry) => isSpelt(entry, colour)));
   const merged = { ...main, values: [...main.values, ...added.map(colourValue)] };
-  return main === MAIN_COLOUR ? [merged, ...options] : options.map((one) => (one === main ? merged : one));
+  return main === MAIN_COLOUR
+    ? [merged, ...options]
+    : options.map((option) => (option === main ? merged : option));
 }
 
 /** The options that every product has, unless it has its own of that kind. */
@@ -151,18 +153,22 @@ export function assign(context: OptionContext, product: Configurable, values: re
   const found = new Map<OrderedValue, ProductOption>();
   const isFree = (option: ProductOption) => ![...found.values()].includes(option);
   const ofKind = (kind: ProductOption['kind'], fallback: ProductOption) =>
-    options.some((one) => one.kind === kind) ? options.filter((one) => one.kind === kind) : [fallback];
-  const isColour = (one: OrderedValue) =>
-    one.option === '' ? context.colourNamed(one.value) !== undefined : isColourName(one.option);
-  const rules: ((one: OrderedValue, position: number) => ProductOption | undefined | false)[] = [
-    ({ option }) => option !== '' && options.find((one) => isCalled(one, option)),
+    options.some((option) => option.kind === kind)
+      ? options.filter((option) => option.kind === kind)
+      : [fallback];
+  const isColour = (value: OrderedValue) =>
+    value.option === '' ? context.colourNamed(value.value) !== undefined : isColourName(value.option);
+  const rules: ((ordered: OrderedValue, position: number) => ProductOption | undefined | false)[] = [
+    ({ option }) => option !== '' && options.find((candidate) => isCalled(candidate, option)),
     ({ option }) => context.ignoredOptions.map(nameKey).includes(nameKey(option)) && NOTHING,
-    ({ option, value }) => option === '' && only(options.filter((one) => listed(one, value) !== undefined)),
-    ({ option }, position) => option === '' && options.find((one) => isCalled(one, nameAt(position))),
+    ({ option, value }) =>
+      option === '' && only(options.filter((candidate) => listed(candidate, value) !== undefined)),
+    ({ option }, position) =>
+      option === '' && options.find((candidate) => isCalled(candidate, nameAt(position))),
     ({ option }) => isPersonalisation(option) && (only(ofKind('text', PERSONALISATION)) ?? PERSONALISATION),
     // Only a person can say which of two colours goes where.
-    (one) =>
-      one === only(values.filter((other) => !found.has(other) && isColour(other))) &&
+    (ordered) =>
+      ordered === only(values.filter((other) => !found.has(other) && isColour(other))) &&
       only(ofKind('colour', MAIN_COLOUR)),
     ({ option, value }) =>
       isMaterialName(option) &&
@@ -170,11 +176,11 @@ export function assign(context: OptionContext, product: Configurable, values: re
         (isMadeOf(context, product, value) && NOTHING)),
   ];
   for (const rule of rules)
-    for (const [position, one] of values.entries()) {
-      const option = found.has(one) ? undefined : rule(one, position);
+    for (const [position, ordered] of values.entries()) {
+      const option = found.has(ordered) ? undefined : rule(ordered, position);
       // A store lists each ticked box of a field by itself, under the same name.
-      if (option && (isFree(option) || option.kind === 'nothing' || isCalled(option, one.option)))
-        found.set(one, option);
+      if (option && (isFree(option) || option.kind === 'nothing' || isCalled(option, ordered.option)))
+        found.set(ordered, option);
     }
   return { options, found };
 }
@@ -183,7 +189,7 @@ export function assign(context: OptionContext, product: Configurable, values: re
 const isMadeOf = (library: Library, { parts }: Configurable, value: string) =>
   parts.every((part) => {
     const material = wantedBy(library, part, false)[0]?.material ?? null;
-    return material !== null && [material, materialFamily(material)].some((one) => sameText(one, value));
+    return material !== null && [material, materialFamily(material)].some((name) => sameText(name, value));
   });
 
 function meaningOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
@@ -249,28 +255,29 @@ export function configure(context: OptionContext, product: Configurable, ordered
   const own = coloursOf(ordered);
   const unknown: Unknown[] = [];
   const choices: Choice[] = [];
-  const values = ordered.values.map((one, position): LineValue => {
-    const { value } = one;
-    const option = found.get(one);
-    if (option === undefined) unknown.push({ type: 'option', option: one.option || nameAt(position), value });
+  const values = ordered.values.map((orderedValue, position): LineValue => {
+    const { value } = orderedValue;
+    const option = found.get(orderedValue);
+    if (option === undefined)
+      unknown.push({ type: 'option', option: orderedValue.option || nameAt(position), value });
     else if (option.kind === 'text') {
-      const isDoubtful = isDeclined(one) && !ordered.sameOnAll;
-      if (isDoubtful && mayBeLeftOut(option)) return { option: one.option, value };
+      const isDoubtful = isDeclined(orderedValue) && !ordered.sameOnAll;
+      if (isDoubtful && mayBeLeftOut(option)) return { option: orderedValue.option, value };
       if (isDoubtful) unknown.push({ type: 'declined', option, value });
       else if (value !== LEFT_BLANK) choices.push({ option, entry: { ...PLAIN_VALUE, value } });
     } else if (option.kind !== 'nothing') {
       // The entry for lines without a value is not for one whose value was withheld.
-      const entries = isWithheld(one) ? undefined : meaningsOf(context, product, option, value);
+      const entries = isWithheld(orderedValue) ? undefined : meaningsOf(context, product, option, value);
       if (entries === undefined) unknown.push({ type: 'value', option, value });
       else choices.push(...entries.map((entry) => ({ option, entry })));
     }
-    return { option: one.option, value, ...(option?.kind === 'text' && { isText: true }) };
+    return { option: orderedValue.option, value, ...(option?.kind === 'text' && { isText: true }) };
   });
   // An unknown option may turn out to be one that seems to be left out.
   const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
   const sku = valueKey(ordered.sku ?? '');
   const variant = product.variants && variantWithSku(product.variants, sku);
-  for (const option of options.filter((one) => !given.has(one) && one.kind !== 'text')) {
+  for (const option of options.filter((candidate) => !given.has(candidate) && candidate.kind !== 'text')) {
     const implied = variant?.values.find((value) => value.option === option.name)?.value ?? '';
     const entry =
       option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, implied);
@@ -298,7 +305,7 @@ const ofKind = (choices: readonly Choice[], kind: ProductOption['kind']) =>
 function isMade(choices: readonly Choice[], position: number): boolean {
   const deciding = ofKind(choices, 'parts').filter(({ option }) => option.parts.includes(position));
   const wanting = deciding.filter(({ entry }) => entry.parts.includes(position));
-  return deciding.every(({ option }) => wanting.some((one) => one.option === option));
+  return deciding.every(({ option }) => wanting.some((entry) => entry.option === option));
 }
 
 /** Each way to take one entry of every option that has some, as far as a product can have variants for them. */

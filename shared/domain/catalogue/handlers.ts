@@ -82,7 +82,7 @@ function resolveContents(
   const printed = parts
     ? resolveParts(
         draft,
-        parts.filter((one) => !isBought(one)),
+        parts.filter((part) => !isBought(part)),
         (given ?? old.options).some((option) => option.parts.length > 0),
       )
     : old;
@@ -97,9 +97,9 @@ function resolveContents(
     option.parts.some((position) => position >= count || isBought(parts?.[position] ?? {})),
   );
   if (stray !== undefined) return { code: 'optionParts', params: { name: stray.name } };
-  const before = given && parts ? parts.filter((one) => !isBought(one)) : undefined;
+  const before = given && parts ? parts.filter((part) => !isBought(part)) : undefined;
   const positions = before
-    ? (parts ?? []).map((one) => before.indexOf(one))
+    ? (parts ?? []).map((part) => before.indexOf(part))
     : positionsAfter(old.parts, printed.parts);
   return {
     parts: printed.parts,

@@ -46,14 +46,17 @@ export function inChosenColours<T extends PartChoice & Readonly<{ position: numb
       ? { positions: option.parts, colours: at(option.filament, colour) }
       : [],
   );
-  const whole = chosen.filter(({ positions }) => positions.length === 0).map((one) => one.colours);
-  const colours = [...whole, own].map((one) => splitFor(library, parts, one)).reduce(overlay);
+  const whole = chosen.filter(({ positions }) => positions.length === 0).map((choice) => choice.colours);
+  const colours = [...whole, own].map((layer) => splitFor(library, parts, layer)).reduce(overlay);
   return {
     colours,
     parts: inColours(library, parts, colours).map((part) =>
       chosen
         .filter(({ positions }) => positions.includes(part.position))
-        .reduce((one, choice) => withColours(one, splitFor(library, [one], choice.colours)), part),
+        .reduce(
+          (coloured, choice) => withColours(coloured, splitFor(library, [coloured], choice.colours)),
+          part,
+        ),
     ),
   };
 }

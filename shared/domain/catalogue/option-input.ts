@@ -58,7 +58,7 @@ export const OptionInput = z.object({
   parameter: like(option.parameter, requiredLine(80).nullable()),
   values: upTo(OptionValueInput, MAX_OPTION_VALUES)
     .refine(
-      (values) => isUnique(values.map((one) => [one.value, ...(one.aliases ?? [])].map(valueKey))),
+      (values) => isUnique(values.map((entry) => [entry.value, ...(entry.aliases ?? [])].map(valueKey))),
       'must not repeat a value',
     )
     .optional(),
@@ -81,8 +81,8 @@ export function toValue(kind: OptionKind, given: OptionValueInput): OptionValue 
 /** An option that chooses between parts has at least those of its values. */
 export function toOption({ values: given = [], ...fields }: OptionInput): ProductOption {
   const { name, kind, parts = [] } = fields;
-  const values = given.map((one) => toValue(kind, one));
-  const chosen = kind === 'parts' ? values.flatMap((one) => one.parts) : [];
+  const values = given.map((input) => toValue(kind, input));
+  const chosen = kind === 'parts' ? values.flatMap((entry) => entry.parts) : [];
   return {
     ...PLAIN_OPTION,
     ...omitUndefined(fields),

@@ -24,16 +24,18 @@ export function withValueParts(
   elsewhere: readonly number[],
 ): Answered {
   const parts = [...before];
-  const positions = wanted.map((one) => {
-    const position = parts.findIndex((part) => isSame(part, one));
-    return position < 0 ? parts.push(one) - 1 : position;
+  const positions = wanted.map((wantedPart) => {
+    const position = parts.findIndex((part) => isSame(part, wantedPart));
+    return position < 0 ? parts.push(wantedPart) - 1 : position;
   });
-  const common = [...before.keys()].filter((one) => !option.parts.includes(one) && !elsewhere.includes(one));
-  const dropped = common.filter((one) => !positions.includes(one));
-  const own = positions.filter((one) => option.parts.includes(one) || one >= before.length);
-  const values = option.values.map((one) => ({
-    ...one,
-    parts: one === value ? distinct(own) : [...one.parts, ...dropped],
+  const common = [...before.keys()].filter(
+    (position) => !option.parts.includes(position) && !elsewhere.includes(position),
+  );
+  const dropped = common.filter((position) => !positions.includes(position));
+  const own = positions.filter((position) => option.parts.includes(position) || position >= before.length);
+  const values = option.values.map((sibling) => ({
+    ...sibling,
+    parts: sibling === value ? distinct(own) : [...sibling.parts, ...dropped],
   }));
   return { parts, option: { ...option, values, parts: distinct([...option.parts, ...dropped, ...own]) } };
 }
@@ -47,14 +49,14 @@ export function withMovedParts(
   positions: readonly number[],
 ): ProductOption[] {
   const move = (parts: readonly number[]) =>
-    distinct(parts.map((old) => positions[old] ?? -1)).filter((one) => one >= 0);
+    distinct(parts.map((old) => positions[old] ?? -1)).filter((position) => position >= 0);
   const hasLostAll = ({ parts }: Pick<OptionValue, 'parts'>) => parts.length > 0 && move(parts).length === 0;
   return options
-    .filter((one) => !hasLostAll(one))
-    .map((one) => ({
-      ...one,
-      parts: move(one.parts),
-      values: one.values.flatMap((entry) =>
+    .filter((option) => !hasLostAll(option))
+    .map((option) => ({
+      ...option,
+      parts: move(option.parts),
+      values: option.values.flatMap((entry) =>
         hasLostAll(entry) ? [] : { ...entry, parts: move(entry.parts) },
       ),
     }));
@@ -64,13 +66,13 @@ export function withMovedParts(
 export function positionsAfter(before: Parts, after: Parts): number[] {
   const positions = before.map(() => -1);
   const likenesses = [
-    (old: Parts[number], one: Parts[number]) => isSame(old, one),
-    (old: Parts[number], one: Parts[number]) => old.part === one.part,
-    (old: Parts[number], one: Parts[number]) => before.indexOf(old) === after.indexOf(one),
+    (old: Parts[number], next: Parts[number]) => isSame(old, next),
+    (old: Parts[number], next: Parts[number]) => old.part === next.part,
+    (old: Parts[number], next: Parts[number]) => before.indexOf(old) === after.indexOf(next),
   ];
   for (const isLike of likenesses)
     for (const [position, old] of before.entries())
       if (positions[position] === -1)
-        positions[position] = after.findIndex((one, n) => !positions.includes(n) && isLike(old, one));
+        positions[position] = after.findIndex((next, n) => !positions.includes(n) && isLike(old, next));
   return positions;
 }

@@ -30,8 +30,13 @@ const made = (shop: OrderShop, id: string) =>
     .order(id)
     .items.flatMap((item) => (item.wanted > 0 ? `${item.wanted} ${item.name} ${colourText(item)}` : []));
 const asked = (shop: OrderShop) =>
-  openQuestions(shop).map((one) =>
-    [one.type, 'option' in one && one.option, 'value' in one && one.value, one.lines.length]
+  openQuestions(shop).map((question) =>
+    [
+      question.type,
+      'option' in question && question.option,
+      'value' in question && question.value,
+      question.lines.length,
+    ]
       .filter(Boolean)
       .join(' '),
   );

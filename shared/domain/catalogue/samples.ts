@@ -22,7 +22,7 @@ export function withoutSamples(draft: Draft, old: Product, product: Product): Pr
   // A text that names its parts goes on being for them.
   const isNamed = old.options.some(({ kind, parts }) => kind === 'text' && parts.length > 0);
   const samples = product.parts.flatMap(({ part }, position) =>
-    old.parts.some((one) => one.part === part) ? position : [],
+    old.parts.some((entry) => entry.part === part) ? position : [],
   );
   const [sample] = samples;
   if (sample === undefined) return product;
@@ -36,8 +36,8 @@ export function withoutSamples(draft: Draft, old: Product, product: Product): Pr
   // Whoever has removed a sample has said which one the template replaces.
   if (isNamed || samples.length < old.parts.length) return product;
   const parts = distinct([...samples, ...templates]);
-  const options = product.options.map((one) =>
-    one.kind === 'text' && one.parts.length === 0 ? { ...one, parts } : one,
+  const options = product.options.map((option) =>
+    option.kind === 'text' && option.parts.length === 0 ? { ...option, parts } : option,
   );
   return { ...product, options };
 }

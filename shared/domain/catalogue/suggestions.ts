@@ -128,15 +128,15 @@ export function optionSuggester(context: OptionContext, products: readonly Produ
     for (const name of [option.name, ...option.aliases]) getOrAdd(known, nameKey(name), () => option);
   return (product: Product, name: string, values: readonly string[]): Suggestion<OptionSuggestion> => {
     const options = optionsOf(product);
-    const listing = options.filter((one) =>
-      values.every((value) => one.values.some((entry) => isSpelt(entry, value))),
+    const listing = options.filter((option) =>
+      values.every((value) => option.values.some((entry) => isSpelt(entry, value))),
     );
     const elsewhere = /^option \d+$/.test(nameKey(name)) ? undefined : known.get(nameKey(name));
     // Taking an e-mail address for the buyer's text would store it from then on, so only a person proposes that.
     if (elsewhere === undefined && values.includes(WITHHELD)) return perhaps(null);
     const kind = elsewhere?.kind ?? likelyKind(context, name, values);
     const [same, other] =
-      listing.length > 0 ? listing : options.filter((one) => one.kind === kind && kind === 'text');
+      listing.length > 0 ? listing : options.filter((option) => option.kind === kind && kind === 'text');
     if (same !== undefined && other === undefined) return perhaps({ sameAs: same.name });
     return perhaps({ kind, ...(kind === 'colour' && { filament: elsewhere?.filament ?? 0 }) });
   };

@@ -84,7 +84,9 @@ export function endsOnBed(moves: readonly Push[], bed: Rectangle): boolean {
 export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: number): boolean {
   const step = minus(push.to, push.from);
   const length = lengthOf(push);
-  const ahead = x.flatMap((one) => y.map((other) => dot(minus([one, other], push.from), step) / length));
+  const ahead = x.flatMap((pointX) =>
+    y.map((other) => dot(minus([pointX, other], push.from), step) / length),
+  );
   const middle = minus([(x[0] + x[1]) / 2, (y[0] + y[1]) / 2], push.from);
   return (
     push.heightMm < heightMm &&

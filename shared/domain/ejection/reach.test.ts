@@ -31,7 +31,7 @@ const at = (x: number, y: number, heightMm = 48): PlateObject => ({
   heightMm,
 });
 const plateOf = (...objects: PlateObject[]) =>
-  plate({ scan: { heightMm: Math.max(...objects.map((one) => one.heightMm)), repeats: 1, objects } });
+  plate({ scan: { heightMm: Math.max(...objects.map((object) => object.heightMm)), repeats: 1, objects } });
 const COLUMNS = plateOf(at(40, 60), at(110, 60), at(110, 140), at(180, 140));
 
 function judge(printer: Printer, subject: Plate) {
@@ -94,7 +94,7 @@ describe('plain moves', () => {
       plate({ objectCount: 4, scan: { heightMm: 48, repeats: 1, footprint } }),
       plate({ objectCount: 1, scan: { heightMm: 48, repeats: 1 } }),
     ];
-    const verdicts = (snippet: string) => plates.map((one) => judge(printerWith(snippet), one));
+    const verdicts = (snippet: string) => plates.map((sliced) => judge(printerWith(snippet), sliced));
     expect(verdicts(ONE_PUSH)).toEqual([null, 'placeUnknown', 'placeUnknown']);
     expect(verdicts(SWEEP)).toEqual([null, null, null]);
   });

@@ -69,7 +69,9 @@ function reachesBed(command: GcodeCommand, { isRelative, position }: Toolhead): 
 const endMacroMoves = (known: KnownCommands = {}) =>
   Object.entries(known).some(
     ([name, effects]) =>
-      END_MACRO.test(name) && effects?.includes('motorsOff') && effects.some((one) => one.startsWith('move')),
+      END_MACRO.test(name) &&
+      effects?.includes('motorsOff') &&
+      effects.some((effect) => effect.startsWith('move')),
   );
 
 /** Follows the snippet from the lowest place at which it can start. `heightMm` is NaN if it is unknown. */

@@ -140,7 +140,7 @@ const parseHex = memoize((hex) => {
 
 /** Blau-Rot is a list of colours, whereas Blue-Green and Navy-Blue are one each. */
 export function isHyphenatedList(name: string): boolean {
-  const words = name.split('-').map((one) => colourWords(one).join(' '));
+  const words = name.split('-').map((segment) => colourWords(segment).join(' '));
   const isOwn = (word: string) => BASIC_COLOURS.has(word) && !['grey', 'clear', 'natural'].includes(word);
   return distinct(words).length > 1 && words.every(isOwn) && !BLENDS.has(keyOf(words));
 }
@@ -223,7 +223,7 @@ function hasValue(wanted: string, name: string, hex: string | null): boolean {
   // Red is as close to some oranges and browns as two makers' reds are to each other.
   const called = named ?? parseHex(hex).nearest;
   // Any tint shows against white or beige.
-  const isTint = [called, nearest].some((one) => one.name === 'White' || one.name === 'Beige');
+  const isTint = [called, nearest].some((colour) => colour.name === 'White' || colour.name === 'Beige');
   if (!mayBeCalled(wanted, called) && distance > TOLERANCE / (isTint ? 5 : 2)) return false;
   if (named === nearest)
     return (

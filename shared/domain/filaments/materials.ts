@@ -204,5 +204,5 @@ export function compareMaterials(wants: string, has: string): 'same' | 'similar'
   const a = polymersOf(wanted);
   const b = polymersOf(actual);
   const isUnknown = a.length === 0 || b.length === 0;
-  return isUnknown || a.some((one) => b.some((other) => isClose(one, other))) ? 'similar' : 'other';
+  return isUnknown || a.some((first) => b.some((second) => isClose(first, second))) ? 'similar' : 'other';
 }

@@ -16,12 +16,16 @@ export function otherShade(
   { material, colour }: Readonly<{ material: string | null; colour: string | null }>,
 ): Filament | undefined {
   if (material === null || colour === null || !isHex(colour)) return undefined;
-  const kept = [...filaments].filter((one) => !one.retired && familyOf(one) === materialFamily(material));
-  if (kept.some((one) => colourMatches(colour, one))) return undefined;
+  const kept = [...filaments].filter(
+    (filament) => !filament.retired && familyOf(filament) === materialFamily(material),
+  );
+  if (kept.some((filament) => colourMatches(colour, filament))) return undefined;
   const hue = hueOf(colour);
   return kept
     .filter(
-      (one) => one.spools > 0 && (colourMatches(hue, one) || (one.hex !== null && hueOf(one.hex) === hue)),
+      (filament) =>
+        filament.spools > 0 &&
+        (colourMatches(hue, filament) || (filament.hex !== null && hueOf(filament.hex) === hue)),
     )
     .sort((a, b) => colourDistance(colour, a) - colourDistance(colour, b) || inIdOrder(a, b))[0];
 }

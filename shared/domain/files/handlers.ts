@@ -26,7 +26,7 @@ export function markQueued(draft: Draft, { fileId, plateIndex }: PlateRef): void
   const file = draft.get('files', fileId);
   if (file?.unqueuedPlates.length)
     edit(draft, 'files', file.id, {
-      unqueuedPlates: file.unqueuedPlates.filter((one) => one !== plateIndex),
+      unqueuedPlates: file.unqueuedPlates.filter((index) => index !== plateIndex),
     });
 }
 
@@ -36,7 +36,7 @@ export function addThumbnail(draft: Draft, id: Id, thumbnail: Thumbnail): void {
   const plate = file?.plates.find(({ index }) => index === thumbnail.plateIndex);
   if (file === undefined || plate === undefined || plate.thumbnail) return;
   edit(draft, 'files', id, {
-    plates: file.plates.map((one) => (one === plate ? { ...one, thumbnail: true } : one)),
+    plates: file.plates.map((existing) => (existing === plate ? { ...existing, thumbnail: true } : existing)),
     thumbnails: [...file.thumbnails, thumbnail].sort((a, b) => a.plateIndex - b.plateIndex),
   });
 }

@@ -65,7 +65,7 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const work: number[] = [];
   for (const plate of plates) {
     const same = known.find((old) => isUnchanged(old, plate));
-    const old = missing.find((one) => one.plateIndex === plate.plateIndex);
+    const old = missing.find((candidate) => candidate.plateIndex === plate.plateIndex);
     if (same) fileUnder(draft, same, plate);
     else if (old ? correct(draft, old, plate, isSeen) : !isSeen) work.push(plate.plateIndex);
   }
@@ -93,7 +93,7 @@ function correct(draft: Draft, overwritten: OwnedPlate, plate: OwnedPlate, isSee
   const isRevision = mayRevise(draft, old, plate);
   // The new plate then gets a job of its own, so the folder's old one must neither start nor repeat a print that fails.
   if (!isRevision || waiting.length === 0)
-    for (const job of jobs.filter((one) => isFromFolder(one) && usesPlate(draft, one, old)))
+    for (const job of jobs.filter((candidate) => isFromFolder(candidate) && usesPlate(draft, candidate, old)))
       edit(draft, 'jobs', job.id, holdFields(true));
   if (!isRevision) return !isSeen;
   replacePlate(draft, old.part.id, old, plate.entry);

@@ -47,7 +47,7 @@ function countedIn(draft: Draft, part: Part, known: Stock, body: z.output<typeof
   const made = madeOf(wantedBy(libraryOf(draft), choice, false));
   const filter = usableIn(draft, choice, false);
   // A name says more than a plate's value does.
-  const similar = made.colours.some((one) => isHex(one.colour)) ? known.find(filter) : undefined;
+  const similar = made.colours.some((colour) => isHex(colour.colour)) ? known.find(filter) : undefined;
   return [filter, known.find(sameAs(made)) ?? similar ?? made];
 }
 

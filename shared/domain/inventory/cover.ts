@@ -198,9 +198,9 @@ export function coverPart(
     minimums.set(key, { lacks: quantity - countOf(kept, suits), suits, takes: 'minimum' });
   }
   // A plate for stock has no owner, since orders come first.
-  const plates = started.map((one) => ({
-    ...plateOf(one, byJob.get(one.job?.id ?? '')),
-    ...(hasDoubt && !isCorrected(draft, part, one.print) && { isShared: false }),
+  const plates = started.map((print) => ({
+    ...plateOf(print, byJob.get(print.job?.id ?? '')),
+    ...(hasDoubt && !isCorrected(draft, part, print.print) && { isShared: false }),
   }));
   const { covers, stock } = allocate([...claims, ...minimums.values()], shelf, plates);
 
@@ -223,7 +223,8 @@ export function coverPart(
   for (const { id, stockKey } of jobs) {
     const job = draft.get('jobs', id) as Job;
     const claim = byJob.get(id);
-    const main = stockKey === null ? claim?.job : stockJobs.find((one) => one.stockKey === stockKey);
+    const main =
+      stockKey === null ? claim?.job : stockJobs.find((candidate) => candidate.stockKey === stockKey);
     const owner = claim ?? minimums.get(stockKey);
     const cover = owner && main?.id === id ? covers.get(owner) : undefined;
     if (cover === undefined || (cover.lacks > 0 && claim?.item.toSlice !== undefined)) endJob(draft, job, 0);

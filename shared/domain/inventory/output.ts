@@ -54,7 +54,7 @@ function printedIn(entry: JobMaterial, content?: Content | null) {
 }
 
 const spoolsOf = ({ earlier, spool }: PrintMaterial) =>
-  [...earlier.filter(({ usedMg }) => usedMg > 0).map((one) => one.spool), spool].filter(Boolean);
+  [...earlier.filter(({ usedMg }) => usedMg > 0).map((share) => share.spool), spool].filter(Boolean);
 
 /** What a print's parts are made of: its spools, or else what its slots report, or else what its job asked for. */
 function madeBy(draft: Draft, print: Print, job: Job, isLoaded: boolean): MadeOf {

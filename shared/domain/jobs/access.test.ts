@@ -228,7 +228,8 @@ it('in any log, a submitter changes only their own jobs, leaves them pending, an
         const { length } = fixture.archive.activity;
         fixture.as(sender).try(command);
         const { reservedMg } = recount(fixture);
-        for (const one of fixture.spools.values()) expect(one.reservedMg).toBe(reservedMg.get(one.id) ?? 0);
+        for (const stored of fixture.spools.values())
+          expect(stored.reservedMg).toBe(reservedMg.get(stored.id) ?? 0);
         if (sender !== SUBMITTER) return;
         for (const { table, id } of fixture.archive.activity.at(length)?.changes ?? []) {
           expect([table, fixture.job(id).submittedBy]).toEqual(['jobs', SUBMITTER.id]);

@@ -108,7 +108,9 @@ it('a stock pool hands out the maximum flow after every demand, whatever trials 
         takenMg += pool.take(accepts, mg);
         // The maximum flow equals the minimum cut: some filaments, plus every demand that reaches past them.
         const cuts = subsets.map((cut) => {
-          const outside = all.slice(0, n + 1).filter((one) => one.accepts.some((id) => !cut.includes(id)));
+          const outside = all
+            .slice(0, n + 1)
+            .filter((claim) => claim.accepts.some((id) => !cut.includes(id)));
           return cut.reduce((sum, id) => sum + free.get(id)!, sumBy(outside, 'mg'));
         });
         expect(takenMg).toBe(Math.min(...cuts));

@@ -10,7 +10,9 @@ const WHITE = '#ffffff';
 const RED = '#ff0000';
 const sliced = (name: string, filaments: readonly Partial<PlateFilament>[], printerModel = 'MK4S') => {
   const defaults = { material: 'PLA', colourHex: null, weightMg: 10_000, lengthMm: null };
-  const plates = [plate({ filaments: filaments.map((one, tool) => ({ ...defaults, tool, ...one })) })];
+  const plates = [
+    plate({ filaments: filaments.map((filament, tool) => ({ ...defaults, tool, ...filament })) }),
+  ];
   return file(name, { printerModel, plates });
 };
 const PRODUCTS = {

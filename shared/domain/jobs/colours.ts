@@ -49,7 +49,7 @@ export function resolveColours(
   const materials = next.materials.map((edited): JobMaterial => {
     const { tool, spool } = edited;
     const ofFile = { colour: stated.get(tool) ?? null, colourRequired: stated.has(tool) && !anyColour };
-    const old = current?.materials.find((one) => one.tool === tool);
+    const old = current?.materials.find((material) => material.tool === tool);
     // No command gives these, so they outlive a new list.
     const resolved = {
       ...edited,
@@ -57,7 +57,7 @@ export function resolveColours(
       ...(old?.otherColours &&
         (edited.colour ?? old.colour) === old.colour && { otherColours: old.otherColours }),
     };
-    const given = request.materials?.find((one, position) => (one.tool ?? position) === tool);
+    const given = request.materials?.find((material, position) => (material.tool ?? position) === tool);
     const { colour, colourRequired } = old ?? ofFile;
     const entry =
       given !== undefined && given.colour === undefined && next.fileId !== null
@@ -77,7 +77,7 @@ export function resolveColours(
   });
   const isStillKept = ({ tool }: Pick<JobMaterial, 'tool'>) => {
     const [before, after] = [current?.materials, materials].map((list) =>
-      list?.find((one) => one.tool === tool),
+      list?.find((entry) => entry.tool === tool),
     );
     return after?.colourRequired === true && after.colour === before?.colour;
   };

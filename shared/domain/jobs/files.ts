@@ -276,7 +276,10 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
 function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): LibraryPlate {
   const slicedFor = job.fileId === null ? mainMaterial(plate.filaments) : materialOf(library, job);
   if (plate.filaments.length > 1 || canBeSame(slicedFor, mainMaterial(job.materials))) return plate;
-  return { ...plate, filaments: plate.filaments.map((one) => ({ ...one, material: job.material })) };
+  return {
+    ...plate,
+    filaments: plate.filaments.map((filament) => ({ ...filament, material: job.material })),
+  };
 }
 
 /** Returns a refusal if the job is open and its file has been deleted, which an undo could bring about. */

@@ -181,7 +181,7 @@ type Chosen = Pick<Job, 'materials' | 'askedColours' | 'anyColour'>;
 
 /** The position of the filament that is used twice as much as any other, or -1. A closer lead may be due to purging. */
 function bodyOf(filaments: readonly (PlateFilament | PartialMaterial)[]): number {
-  const weights = filaments.map((one) => weightOf({ lengthMm: null, ...one }, 'PLA') ?? 0);
+  const weights = filaments.map((filament) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0);
   return weights.findIndex((weight, n) =>
     weights.every((other, m) => m === n || (weight > 0 && weight >= 2 * other)),
   );

@@ -130,8 +130,9 @@ function isLater(print: Print, sighting: Evidence['sighting'], now: number): boo
 }
 
 function identified({ candidates, sighting: { print, historyKey, runId } }: Evidence): Print | undefined {
-  const hasId = (one: Print) =>
-    (Boolean(historyKey) && one.run?.historyKey === historyKey) || (Boolean(runId) && runIdOf(one) === runId);
+  const hasId = (candidate: Print) =>
+    (Boolean(historyKey) && candidate.run?.historyKey === historyKey) ||
+    (Boolean(runId) && runIdOf(candidate) === runId);
   return candidates.find(({ id }) => id === print) ?? candidates.findLast(hasId);
 }
 
@@ -157,7 +158,7 @@ function resumed(evidence: Evidence, { owedFiles, history, shown }: Connection):
 /** A printer goes on showing the result of its last run, until that is dismissed. */
 function lastResult({ runs, candidates, sighting }: Evidence, connection?: Connection): Print | undefined {
   if (sighting.seen !== 'result' || sighting.file === null) return undefined;
-  const print = candidates.findLast((one) => fileOf(one) === sighting.file);
+  const print = candidates.findLast((candidate) => fileOf(candidate) === sighting.file);
   if (print === undefined) return undefined;
   // Another workstation may tell late of an upload's result, and no other run has that name.
   if (connection === undefined && print.attempt !== null) return print;
@@ -185,17 +186,17 @@ function nearest(prints: readonly Print[], at: number): Print | undefined {
 /** A workstation that was cut off or asleep may be wrong about the time, but has counted the runs of each file. */
 function witnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
   const { file, order, previous, endedAt } = sighting;
-  const same = order && file !== null ? open.filter((one) => fileOf(one) === file) : [];
+  const same = order && file !== null ? open.filter((print) => fileOf(print) === file) : [];
   const told = same.slice(0, Math.max(order?.index ?? 0, 1 + same.findIndex(({ id }) => id === previous)));
   const found = nearest(
     candidates.filter((print) => !told.includes(print) && print.id !== previous && overlaps(print, sighting)),
     endedAt,
   );
-  const next = same.slice(told.length).find((one) => candidates.includes(one));
+  const next = same.slice(told.length).find((print) => candidates.includes(print));
   if (found !== undefined || next === undefined) return found;
   // One of the clocks was wrong if the printer was busy with another print at that time.
   const isMisdated = runs.some(
-    (one) => one !== next && one.startedAt < endedAt && endedAt < (one.endedAt ?? 0),
+    (run) => run !== next && run.startedAt < endedAt && endedAt < (run.endedAt ?? 0),
   );
   // A printer with ids lists every run, so the witness's cannot be missing before a listed one.
   const isCertain = next.attempt !== null || Boolean(next.run?.historyKey && sighting.runId);
@@ -225,8 +226,10 @@ function listed({ candidates, open, sighting }: Evidence): Print | undefined {
         Boolean(runId ?? print.attempt.runId ?? outcome === null);
   const fitting = candidates.filter(fits);
   // An outside run that is under way comes after any that still lacks its entry.
-  const earlier = fitting.filter((one) => one.endedAt !== null || one.attempt !== null);
+  const earlier = fitting.filter((print) => print.endedAt !== null || print.attempt !== null);
   return (
-    nearest(earlier, endedAt) ?? fitting[0] ?? candidates.find((one) => fileOf(one) === file && isDue(one))
+    nearest(earlier, endedAt) ??
+    fitting[0] ??
+    candidates.find((candidate) => fileOf(candidate) === file && isDue(candidate))
   );
 }

@@ -35,7 +35,7 @@ export function splitModel(name: string): Readonly<{ maker: string; model: strin
   for (const [maker, models] of Object.entries(COMMON_MODELS)) {
     if (sameText(name.slice(0, maker.length + 1), `${maker} `))
       return { maker, model: name.slice(maker.length + 1) };
-    const model = models.find((one) => isSameModel(`${maker} ${one}`, name));
+    const model = models.find((candidate) => isSameModel(`${maker} ${candidate}`, name));
     if (model !== undefined) return { maker, model };
   }
   return { maker: '', model: name };

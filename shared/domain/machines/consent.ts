@@ -12,7 +12,7 @@ export const NO_CONSENT: Consent = { targets: [], due: [] };
 /** The heaters that PrintRaft has left on. Firmware may lower a target, but a higher one is somebody else's. */
 export const heatedBy = <H extends Heater>(preheat: Preheat | undefined, heaters: readonly H[]): H[] =>
   heaters.filter(({ heater, target }) =>
-    preheat?.targets.some((one) => one.heater === heater && target && target <= one.target),
+    preheat?.targets.some((preheated) => preheated.heater === heater && target && target <= preheated.target),
   );
 
 /**

@@ -166,9 +166,9 @@ export function matchModel(
   if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
   const targets = modelsOf(slicedFor);
   const own = printerModels(maker)(model);
-  const isTarget = (one: Model) => targets.some((target) => isSame(target, one));
+  const isTarget = (candidate: Model) => targets.some((target) => isSame(target, candidate));
   if (own.some(isTarget)) return 'same';
-  if (own.some((one) => targets.some((target) => isCompatible(target, one)))) return 'accepted';
+  if (own.some((ownModel) => targets.some((target) => isCompatible(target, ownModel)))) return 'accepted';
   return slicerModels.some((name) => isTarget(modelOf(name))) ? 'accepted' : 'other';
 }
 
@@ -187,7 +187,7 @@ export const ownModelName = ({ maker, model }: Machine) => (/^\d/.test(model) ? 
 
 /** What to call the model that a file is sliced for, preferably as one of `printers` calls itself. */
 export function modelName(slicedFor: string, printers: readonly Machine[]): string {
-  const own = printers.find((one) => matchModel(slicedFor, { ...one, slicerModels: [] }) === 'same');
+  const own = printers.find((printer) => matchModel(slicedFor, { ...printer, slicerModels: [] }) === 'same');
   if (own) return ownModelName(own);
   return SPELLINGS.reduce((name, [pattern, to]) => name.replace(pattern, to), slicedFor).trim();
 }

@@ -29,6 +29,6 @@ type Format = FileMetadata['format'];
 
 /** The format in which a file is sent to a printer, or null if it cannot be. Packages are unpacked where necessary. */
 export function uploadFormat({ formats }: Traits, format: Format): Format | null {
-  if (formats.some((one) => one === format)) return format;
+  if (formats.some((accepted) => accepted === format)) return format;
   return format !== 'bgcode' && formats.includes('gcode') ? 'gcode' : null;
 }

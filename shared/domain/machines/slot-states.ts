@@ -144,7 +144,7 @@ export function statedIn(
   before: TrayFacts | undefined,
   tray: TrayFacts | undefined,
 ): Filament | undefined {
-  const said = stated.find((one) => one.slot === slot);
+  const said = stated.find((statement) => statement.slot === slot);
   if (said === undefined || (before && before.label !== tray?.label)) return undefined;
   const filament = describedAs(said.material, said.colour);
   if (tray === undefined) return filament;
@@ -176,9 +176,9 @@ export function slotStates(
   const { trays } = machine;
   return Array.from({ length: slotCount(printer, machine) }, (_, index) => {
     const slot = index + 1;
-    const tray = trays.find((one) => one.slot === slot);
+    const tray = trays.find((candidate) => candidate.slot === slot);
     const linked = find(printer.loaded[index] ?? '');
-    const committed = printer.connection?.machine.trays.find((one) => one.slot === slot);
+    const committed = printer.connection?.machine.trays.find((candidate) => candidate.slot === slot);
     const stated = linked ? undefined : statedIn(printer, slot, committed, tray);
     // A spool holder's sensor may sit behind the extruder.
     const empty = tray === undefined ? trays.length > 0 : tray.loaded === false && !(tray.external && stated);

@@ -21,7 +21,9 @@ export function suggestModel(
     // A Bambu Lab printer is always known by its brand, and its G-code suits no other.
     if (maker === 'Bambu Lab' || (maker !== '' && printer.maker in COMMON_MODELS)) return null;
     const takers = printers.filter(
-      (one) => matchModel(slicedFor, one) !== 'other' || (isGenericModel(one.model) && one.maker === maker),
+      (candidate) =>
+        matchModel(slicedFor, candidate) !== 'other' ||
+        (isGenericModel(candidate.model) && candidate.maker === maker),
     );
     // Printers of one model are usually connected in the same way.
     const isAlike = ({ connection }: Printer) => connection?.kind === printer.connection?.kind;

@@ -32,9 +32,13 @@ function fileOf(id: string, { material, colours }: { material: string; colours: 
 
 const change = fc.oneof(
   fc.constant('undo' as const),
-  name.map((one): CommandInput => ({ type: 'file.delete', id: fileId(one) })),
-  name.map((one): CommandInput => ({ type: 'part.create', name: one, plates: [{ fileId: fileId(one) }] })),
-  name.map((one): CommandInput => ({ type: 'part.setPlate', id: 'clip', fileId: fileId(one) })),
+  name.map((fileName): CommandInput => ({ type: 'file.delete', id: fileId(fileName) })),
+  name.map((fileName): CommandInput => ({
+    type: 'part.create',
+    name: fileName,
+    plates: [{ fileId: fileId(fileName) }],
+  })),
+  name.map((fileName): CommandInput => ({ type: 'part.setPlate', id: 'clip', fileId: fileId(fileName) })),
   fc.tuple(name, name).map(([old, next]): CommandInput => ({
     type: 'part.setPlate',
     id: 'clip',
@@ -68,7 +72,7 @@ it('no change to its plates gives an order or a product another material or colo
         const item = shop.order('O').items[0]!;
         for (const choice of [item, shop.products.get('PD')!.parts[0]!]) {
           expect(mainMaterial(wanted(choice))).toBe(asked?.material);
-          expect(wanted(choice).map((one) => one.colour)).toContain(asked?.colour);
+          expect(wanted(choice).map((entry) => entry.colour)).toContain(asked?.colour);
         }
         expect(shop.openJobs().map(({ materials }) => suiting(wanted(item))(madeOf(materials)))).toEqual([
           true,

@@ -15,7 +15,12 @@ const fileOf = (name: string, ...filaments: Partial<PlateFilament>[]) =>
   file(name, {
     plates: [
       plate({
-        filaments: filaments.map((one, tool) => ({ ...plate().filaments[0]!, tool, lengthMm: null, ...one })),
+        filaments: filaments.map((filament, tool) => ({
+          ...plate().filaments[0]!,
+          tool,
+          lengthMm: null,
+          ...filament,
+        })),
       }),
     ],
   });

@@ -132,11 +132,9 @@ describe('a personalised line', () => {
       file('two', { plates: [plate(), plate({ index: 2 })] }),
     );
     shop.do(order('B', [{ sku: 'LID', quantity: 1 }]));
-    expect([fill('petg'), fill('two'), fill('petg', 1, 'B')].map((one) => shop.refusal(one))).toMatchObject([
-      { code: 'orderedIn' },
-      { code: 'severalPlates' },
-      { code: 'notPersonalised' },
-    ]);
+    expect(
+      [fill('petg'), fill('two'), fill('petg', 1, 'B')].map((command) => shop.refusal(command)),
+    ).toMatchObject([{ code: 'orderedIn' }, { code: 'severalPlates' }, { code: 'notPersonalised' }]);
     expect(shop.as(SUBMITTER).refusal(fill('petg'))).toMatchObject({ code: 'notYours' });
   });
 });
@@ -161,7 +159,7 @@ describe("an order's number in a file's name", () => {
     ['Jo_0.20_1h20m.gcode', []],
   ])('%s means %j', (name, lines) => {
     const found = linesNamedIn(shop, shop.orders.values(), name);
-    expect(found.map((one) => `${one.order.id}/${one.line.id}`)).toEqual(lines);
+    expect(found.map((match) => `${match.order.id}/${match.line.id}`)).toEqual(lines);
   });
 
   it('fills the line from a watched folder, and leaves a file that does not fit to a person', () => {

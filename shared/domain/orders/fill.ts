@@ -73,9 +73,9 @@ function withNewItem(draft: Draft, order: Order, line: OrderLine, old: OwnItem |
     old?.part.personal ?? { of: null, position: 0 },
   );
   // No line has the id 0.
-  const items = order.items.map((one) => (one === old?.item ? { ...one, line: 0 } : one));
-  const lines = order.lines.map((one) =>
-    one === line && !old ? { ...withLikelyTexts(one), byHand: true as const } : one,
+  const items = order.items.map((existing) => (existing === old?.item ? { ...existing, line: 0 } : existing));
+  const lines = order.lines.map((existing) =>
+    existing === line && !old ? { ...withLikelyTexts(existing), byHand: true as const } : existing,
   );
   return { ...order, ...withLines([...items, item], lines) };
 }

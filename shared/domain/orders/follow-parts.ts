@@ -44,9 +44,9 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
   if (draft.get('parts', choice.part)?.personal) return next;
   if (plate === undefined || plate.member || partOfModel(draft, choice.fileId, next.part)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
-  const isAlike = (one: LibraryPlate) =>
-    isInMaterial(one, mainMaterial(plate.filaments)) &&
-    colourCount(one.filaments) === colourCount(plate.filaments);
+  const isAlike = (candidate: LibraryPlate) =>
+    isInMaterial(candidate, mainMaterial(plate.filaments)) &&
+    colourCount(candidate.filaments) === colourCount(plate.filaments);
   return isMerged || !platesOf(libraryOf(draft), draft.get('parts', next.part)).some(isAlike)
     ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
     : next;
@@ -54,7 +54,12 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
 
 /** The colours of what a choice asked for, on the filaments of its plate now. */
 function carriedOver(draft: Draft, asked: readonly Wanted[], choice: PartChoice): Colours {
-  const materials = asked.map((one, tool) => ({ ...one, tool, weightMg: one.weightMg ?? 0, spool: null }));
+  const materials = asked.map((material, tool) => ({
+    ...material,
+    tool,
+    weightMg: material.weightMg ?? 0,
+    spool: null,
+  }));
   const { filaments } = defaultPlate(libraryOf(draft), choice) ?? {};
   const { anyColour } = draft.settings;
   return (filaments ? visibleFilaments(materialsOf(filaments, { materials, anyColour })) : asked).map(
@@ -117,7 +122,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   // A product that is sold in several colours leaves its parts' colours open, so that each line can choose.
   for (const { id, parts, colours } of findAll('products'))
     edit(draft, 'products', id, {
-      parts: parts.map((one) => followSold(draft, before, one, colours.length > 0)),
+      parts: parts.map((part) => followSold(draft, before, part, colours.length > 0)),
     });
   // A closed order's job may be printing still, or be reopened.
   const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);

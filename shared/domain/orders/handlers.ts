@@ -351,7 +351,7 @@ export const requeueOrder = command(
 export function resolveSkusOf(draft: Draft, order: Order, meta: Meta): void {
   const expanded = order.lines.map((line) => expandSku(draft, line));
   const { lines, items } = withLines(
-    [...order.items, ...expanded.flatMap((one) => one.items)],
+    [...order.items, ...expanded.flatMap((expansion) => expansion.items)],
     expanded.map(({ line }) => line),
   );
   const supplied = items.map((item, position) =>

@@ -114,7 +114,7 @@ const Plates = z
 function reconcile(owner: Part | undefined, imported: PartPlate): PartPlate {
   const own = entryOf(owner, imported);
   if (owner === undefined || own === undefined) return imported;
-  const { quantity, quantityFrom } = [own, imported].find((one) => one.quantityFrom === 'person') ?? own;
+  const { quantity, quantityFrom } = [own, imported].find((plate) => plate.quantityFrom === 'person') ?? own;
   const { replacedBy } = owner.plates.length > 1 ? own : imported;
   return {
     ...imported,
@@ -158,12 +158,13 @@ export const importPart = command(
     const owners = [
       ...part.plates.flatMap((plate) => partsWith(draft, plate)),
       ...partsWithModel(draft, part.model?.fileId).filter(
-        (one) => scaleOf(one) === scaleOf(part) && one.model?.withdrawn === part.model?.withdrawn,
+        (candidate) =>
+          scaleOf(candidate) === scaleOf(part) && candidate.model?.withdrawn === part.model?.withdrawn,
       ),
     ].filter(isOfSameSender);
     const plates = [
-      ...part.plates.map((one) => reconcile(partsWith(draft, one).find(isOfSameSender), one)),
-      ...owners.flatMap((one) => one.plates),
+      ...part.plates.map((entry) => reconcile(partsWith(draft, entry).find(isOfSameSender), entry)),
+      ...owners.flatMap((owner) => owner.plates),
     ];
     const record = newRecord(partFields, { ...part, plates: [], lots: [] });
     const [stock, unusable] = canBeStocked(record) ? [part.stock, []] : [[], part.stock];

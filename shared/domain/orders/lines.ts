@@ -170,7 +170,7 @@ function checkTwoTone(draft: Draft, given: LineInput, { line, items }: Expanded)
   if (!typed || parseColours(typed).length < 2) return null;
   const product = draft.get('products', line.product);
   const isSold =
-    product && optionsOf(product).some(({ values }) => values.some((one) => isSpelt(one, typed)));
+    product && optionsOf(product).some(({ values }) => values.some((value) => isSpelt(value, typed)));
   if (isSold || optionContextIn(draft).colourNamed(typed) !== undefined) return null;
   // A file that is yet to be made may have several filaments.
   const item = items.find(({ part, colour }) => colour === typed && !awaitsFile(draft.get('parts', part)));
@@ -225,7 +225,7 @@ const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineI
 
 /** Whether naming another plate of the part would ask for another material or colour. */
 function changesFilament(draft: Draft, choice: PartChoice, plate: FilePlate | undefined): boolean {
-  const keyOf = (one: PartChoice) => stockKey(madeOf(wantedBy(libraryOf(draft), one, false)));
+  const keyOf = (partChoice: PartChoice) => stockKey(madeOf(wantedBy(libraryOf(draft), partChoice, false)));
   return plate !== undefined && keyOf({ ...choice, ...refOf(plate) }) !== keyOf(choice);
 }
 
@@ -323,8 +323,8 @@ export function* resolveLines(
       return { code: 'noSuchLine', params: { line: input.id } };
     const units = unitsOf(old, input);
     if (units && 'code' in units) return units;
-    for (const one of units ?? [input]) {
-      const expanded = old && !units ? editLine(draft, old, nextId, one) : newLine(draft, nextId, one);
+    for (const unit of units ?? [input]) {
+      const expanded = old && !units ? editLine(draft, old, nextId, unit) : newLine(draft, nextId, unit);
       if ('code' in expanded) return expanded;
       if (expanded.line.id === nextId) nextId += 1;
       // A line that a person replaces still follows the store's.

@@ -46,10 +46,10 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
   }
   // A second job stays open only for its running plate.
   const [job, ...others] = open;
-  expect(others.filter((one) => one.running === 0 || waitingParts(one) > 0)).toEqual([]);
+  expect(others.filter((other) => other.running === 0 || waitingParts(other) > 0)).toEqual([]);
   if (job === undefined) {
     // The job of an earlier version is with another item.
-    const all = order.items.flatMap((one) => one.jobs).map((id) => shop.job(id));
+    const all = order.items.flatMap((orderItem) => orderItem.jobs).map((id) => shop.job(id));
     expect(all.some(({ status }) => status === 'Cancelled')).toBe(true);
     return;
   }
@@ -91,7 +91,9 @@ function checkPlates(shop: OrderShop): void {
     return job ? Math.max(0, neededParts(order, item) - waitingParts(job)) : 0;
   });
   expect(promised).toBeLessThanOrEqual(sumBy(started, partsOn));
-  for (const print of started.filter((one) => !one.substitute && one.outputs.length === 0)) {
+  for (const print of started.filter(
+    (candidate) => !candidate.substitute && candidate.outputs.length === 0,
+  )) {
     const { part } = shop.job(print.job ?? '');
     if (isInDoubt(findPart(shop, part))) continue;
     const suits = (item: OrderItem) =>
@@ -138,7 +140,7 @@ function checkVersions(shop: OrderShop): void {
 /** Once a part's old ones are no good, all that were on hand are scrapped. */
 function checkGivenBack(shop: OrderShop, before: readonly Order[], old: Part | undefined): void {
   const allocated = before.flatMap(({ items }) =>
-    items.flatMap((one) => (one.part === old?.id ? one.allocated : [])),
+    items.flatMap((item) => (item.part === old?.id ? item.allocated : [])),
   );
   const { stock, lots, scrapped = [] } = shop.parts.get(old?.id) ?? {};
   expect([stock, lots, countOf(scrapped)]).toEqual([[], [], countOf([...(old?.stock ?? []), ...allocated])]);
@@ -159,7 +161,7 @@ function realColourOf({ materials, madeOf }: Print): string {
   // A correction can leave a print without a spool.
   if (madeOf && materials.every(({ spool }) => spool === '')) return colourOf(madeOf);
   const names = materials.flatMap(({ earlier, spool }) =>
-    distinct([...earlier.filter(({ usedMg }) => usedMg > 0), { spool }].map((one) => nameOf(one.spool))),
+    distinct([...earlier.filter(({ usedMg }) => usedMg > 0), { spool }].map((share) => nameOf(share.spool))),
   );
   return inPlaces(names);
 }

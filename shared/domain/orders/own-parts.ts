@@ -71,5 +71,8 @@ export function textsFor({ lines, items }: Order, part: Id): string[] {
 /** Without a product to say which values the buyer typed, their names have to. */
 export const withLikelyTexts = (line: OrderLine): OrderLine =>
   hasUnknownSku(line)
-    ? { ...line, values: line.values.map((one) => (mayBeText(one.option) ? { ...one, isText: true } : one)) }
+    ? {
+        ...line,
+        values: line.values.map((value) => (mayBeText(value.option) ? { ...value, isText: true } : value)),
+      }
     : line;

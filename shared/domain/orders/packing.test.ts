@@ -82,7 +82,7 @@ it('says beforehand what clearing a plate gives each order and the stock', async
         { type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 10 },
         printer('P2'),
         spool('S2'),
-        ...wishes.map((one, n) => order(`O${n}`, [{ fileId: LID, ...one }])),
+        ...wishes.map((fields, n) => order(`O${n}`, [{ fileId: LID, ...fields }])),
       );
       shop.start('J-0001');
       if (isBusy) shop.try({ type: 'job.start', id: 'J-0002', printer: 'P2', spool: 'S2', anyway: true });
@@ -90,7 +90,7 @@ it('says beforehand what clearing a plate gives each order and the stock', async
       const said = destinationsOf(shop, shop.print('P-0001'));
       shop.do(clearPlate(shop, 'P1'));
       const got = wishes.map((_, n) => [`O${n}`, shop.order(`O${n}`).good]).filter(([, good]) => good !== 0);
-      expect(Object.fromEntries(said?.orders.map((one) => [one.order, one.parts]) ?? [])).toEqual(
+      expect(Object.fromEntries(said?.orders.map((entry) => [entry.order, entry.parts]) ?? [])).toEqual(
         Object.fromEntries(got),
       );
       expect(said?.toStock).toBe(shop.stock());

@@ -115,7 +115,7 @@ export function openQuestions(shop: QuestionShop): Question[] {
     for (const line of order.lines.filter(hasUnknownSku)) {
       const product = products.get(bySku(line.sku));
       const asked = product
-        ? configure(context, product, line).unknown.map((one) => about(product, order.id, line, one))
+        ? configure(context, product, line).unknown.map((unknown) => about(product, order.id, line, unknown))
         : [];
       // A bundle waits for the answers about its contents.
       if (product && asked.length === 0 && order.lines.some((other) => isUnknownIn(line, other))) continue;

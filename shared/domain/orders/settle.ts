@@ -86,7 +86,11 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
 
 /** The orders that the command has changed, each as it was before. */
 const touchedOrders = (draft: Draft) =>
-  new Map(draft.touched().flatMap((one) => (one.table === 'orders' ? [[one.id, one.before] as const] : [])));
+  new Map(
+    draft
+      .touched()
+      .flatMap((change) => (change.table === 'orders' ? [[change.id, change.before] as const] : [])),
+  );
 
 function bookPrints(draft: Draft): void {
   const touched = [...draft.touched()];

@@ -9,7 +9,7 @@ const NAME = { name: 'Name', kind: 'text' } as const;
 const fromEtsy = (id: string, variations: string, quantity = 1) =>
   order(id, [{ sku: 'LID', quantity, priceCents: 900, values: keptValues(parseOptions(variations)) }]);
 const asked = (shop: OrderShop) =>
-  openQuestions(shop).map((one) => [one.type, 'option' in one ? one.option : '']);
+  openQuestions(shop).map((question) => [question.type, 'option' in question ? question.option : '']);
 
 describe('a line without the text', () => {
   it.each([

@@ -200,7 +200,9 @@ export function removePlates(draft: Draft, part: Part, fileId: Id): void {
     .filter((entry) => entry.fileId !== fileId)
     .map((entry) => ({ ...entry, replacedBy: entry.replacedBy && latestRevision(part, entry.replacedBy) }));
   const last = plates.at(-1);
-  const isSold = [...draft.all('products')].some(({ parts }) => parts.some((one) => one.part === part.id));
+  const isSold = [...draft.all('products')].some(({ parts }) =>
+    parts.some((entry) => entry.part === part.id),
+  );
   const { model, stock, hasHistory } = part;
   const isVersion = [...draft.all('parts')].some(
     ({ id, supersededBy }) => supersededBy && [id, supersededBy].includes(part.id),
@@ -254,10 +256,10 @@ export function checkDeletable(
       ({ filaments }) => colourCount(filaments) === wantedCount,
     );
     const fitting = plates.filter(({ file }) =>
-      active.some((one) => one.id === (printer ?? one.id) && fitsFile(file, one)),
+      active.some((candidate) => candidate.id === (printer ?? candidate.id) && fitsFile(file, candidate)),
     );
     const files = (fitting.length > 0 ? fitting : plates).map(({ fileId }) => fileId);
-    return files.includes(id) && files.every((one) => one === id || others.includes(one));
+    return files.includes(id) && files.every((fileId) => fileId === id || others.includes(fileId));
   };
   const sent = [...prints.values()].filter((print) => hasLiveAttempt(print) && print.fileId === id);
   for (const job of jobs.values()) {

@@ -77,12 +77,14 @@ const records = () => ({
     mergedInto === null ? { id, name, plates, stock, lots } : [],
   ),
   jobs: openJobs()
-    .map((one) => [one.part, one.name, one.file, one.order, one.stockKey, one.copies, one.weightMg].join())
+    .map((open) =>
+      [open.part, open.name, open.file, open.order, open.stockKey, open.copies, open.weightMg].join(),
+    )
     .sort(),
   orders: [...shop.orders.values()].map(({ items, lines }) =>
-    [...items, ...lines].map((one) => [one.part, one.name]),
+    [...items, ...lines].map((item) => [item.part, item.name]),
   ),
-  products: [...shop.products.values()].map(({ parts }) => parts.map((one) => one.part)),
+  products: [...shop.products.values()].map(({ parts }) => parts.map((entry) => entry.part)),
   reservedMg: shop.spool('S').reservedMg,
 });
 
@@ -158,7 +160,7 @@ describe('a split', () => {
       REVISE,
     );
     shop.do(partOfFiles('Apart', 'fixed'));
-    expect(part('Apart').plates.map((one) => one.fileId)).toEqual([CLIP, FIXED]);
+    expect(part('Apart').plates.map((entry) => entry.fileId)).toEqual([CLIP, FIXED]);
     expect(openJobs()).toMatchObject([
       { part: 'Apart', fileId: FIXED },
       { part: 'Clip', fileId: XL, copies: 1 },
@@ -204,7 +206,7 @@ describe('a revision', () => {
   });
 
   it('replaces the latest one, and can be taken back', () => {
-    const current = () => part('Clip').plates.flatMap((one) => (one.replacedBy ? [] : one.fileId));
+    const current = () => part('Clip').plates.flatMap((entry) => (entry.replacedBy ? [] : entry.fileId));
     shop.do(
       REVISE,
       setPlate('Clip', HOOK, { replaces: { fileId: CLIP } }),

@@ -260,7 +260,7 @@ export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: Part
   const replaced = entryOf(part, latestRevision(part, old));
   if (part === undefined || replaced === undefined || isSamePlate(replaced, revision)) return;
   const hasOthers = part.plates.some(
-    (one) => isPrintable(part, one) && one !== replaced && !isSamePlate(one, revision),
+    (plate) => isPrintable(part, plate) && plate !== replaced && !isSamePlate(plate, revision),
   );
   const doubt =
     (hasOthers || part.model !== null || hasParts(draft, part)) && ({ mayBeNewVersion: true } as const);
@@ -298,8 +298,8 @@ const OTHER_LAYOUT = 1.25;
 
 /** True if either weight is unknown. */
 function weighAlike(library: Library, ...plates: readonly PartPlate[]): boolean {
-  const weights = plates.map((one) =>
-    sumBy(withFile(library, one)?.filaments ?? [], (filament) => weightOf(filament, 'PLA') ?? 0),
+  const weights = plates.map((plate) =>
+    sumBy(withFile(library, plate)?.filaments ?? [], (filament) => weightOf(filament, 'PLA') ?? 0),
   );
   return weights.includes(0) || Math.max(...weights) < OTHER_LAYOUT * Math.min(...weights);
 }

@@ -113,7 +113,7 @@ describe('nameKey', () => {
     ['v2', 'v3'],
     ['case S24+', 'case S24'],
     ['支架 左', '支架 右'],
-  ])('tells %s from %s', (one, other) => {
-    expect(nameKey(one)).not.toBe(nameKey(other));
+  ])('tells %s from %s', (first, second) => {
+    expect(nameKey(first)).not.toBe(nameKey(second));
   });
 });

@@ -79,7 +79,7 @@ export function platePartName(file: Slicing & Pick<LibraryFile, 'name'>, plate: 
     own === undefined || ` ${lowerCase(thing)}`.endsWith(` ${lowerCase(own.replaceAll('_', ' '))}`);
   const isAlone =
     file.plates.length === 1 ||
-    (own !== undefined && file.plates.every((one) => one.index === index || one.name !== own));
+    (own !== undefined && file.plates.every((sibling) => sibling.index === index || sibling.name !== own));
   return thing + (isSaid ? '' : ` ${own}`) + (isAlone ? '' : ` #${index}`);
 }
 

@@ -40,7 +40,7 @@ export const libraryOf = (draft: Draft): Library => ({
 /** The library as it was before the current command. */
 export function libraryBefore(draft: Draft): Library {
   const parts: Table<Part | undefined> = new Map(
-    draft.touched().flatMap((one) => (one.table === 'parts' ? [[one.id, one.before]] : [])),
+    draft.touched().flatMap((change) => (change.table === 'parts' ? [[change.id, change.before]] : [])),
   );
   return {
     parts: { get: (id) => parts.get(id) ?? draft.get('parts', id) },
@@ -98,7 +98,10 @@ export function withFile({ files, archivedFiles }: Library, entry: PartPlate): L
   const whole = file && findPlate(file, entry.plateIndex);
   if (file === undefined || whole === undefined) return undefined;
   const plate = entry.member ? asMember(entry, whole) : whole;
-  const filaments = filamentsOf(plate).map((one) => ({ ...one, weightMg: one.weightMg ?? entry.weightMg }));
+  const filaments = filamentsOf(plate).map((filament) => ({
+    ...filament,
+    weightMg: filament.weightMg ?? entry.weightMg,
+  }));
   return { ...entry, file, plate, filaments };
 }
 
@@ -185,7 +188,9 @@ export const partOfModel = (
 /** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
   if (part === undefined) return [];
-  const latest = part.plates.map((one) => (one.replacedBy ? entryOf(part, latestRevision(part, one)) : one));
+  const latest = part.plates.map((plate) =>
+    plate.replacedBy ? entryOf(part, latestRevision(part, plate)) : plate,
+  );
   const plates = distinct(latest).flatMap((entry) =>
     entry && isPrintable(part, entry) ? (withFile(library, entry) ?? []) : [],
   );
@@ -240,7 +245,7 @@ export function colourCount(filaments: readonly Amount[] = []): number {
 
 /** Whether the part has a plate in the material of this one. */
 export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
-  platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
+  platesOf(library, part).some((candidate) => isInMaterial(candidate, materialOf(library, plate)));
 
 /** Whether a part has a model or is to get one, but has no plate in this material that can be printed. */
 export function awaitsSlicing(library: Library, { part: id, material = null }: Partial<PartChoice>): boolean {
@@ -265,12 +270,12 @@ export function defaultPlate(
   const named = latestRevision(part, { fileId, plateIndex });
   const plates = platesOf(library, part);
   const statesEnough = ({ filaments }: LibraryPlate) =>
-    filaments.every((one) => weightOf(one, 'PLA') && (one.material ?? material));
+    filaments.every((filament) => weightOf(filament, 'PLA') && (filament.material ?? material));
   const own = plates.filter((plate) => isSamePlate(plate, named));
   const complete = plates.filter(statesEnough);
   const best = complete.filter(
     ({ filaments }) =>
-      filaments.length >= (choice.colours?.length ?? 0) && filaments.every((one) => one.material),
+      filaments.length >= (choice.colours?.length ?? 0) && filaments.every((filament) => filament.material),
   );
   const all = [...own, ...best, ...complete, ...plates];
   const candidates = shows
@@ -323,7 +328,7 @@ export function lookUpFile(
   const plate = { fileId: file.id, plateIndex: findPlate(file, given.plateIndex)?.index ?? null };
   const { submitter } = draft;
   const parts = (isModel(file) ? partsWithModel(draft, file.id) : partsWith(draft, plate)).filter(
-    (one) => submitter === null || one.submittedBy === submitter || one.id === given.part,
+    (candidate) => submitter === null || candidate.submittedBy === submitter || candidate.id === given.part,
   );
   const part = nearest(draft, isModel(file) ? inScaleOf(libraryOf(draft), parts, given.part) : parts, near);
   if (part === undefined)
@@ -353,7 +358,7 @@ export function changedParts(draft: Draft): Set<Id> {
     // Work moves between a part and its next version.
     const versions = table === 'parts' ? [before?.supersededBy, draft.get(table, id)?.supersededBy] : [];
     if (versions[0] !== versions[1])
-      for (const next of versions.flatMap((one) => latestVersion(libraryOf(draft), one) ?? []))
+      for (const next of versions.flatMap((version) => latestVersion(libraryOf(draft), version) ?? []))
         ids.add(next.id);
     if (table === 'files' && before === undefined)
       for (const owner of draft.find('parts', byFile(id))) ids.add(owner.id);

@@ -19,8 +19,9 @@ export function visibleFilaments<T extends Pick<Used, 'material' | 'weightMg' | 
   filaments: readonly T[],
 ): T[] {
   const main = mainFilament(filaments);
-  const isMain = (one: T) => one === main || (one.tool !== undefined && one.tool === main?.tool);
-  const rank = (one: T) => one.position ?? (isMain(one) ? -1 : filaments.length);
+  const isMain = (filament: T) =>
+    filament === main || (filament.tool !== undefined && filament.tool === main?.tool);
+  const rank = (filament: T) => filament.position ?? (isMain(filament) ? -1 : filaments.length);
   return filaments
     .filter(({ material }) => canBeSame(material, main?.material ?? null))
     .sort((a, b) => rank(a) - rank(b));
@@ -71,11 +72,11 @@ export function suiting(filaments: readonly Wanted[]): Filter {
   const main = mainMaterial(filaments);
   return ({ material, colours }) => {
     if (!canBeSame(main, material)) return false;
-    if (colours.length === wanted.length) return wanted.every((one, n) => accepts(one, colours[n]));
+    if (colours.length === wanted.length) return wanted.every((wish, n) => accepts(wish, colours[n]));
     return (
-      wanted.every((one, n) =>
-        n === 0 || isOpen(one) ? accepts(one, colours[0]) : colours.some((has) => accepts(one, has)),
-      ) && colours.every((has) => wanted.some((one) => accepts(one, has)))
+      wanted.every((wish, n) =>
+        n === 0 || isOpen(wish) ? accepts(wish, colours[0]) : colours.some((has) => accepts(wish, has)),
+      ) && colours.every((has) => wanted.some((wish) => accepts(wish, has)))
     );
   };
 }

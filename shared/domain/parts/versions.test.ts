@@ -26,7 +26,7 @@ const count = (stock: number) => ({ type: 'part.count', id: OLD, stock }) as con
 const waiting = (shop: OrderShop) =>
   shop.openJobs().flatMap((job) => (waitingParts(job) > 0 ? [[job.part, waitingParts(job)]] : []));
 const printable = (shop: OrderShop, id: string) =>
-  platesOf(shop, shop.parts.get(id)).map((one) => one.fileId);
+  platesOf(shop, shop.parts.get(id)).map((plate) => plate.fileId);
 
 describe.each([true, false])('a new version (old parts good: %s)', (isGood) => {
   it('takes the name, the product, the order and its waiting job, and stops every old plate', () => {
@@ -141,7 +141,7 @@ describe('if the old parts are no good', () => {
 describe('a plate that replaces another', () => {
   const replace = { type: 'part.setPlate', id: OLD, fileId: FIXED, replaces: { fileId: LID } } as const;
   const doubts = (shop: OrderShop) =>
-    [...shop.parts.values()].flatMap(({ plates }) => plates.filter((one) => one.mayBeNewVersion));
+    [...shop.parts.values()].flatMap(({ plates }) => plates.filter((plate) => plate.mayBeNewVersion));
 
   it('is in doubt only while old parts exist and nobody has said that the shape is the same', () => {
     expect(doubts(lidShop().do(replace))).toEqual([]);

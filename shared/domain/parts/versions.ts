@@ -80,8 +80,10 @@ export const revisePart = command(
     // The other scales of its model are the old design too.
     const drawn = model === undefined ? old : withLastModel(draft, old);
     const family = scalesOf(draft, drawn).filter(
-      (one) =>
-        !one.supersededBy && one.id !== old.id && (one.model?.withdrawn ?? one.model?.fileId !== model),
+      (sibling) =>
+        !sibling.supersededBy &&
+        sibling.id !== old.id &&
+        (sibling.model?.withdrawn ?? sibling.model?.fileId !== model),
     );
     const next = partFor(draft, old, first);
     // From here on, the old part is not merged away if it loses its last plate.
@@ -159,16 +161,18 @@ function addPlate(
   const own = 'code' in found || found.part.id !== old.id ? undefined : found;
   if (own?.entry) {
     const { part, entry } = own;
-    const restore = (one: PartPlate) =>
-      one.replacedBy && isSamePlate(one.replacedBy, entry) ? { ...one, replacedBy: entry.replacedBy } : one;
-    edit(draft, 'parts', old.id, { plates: part.plates.filter((one) => one !== entry).map(restore) });
+    const restore = (older: PartPlate) =>
+      older.replacedBy && isSamePlate(older.replacedBy, entry)
+        ? { ...older, replacedBy: entry.replacedBy }
+        : older;
+    edit(draft, 'parts', old.id, { plates: part.plates.filter((sibling) => sibling !== entry).map(restore) });
     putPlate(draft, id, { ...withoutDoubt(withoutSlice(entry)), replacedBy: null });
   }
   const taken = takePlate(draft, id, given);
   if (isResult(taken)) return taken;
   const library = libraryOf(draft);
-  const plate = platesOf(library, draft.get('parts', id)).find((one) => isSamePlate(one, taken));
-  const like = plate && platesOf(library, old).find((one) => isSameSetup(one, plate));
+  const plate = platesOf(library, draft.get('parts', id)).find((candidate) => isSamePlate(candidate, taken));
+  const like = plate && platesOf(library, old).find((candidate) => isSameSetup(candidate, plate));
   const replaced = like && entryOf(old, like);
   if (replaced) putPlate(draft, id, inheriting(library, replaced, taken));
   return null;

@@ -50,7 +50,7 @@ export const recordEnergy = command(
     const found = plugAt(draft, subject);
     if (found === null) return STALE_REPORT;
     const { printer, plug } = found;
-    const running = meteredPrint(printer, (one) => draft.get('prints', one));
+    const running = meteredPrint(printer, (printId) => draft.get('prints', printId));
     if ((running?.id ?? null) !== id) return STALE_REPORT;
     let usedWh = plug.meter && sumAt(plug.meter, beforeWh);
     if (plug.meter?.print !== id) {

@@ -31,8 +31,8 @@ export function plugAt(draft: Draft, { printer: id, generation, revision }: z.ou
   return plug?.revision === revision ? { printer, plug } : null;
 }
 
-const isSameRelay = (one: PlugSettings, other: PlugSettings | null) =>
-  one.identity === other?.identity && one.channel === other.channel;
+const isSameRelay = (plug: PlugSettings, other: PlugSettings | null) =>
+  plug.identity === other?.identity && plug.channel === other.channel;
 
 /** Hosts that were cloned can have the same identity, so their devices are told apart by the printer's address. */
 function checkUnshared(draft: Draft, id: Id, settings: PlugSettings): CommandResult | null {

@@ -78,7 +78,7 @@ function fileBlockers(
   // A generic profile counts as naming the printer only if the printer lists it.
   const isNamed =
     printerModel !== null &&
-    (!isGenericModel(printerModel) || printer.slicerModels.some((one) => isSameModel(one, printerModel)));
+    (!isGenericModel(printerModel) || printer.slicerModels.some((model) => isSameModel(model, printerModel)));
   return isNamed ? blockers : [{ code: 'unknownModel' }];
 }
 

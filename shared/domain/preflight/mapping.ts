@@ -119,7 +119,7 @@ class Mapper {
     if (this.#options.print === undefined) return undefined;
     const { tool } = need.entry;
     const { slot: number = null, spool = '' } =
-      this.#options.print.materials.find((one) => one.tool === tool) ?? {};
+      this.#options.print.materials.find((material) => material.tool === tool) ?? {};
     const slot = this.#slots[(number ?? 0) - 1];
     if (slot !== undefined && (spool === '' || spool === slot.linked?.spool.id))
       return this.#place(this.#checker.fromSlot(need, slot));
@@ -145,7 +145,7 @@ class Mapper {
   #forLater(need: ToolNeed, hasStock: boolean): Option {
     const { tool, spool } = need.entry;
     const { chosen, print } = this.#options;
-    const choice = (print?.materials ?? chosen)?.find((one) => one.tool === tool);
+    const choice = (print?.materials ?? chosen)?.find((material) => material.tool === tool);
     const found = this.#facts.finder.get(choice?.spool ?? spool);
     const offered = print ? [] : this.#inShop(need);
     const option = found ? this.#checker.fromSpool(need, found) : this.#bestOf(need, offered);
@@ -314,14 +314,16 @@ class Mapper {
     const { isFixed } = this.#requirements;
     const found = this.#facts.finder.get(option.parts[0]?.spool.id ?? null);
     const taken = this.#accepted.map((other) => other.loadInto ?? other.slot);
-    const isChosen = (one: SlotState) =>
+    const isChosen = (otherSlot: SlotState) =>
       this.#options.chosen?.some(
         (choice) =>
           choice.tool !== need.entry.tool &&
-          (choice.slot ? choice.slot === one.slot : one.linked && choice.spool === one.linked.spool.id),
+          (choice.slot
+            ? choice.slot === otherSlot.slot
+            : otherSlot.linked && choice.spool === otherSlot.linked.spool.id),
       );
     const free = this.#slots.filter(
-      (one) => !taken.includes(one) && one !== slot && (isFixed || !isChosen(one)),
+      (otherSlot) => !taken.includes(otherSlot) && otherSlot !== slot && (isFixed || !isChosen(otherSlot)),
     );
     const loadInto = chosen && canFeed(need, chosen) ? chosen : slotToLoad(need, free, found);
     return this.#checker.loadedInto(option, loadInto, found);
@@ -424,4 +426,4 @@ const strictness = ({ entry: { colour, colourRequired } }: ToolNeed) =>
   colourRequired ? 2 : colour === null ? 0 : 1;
 
 const distinctBlockers = (blockers: readonly Blocker[]) =>
-  blockers.length < 2 ? blockers : distinctBy(blockers, (one) => JSON.stringify(one));
+  blockers.length < 2 ? blockers : distinctBy(blockers, (blocker) => JSON.stringify(blocker));

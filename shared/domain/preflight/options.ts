@@ -170,8 +170,8 @@ export class OptionChecker {
     const { tool, material, colour, colourRequired } = need.entry;
     const slot = isFixed ? this.#slots[tool] : undefined;
     if (slot?.empty) return { code: 'slotEmpty', tool, slot: slot.label };
-    const has = this.#slots.flatMap((one) =>
-      canFeed(need, one) && one.content ? productOf(one.content) : [],
+    const has = this.#slots.flatMap((otherSlot) =>
+      canFeed(need, otherSlot) && otherSlot.content ? productOf(otherSlot.content) : [],
     );
     const wants = { material, colour: colourRequired ? colour : null };
     return file === undefined || has.length === 0 ? { code: 'noSpool' } : { code: 'noSpool', wants, has };

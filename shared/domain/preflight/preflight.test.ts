@@ -316,7 +316,7 @@ describe('what the file states', () => {
     expect(verdict(shop)).toEqual(expected);
     expect(dispatch(shop)).toBe(expected.length === 0);
     const startsAnyway = start(shopWith(setup), { anyway: true }) === 'accepted';
-    expect(startsAnyway).toBe(!expected.some((one) => one.startsWith('hard')));
+    expect(startsAnyway).toBe(!expected.some((blocker) => blocker.startsWith('hard')));
   });
 });
 

@@ -64,7 +64,7 @@ export function preflight(
 export const mappedContent =
   (facts: ShopFacts, printer: Printer, { mapping }: Pick<Mapping, 'mapping'>) =>
   (tool: number): Content | null => {
-    const { spool = null, slot, byHand } = mapping.find((one) => one.tool === tool) ?? {};
+    const { spool = null, slot, byHand } = mapping.find((assignment) => assignment.tool === tool) ?? {};
     const found = facts.finder.get(spool);
     if (found) return contentOf(found.filament);
     return byHand ? null : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);

@@ -77,7 +77,7 @@ export class SpoolFinder {
       Number(isLoaded(a)) - Number(isLoaded(b)) ||
       (isShort(a) ? emptiestFirst(b, a) : emptiestFirst(a, b));
     const bestOf = (group: readonly Candidate[]) =>
-      group.find((one) => !isShort(one) && !isLoaded(one) && !isBusy(one)) ??
+      group.find((spool) => !isShort(spool) && !isLoaded(spool) && !isBusy(spool)) ??
       group.reduce((best, other) => (compare(other, best) < 0 ? other : best));
     return (results.inShop = groups.map(bestOf).sort(compare));
   }

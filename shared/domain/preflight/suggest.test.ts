@@ -164,7 +164,10 @@ it('the search for only the best printer finds the first of all places', async (
     fc.property(commandLogs, (log) => {
       const fixture = new ShopFixture();
       for (const command of log) fixture.try(command);
-      const firsts = [...waitingJobs(fixture)].map((one) => ({ ...one, places: one.places.slice(0, 1) }));
+      const firsts = [...waitingJobs(fixture)].map((entry) => ({
+        ...entry,
+        places: entry.places.slice(0, 1),
+      }));
       expect([...waitingJobs(fixture, undefined, { isBestOnly: true })]).toEqual(firsts);
     }),
     { numRuns: fuzzRuns(300, 60) },

@@ -109,11 +109,13 @@ export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonl
     if (job.printer !== null && job.printer !== printer.id) continue;
     const { blockers } = facts.compatibility(job, printer);
     // A shortage of slots can be made up for by changing spools.
-    const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
-    const mayBeItsModel = (one: Blocker) =>
-      one.code === 'model' &&
-      lacksModel(one) &&
-      one.wants.some((name) => suggestModel(name, printer, printers));
+    const permanent = blockers.filter(
+      (blocker) => severityOf(blocker) !== 'manual' && blocker.code !== 'slots',
+    );
+    const mayBeItsModel = (blocker: Blocker) =>
+      blocker.code === 'model' &&
+      lacksModel(blocker) &&
+      blocker.wants.some((name) => suggestModel(name, printer, printers));
     if (permanent.some(mayBeItsModel)) likely ??= { closest: printer, nearest: permanent };
     if (permanent.length === 0) compatible.push(printer);
     else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) {
@@ -182,7 +184,7 @@ export class Matcher {
     return {
       printer,
       placement: { printer: printer.id, changes: 0, otherColours: 0 },
-      weight: weightOf(recordBlockers(printer).filter((one) => severityOf(one) !== 'manual')),
+      weight: weightOf(recordBlockers(printer).filter((blocker) => severityOf(blocker) !== 'manual')),
       idleSince: this.#idleSince.get(printer.id) ?? 0,
     };
   }
@@ -205,9 +207,9 @@ export class Matcher {
     const shortfalls = allocation.shortfalls(job);
     const reasons = places[0]?.obstacles ?? [
       ...(nearest.length > 0 ? nearest : [NO_PRINTER]),
-      ...(allocation.coversNextCopy(job) ? [] : shortfalls).map((one) => ({
+      ...(allocation.coversNextCopy(job) ? [] : shortfalls).map((shortfall) => ({
         code: 'shortfall' as const,
-        ...one,
+        ...shortfall,
       })),
     ];
     return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };

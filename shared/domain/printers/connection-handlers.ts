@@ -100,8 +100,8 @@ export const connectPrinter = command({ permission: 'printers.manage' }, Connect
   const names = secretNamesOf(connection);
   deleteKeys(draft, printer, names);
   let refusal = checkUnique(draft, id, connection);
-  for (const one of [secret, cameraSecret, cameraPathSecret])
-    if (one && names.includes(one.id)) refusal ??= storeSecret(draft, one);
+  for (const stored of [secret, cameraSecret, cameraPathSecret])
+    if (stored && names.includes(stored.id)) refusal ??= storeSecret(draft, stored);
   if (refusal !== null) return refusal;
   const saved = withStartOptions(connection, printer.connection, settings);
   if (isNewMachine) endExternal(draft, id, meta.at);

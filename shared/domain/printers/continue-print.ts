@@ -121,7 +121,7 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
     next: reservations.slice(1),
   };
   reservePrint(draft, { materials: [changed] });
-  const materials = print.materials.map((one) => (one.tool === old.tool ? changed : one));
+  const materials = print.materials.map((existing) => (existing.tool === old.tool ? changed : existing));
   draft.put('prints', { ...print, ...summarise(materials) });
   postPrints(draft);
   return { remainderMg, freeMg, shortMg };
@@ -138,10 +138,11 @@ function chooseMaterial(
   const { materials } = print;
   if (tool !== undefined)
     return (
-      materials.find((one) => one.tool === tool) ?? refuse({ code: 'noSuchTool', params: { job, tool } })
+      materials.find((material) => material.tool === tool) ??
+      refuse({ code: 'noSuchTool', params: { job, tool } })
     );
   const finder = new SpoolFinder(inventoryOf(draft));
-  const planned = materials.filter(({ next }) => next.some((one) => one.spool === spool));
+  const planned = materials.filter(({ next }) => next.some((candidate) => candidate.spool === spool));
   const similar = materials.filter((material) => {
     const from = finder.get(material.spool);
     const to = finder.get(spool);
@@ -169,7 +170,7 @@ function spread(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolR
 function swapSpool(draft: Draft, { printer, materials }: Print, old: PrintMaterial, id: Id): void {
   const slot = slotOf(draft, old.spool, printer);
   if (slot === null || slotOf(draft, id, printer) !== null) return;
-  const inUse = reservationsOf({ materials: materials.filter((one) => one !== old) }).map(
+  const inUse = reservationsOf({ materials: materials.filter((material) => material !== old) }).map(
     ({ spool }) => spool,
   );
   if (inUse.includes(old.spool)) return mount(draft, id, printer, inUse);

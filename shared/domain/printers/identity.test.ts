@@ -36,7 +36,7 @@ describe('recognise', () => {
 describe('lookalikes', () => {
   function setUp(...printers: ReturnType<typeof described>[]) {
     const shop = new ShopFixture().do(...CONNECTED_SETUP, printer('P3'), connect('P3'), fileJob('J'));
-    printers.forEach((one, index) => shop.do(reportsOf(shop, `P${index + 1}`).identify(one)));
+    printers.forEach((identity, index) => shop.do(reportsOf(shop, `P${index + 1}`).identify(identity)));
     const each = <K extends 'lookalikes' | 'identityInDoubt'>(field: K) =>
       ['P1', 'P2', 'P3'].map((id) => shop.printer(id).connection?.[field]);
     return { shop, each };

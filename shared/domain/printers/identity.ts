@@ -14,32 +14,32 @@ type Description = Readonly<{ identity: string | null; marks: Marks }>;
 type Kind = Pick<Connection, 'kind'>;
 
 /** Sorts the marks that both have into those that agree and those that do not. */
-function compareMarks(one: Marks, other: Marks) {
+function compareMarks(a: Marks, b: Marks) {
   const same: (keyof Marks)[] = [];
   const changed: (keyof Marks)[] = [];
   for (const mark of ['name', 'board', 'instance'] as const)
-    if (one[mark] !== null && other[mark] !== null) (one[mark] === other[mark] ? same : changed).push(mark);
-  if (one.macs.length > 0 && other.macs.length > 0)
-    (one.macs.some((mac) => other.macs.includes(mac)) ? same : changed).push('macs');
+    if (a[mark] !== null && b[mark] !== null) (a[mark] === b[mark] ? same : changed).push(mark);
+  if (a.macs.length > 0 && b.macs.length > 0)
+    (a.macs.some((mac) => b.macs.includes(mac)) ? same : changed).push('macs');
   return { same, changed };
 }
 
 /** Whether nothing tells two printers of one kind apart. */
-export const looksAlike = (one: Description, other: Description): boolean =>
-  one.identity === other.identity && compareMarks(one.marks, other.marks).changed.length === 0;
+export const looksAlike = (a: Description, b: Description): boolean =>
+  a.identity === b.identity && compareMarks(a.marks, b.marks).changed.length === 0;
 
 /**
  * Whether the hardware shows two descriptions to be of one machine. A cloned SD card copies everything else. A printer
  * may speak two protocols, which then have only its network interface in common.
  */
-export function isSameMachine(one: Description & Kind, other: Description & Kind): boolean {
-  if (one.kind !== other.kind) {
+export function isSameMachine(a: Description & Kind, b: Description & Kind): boolean {
+  if (a.kind !== b.kind) {
     const digits = (mac: string) => lowerCase(mac).replaceAll(':', '');
-    const macs = new Set(one.marks.macs.map(digits));
-    return other.marks.macs.some((mac) => macs.has(digits(mac)));
+    const macs = new Set(a.marks.macs.map(digits));
+    return b.marks.macs.some((mac) => macs.has(digits(mac)));
   }
-  const { same } = compareMarks(one.marks, other.marks);
-  return looksAlike(one, other) && (same.includes('board') || same.includes('macs'));
+  const { same } = compareMarks(a.marks, b.marks);
+  return looksAlike(a, b) && (same.includes('board') || same.includes('macs'));
 }
 
 /** What is reported now replaces what was pinned. A server lists only the network interfaces that are in use. */

@@ -9,8 +9,8 @@ import { type Connection, MAX_LOOKALIKES } from './connection-schema.ts';
 import { looksAlike } from './identity.ts';
 
 /** A printer that has yet to answer cannot be compared. */
-const isLookalike = (one: Connection | null, other: Connection | null): boolean =>
-  one?.identified === true && other?.identified === true && one.kind === other.kind && looksAlike(one, other);
+const isLookalike = (a: Connection | null, b: Connection | null): boolean =>
+  a?.identified === true && b?.identified === true && a.kind === b.kind && looksAlike(a, b);
 
 const lookalikesOf = ({ id, connection }: Printer, printers: readonly Printer[]): Printer[] =>
   printers.filter((other) => other.id !== id && isLookalike(connection, other.connection));

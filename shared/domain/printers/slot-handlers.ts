@@ -56,10 +56,10 @@ export const addSpoolFromTray = command(
     if (record === undefined) return notFound('printers', printer);
     if (from !== undefined && from !== (record.loaded[slot - 1] ?? null))
       return refuse({ code: 'alreadyDone', params: NO_PARAMS });
-    const tray = record.connection?.machine.trays.find((one) => one.slot === slot);
+    const tray = record.connection?.machine.trays.find((candidate) => candidate.slot === slot);
     const { material = null, hex = null } = reportedContent(tray) ?? {};
     const [known] = [...draft.all('filaments')]
-      .filter((one) => !one.retired && one.hex === hex && familyOf(one) === material)
+      .filter((filament) => !filament.retired && filament.hex === hex && familyOf(filament) === material)
       .sort(inIdOrder);
     const weightMg = totalMg ?? known?.netMg ?? USUAL_SPOOL_MG;
     const product = { material, colour: hex && colourName(hex), hex, priceCents };
@@ -101,7 +101,7 @@ export const setFilament = command(
     const spool = filament && spoolIn(draft, id, slot);
     if (spool?.printingMg) return refuse({ code: 'printing', params: { kind: 'spool', id: spool.id } });
     if (spool) unload(draft, spool.id, '');
-    const others = printer.stated.filter((one) => one.slot !== slot);
+    const others = printer.stated.filter((statement) => statement.slot !== slot);
     draft.event = filament
       ? { action: 'printer.setFilament', printer: id, note: `${filament.material} ${filament.colour}` }
       : { action: 'printer.clearFilament', printer: id, note: '' };
@@ -125,8 +125,8 @@ export function reviewSlots(draft: Draft): void {
     const printer = table === 'printers' ? draft.get(table, id) : undefined;
     if (table !== 'printers' || !printer?.stated.length) continue;
     const stated = printer.stated.filter(({ slot }) => {
-      const [old, tray] = [before, printer].map((one) =>
-        one?.connection?.machine.trays.find((each) => each.slot === slot),
+      const [old, tray] = [before, printer].map((record) =>
+        record?.connection?.machine.trays.find((each) => each.slot === slot),
       );
       return slot <= printer.slots && !printer.loaded[slot - 1] && statedIn(printer, slot, old, tray);
     });

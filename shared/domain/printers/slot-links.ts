@@ -119,7 +119,7 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
   // An AMS notices filament some seconds before it has read the tag.
   const isReplaced =
     isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
-  const [was, now] = [before, tray].map((one) => reportedContent(one)?.material ?? null);
+  const [was, now] = [before, tray].map((report) => reportedContent(report)?.material ?? null);
   const hasLostVariant = was === familyOf(linked.filament) && now !== null && now !== was;
   const hasTurned =
     before !== undefined &&

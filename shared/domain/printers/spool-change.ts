@@ -59,7 +59,8 @@ export const replaceSpool = command(
     if (printer === undefined) return notFound('printers', id);
     const print = draft.get('prints', currentPrintId(printer));
     // An outside print has no plan to continue: its printer's owner follows the slots.
-    const fed = print?.outside === null ? print.materials.filter((one) => isFedBy(one, change)) : [];
+    const fed =
+      print?.outside === null ? print.materials.filter((material) => isFedBy(material, change)) : [];
     // The next colour of the print continues nothing.
     const materials = isInTurn(print, spool) ? [] : fed;
     const refusal = check(draft, printer, print, materials, change);
@@ -78,7 +79,7 @@ export const replaceSpool = command(
 
     const isStandingBy =
       slotOf(draft, spool, id) !== null &&
-      materials.some(({ next }) => next.some((one) => one.spool === spool));
+      materials.some(({ next }) => next.some((planned) => planned.spool === spool));
     if (print !== undefined) {
       continuePrint(draft, print, materials, change);
       edit(draft, 'prints', print.id, { spoolChanges: [...print.spoolChanges, { slot, from, to: spool }] });
@@ -126,13 +127,14 @@ function check(
   } else {
     const occupant = printer.loaded[slot - 1] ?? null;
     // A tray's tag may have linked the new spool already, or its sensor unloaded the old one.
-    const isRecorded = print?.spoolChanges.some((one) => one.from === from) ?? true;
+    const isRecorded = print?.spoolChanges.some((earlier) => earlier.from === from) ?? true;
     const isUnloaded = old?.printer === null && !isRecorded && (occupant ?? spool) === spool;
     if (occupant !== from && !isUnloaded) return ALREADY_DONE;
   }
   if (spool === from) return null;
   const isPlanned =
-    isInTurn(print, spool) || materials.some((one) => one.next.some((planned) => planned.spool === spool));
+    isInTurn(print, spool) ||
+    materials.some((material) => material.next.some((planned) => planned.spool === spool));
   if (next.printingMg > 0 && !isPlanned)
     return refuse({ code: 'printing', params: { kind: 'spool', id: spool } });
   const changes = print?.spoolChanges.length ?? 0;
@@ -161,8 +163,9 @@ function continuePrint(
       usedMg: isMetered ? soFarMg : stated,
       isMetered,
       slot: () =>
-        (material.next.some((one) => one.spool === spool) ? slotOf(draft, spool, print.printer) : null) ??
-        slot,
+        (material.next.some((planned) => planned.spool === spool)
+          ? slotOf(draft, spool, print.printer)
+          : null) ?? slot,
     });
   });
 }

@@ -13,7 +13,7 @@ const printOn = (draft: Draft, printer: Id | null): Print | undefined =>
 function editMaterials(draft: Draft, printer: Id | null, change: (material: PrintMaterial) => PrintMaterial) {
   const print = printOn(draft, printer);
   const materials = print?.materials.map(change) ?? [];
-  if (print && materials.some((one, index) => one !== print.materials[index]))
+  if (print && materials.some((material, index) => material !== print.materials[index]))
     setMaterials(draft, print, materials);
 }
 
@@ -24,8 +24,8 @@ export function adoptSpools(draft: Draft, printer: Id): void {
     if (state?.linked === undefined || state.inDoubt) continue;
     const adopted = state.linked.spool;
     const plannedMg = clamp(freeOn(adopted), 0, weightMg);
-    editMaterials(draft, printer, (one) =>
-      one.tool === tool ? { ...one, spool: adopted.id, plannedMg } : one,
+    editMaterials(draft, printer, (entry) =>
+      entry.tool === tool ? { ...entry, spool: adopted.id, plannedMg } : entry,
     );
   }
 }

@@ -11,10 +11,10 @@ import { countedMg, mgOn, worstSource } from './usage.ts';
 /** Fills in the amounts of spool changes that nobody gave a figure for from the meter, if it saw each spool once. */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
   const spools = [...material.earlier, material].map(({ spool }) => spool || null);
-  const isSeen = (spool: Id | null) => metered.some((one) => one.spool === spool);
+  const isSeen = (spool: Id | null) => metered.some((amount) => amount.spool === spool);
   if (new Set(spools).size < spools.length || !spools.every(isSeen)) return material;
-  const earlier = material.earlier.map((one) =>
-    one.isMetered ? { ...one, usedMg: mgOn(metered, one.spool || null) } : one,
+  const earlier = material.earlier.map((share) =>
+    share.isMetered ? { ...share, usedMg: mgOn(metered, share.spool || null) } : share,
   );
   return { ...material, earlier, usedMg: countedMg(material) + sumBy(earlier, 'usedMg') };
 }
@@ -52,7 +52,7 @@ export class Allocation {
   addMetered(planned: PrintMaterial, metered: readonly Figure[]): void {
     const material = withMeteredChanges(planned, metered);
     const { earlier, spool } = material;
-    if (earlier.length > 0 || metered.every((one) => one.spool === (spool || null)))
+    if (earlier.length > 0 || metered.every((amount) => amount.spool === (spool || null)))
       this.#spread(material, sumBy(metered, 'usedMg') - sumBy(earlier, 'usedMg'), worstSource(metered), true);
     else this.figures.push(...metered);
   }

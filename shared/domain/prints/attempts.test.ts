@@ -24,7 +24,9 @@ function start(...states: Attempt['state'][]): void {
 describe('starting', () => {
   it('names the upload in ASCII, and differently when a restored backup reuses the print id', () => {
     const restored = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J')).advance(5_000);
-    const [name, other] = [shop, restored].map((one) => one.do(START).print('P-0001').attempt?.fileName);
+    const [name, other] = [shop, restored].map(
+      (fixture) => fixture.do(START).print('P-0001').attempt?.fileName,
+    );
     expect(name).toMatch(/^W-rfel-2-P-0001-\w+\.gcode$/);
     expect(other).not.toBe(name);
   });

@@ -46,8 +46,8 @@ export function book(
 function priced(draft: Draft, print: Print, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool);
   const filament = draft.get('filaments', spool?.filament);
-  const isSame = (one: Figure) =>
-    one.spool === figure.spool && (spool !== undefined || one.tool === figure.tool);
+  const isSame = (sibling: Figure) =>
+    sibling.spool === figure.spool && (spool !== undefined || sibling.tool === figure.tool);
   const { centsPerKg, material } = booked.find(isSame) ?? {
     centsPerKg: centsPerKgOf(spool, filament),
     material: filament?.material ?? materialWithoutSpool(draft, print, figure),
@@ -62,7 +62,7 @@ function materialWithoutSpool(
   { slot, tool }: Figure,
 ): string {
   if (!withoutSpool.includes(slot)) return '';
-  const wanted = draft.get('jobs', job)?.materials.find((one) => one.tool === tool);
+  const wanted = draft.get('jobs', job)?.materials.find((material) => material.tool === tool);
   return slotsIn(draft, printer)[(slot ?? 0) - 1]?.unrecorded?.material ?? wanted?.material ?? '';
 }
 
@@ -72,8 +72,8 @@ const UNPLANNED = { spool: '', slot: null, weightMg: 0, byHand: undefined };
 function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure[]): PrintMaterial[] {
   const tools = distinct([...planned, ...usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   return tools.map((tool) => {
-    const { weightMg, byHand, ...plan } = planned.find((one) => one.tool === tool) ?? UNPLANNED;
-    const figures = usage.filter((one) => one.tool === tool);
+    const { weightMg, byHand, ...plan } = planned.find((material) => material.tool === tool) ?? UNPLANNED;
+    const figures = usage.filter((figure) => figure.tool === tool);
     const { spool, slot } = figures.at(-1) ?? plan;
     return {
       tool,
@@ -84,7 +84,7 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
       usedMg: sumBy(figures, 'usedMg'),
       next: [],
       ...(byHand && { byHand }),
-      earlier: figures.slice(0, -1).map((one) => ({ spool: one.spool ?? '', usedMg: one.usedMg })),
+      earlier: figures.slice(0, -1).map((figure) => ({ spool: figure.spool ?? '', usedMg: figure.usedMg })),
     };
   });
 }
@@ -104,8 +104,8 @@ export function improve(draft: Draft, stored: Print, reading: Reading): void {
   const print = { ...stored, usage };
   const tools = distinct([...print.usage, ...reading.usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   const figures = tools.flatMap((tool) => {
-    const old = print.usage.filter((one) => one.tool === tool);
-    const offered = reading.usage.filter((one) => one.tool === tool);
+    const old = print.usage.filter((figure) => figure.tool === tool);
+    const offered = reading.usage.filter((figure) => figure.tool === tool);
     const source = worstSource(offered.length > 0 ? offered : reading.usage);
     // A person's grams may already include a tool that the print does not list.
     if (old.length === 0)
@@ -136,14 +136,16 @@ function improveTool(
   offered: readonly Figure[],
   source: Source,
 ): readonly Figure[] {
-  if (!old.some((one) => isStated(one) || one.spoolChosen)) return offered;
+  if (!old.some((figure) => isStated(figure) || figure.spoolChosen)) return offered;
   if (old.length === offered.length && old.every(({ slot }, n) => slot === offered[n]?.slot))
-    return old.map((one, n) => {
-      const better = offered[n] ?? one;
-      return isStated(one) ? one : { ...one, ...better, spool: one.spoolChosen ? one.spool : better.spool };
+    return old.map((figure, n) => {
+      const better = offered[n] ?? figure;
+      return isStated(figure)
+        ? figure
+        : { ...figure, ...better, spool: figure.spoolChosen ? figure.spool : better.spool };
     });
   const restMg = Math.max(0, sumBy(offered, 'usedMg') - sumBy(old.filter(isStated), 'usedMg'));
-  return shareOut(old, (one) => !isStated(one), restMg, source);
+  return shareOut(old, (figure) => !isStated(figure), restMg, source);
 }
 
 /** Divides `mg` between the figures that `takes` selects, in proportion to their amounts. */
@@ -158,7 +160,7 @@ export function shareOut(
     mg,
     taking.map(({ usedMg }) => usedMg),
   );
-  return figures.map((one) =>
-    takes(one) ? { ...one, usedMg: shares[taking.indexOf(one)] ?? 0, source } : one,
+  return figures.map((figure) =>
+    takes(figure) ? { ...figure, usedMg: shares[taking.indexOf(figure)] ?? 0, source } : figure,
   );
 }

@@ -46,9 +46,9 @@ const meter = (shop: ShopFixture, usage: Figure[], skippedParts = 0): InternalCo
 const lastActivity = (shop: ShopFixture) => String(shop.archive.activity.length);
 const undo = (shop: ShopFixture, activity = lastActivity(shop)) =>
   shop.do({ type: 'activity.undo', id: activity });
-const left = (shop: ShopFixture) => ['S1', 'S2'].map((one) => shop.spool(one).remainingMg / 1_000);
+const left = (shop: ShopFixture) => ['S1', 'S2'].map((spoolId) => shop.spool(spoolId).remainingMg / 1_000);
 const booked = (shop: ShopFixture, print = id) =>
-  shop.print(print).usage.map((one) => `${one.usedMg / 1_000} ${one.spool} ${one.source}`);
+  shop.print(print).usage.map((entry) => `${entry.usedMg / 1_000} ${entry.spool} ${entry.source}`);
 
 describe('print.correct', () => {
   it('splits a figure, and is undone and redone after a later print on the same spool', () => {

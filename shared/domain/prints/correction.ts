@@ -149,12 +149,14 @@ function editFigures(draft: Draft, print: Print, edits: readonly FigureEdit[]): 
     });
   }
   for (const { tool } of print.usage.length > 0 ? print.usage : [NOTHING])
-    if (!figures.some((one) => one.tool === tool)) figures.push({ ...NOTHING, tool });
+    if (!figures.some((figure) => figure.tool === tool)) figures.push({ ...NOTHING, tool });
   return figures;
 }
 
 function editedFigure({ usage }: Print, { figure, tool }: FigureEdit, earlier: readonly FigureEdit[]) {
   if (figure !== undefined) return figure === null ? undefined : usage[figure];
   if (tool === undefined) return usage[earlier.length];
-  return usage.filter((one) => one.tool === tool)[earlier.filter((one) => one.tool === tool).length];
+  return usage.filter((candidate) => candidate.tool === tool)[
+    earlier.filter((candidate) => candidate.tool === tool).length
+  ];
 }

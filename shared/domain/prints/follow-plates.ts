@@ -37,7 +37,7 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
   if (ids.size === 0) return;
   const before = libraryBefore(draft);
   const formerParts = new Map(
-    draft.touched().flatMap((one) => (one.table === 'jobs' ? [[one.id, one.before?.part]] : [])),
+    draft.touched().flatMap((change) => (change.table === 'jobs' ? [[change.id, change.before?.part]] : [])),
   );
   for (const id of ids) {
     const job = draft.get('jobs', id);

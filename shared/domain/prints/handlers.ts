@@ -96,9 +96,9 @@ export function endPrint(
   if (isResult(usage)) return usage;
   const { printer, reading, materials } = print;
   const isStated = (tool: number) =>
-    stated.usedMg !== undefined || stated.materials?.some((one) => one.tool === tool) === true;
+    stated.usedMg !== undefined || stated.materials?.some((material) => material.tool === tool) === true;
   const sourceOf = (tool: number) =>
-    stated.materials?.find((one) => one.tool === tool)?.estimated ? 'estimated' : 'entered';
+    stated.materials?.find((material) => material.tool === tool)?.estimated ? 'estimated' : 'entered';
   // Nobody has watched a print that its printer lost track of, and its file may have been printed in part.
   const isUnwatched = Boolean(print.attempt?.reason) && !print.recordOnly;
   const planned = outcome !== 'done' ? 'unknown' : isUnwatched ? 'estimated' : 'computed';
@@ -365,7 +365,7 @@ export function cancelWithPrints(
   kept: readonly Id[] = [],
 ): CommandResult {
   for (const print of runningPrints(draft, job).filter(({ id }) => !kept.includes(id))) {
-    const refusal = cancelPrint(draft, print, used.find((one) => one.print === print.id) ?? {}, meta);
+    const refusal = cancelPrint(draft, print, used.find((entry) => entry.print === print.id) ?? {}, meta);
     if (refusal !== null) return refusal;
   }
   releaseWaiting(draft, job);

@@ -42,7 +42,7 @@ export function advanceHistory(
     endedAt,
     keys: distinct([key, ...(old?.keys ?? [])]).slice(0, HISTORY_KEYS),
     skipped: distinct([...(old?.skipped ?? []), ...skipped])
-      .filter((one) => one !== key)
+      .filter((skippedKey) => skippedKey !== key)
       .slice(-MAX_SKIPPED),
   });
 }

@@ -27,7 +27,7 @@ const order = (...materials: object[]) => job('J', { weightMg: undefined, materi
 const left = ({ spools }: ShopFixture) => [...spools.values()].map(({ remainingMg }) => remainingMg / G);
 const reserved = ({ spools }: ShopFixture) => [...spools.values()].map(({ reservedMg }) => reservedMg / G);
 const mapped = (fixture: ShopFixture) =>
-  fixture.print('P-0001').materials.map((one) => `${one.spool}${one.slot}`);
+  fixture.print('P-0001').materials.map((material) => `${material.spool}${material.slot}`);
 const undo = (fixture: ShopFixture) =>
   fixture.do({ type: 'activity.undo', id: String(fixture.archive.activity.length) });
 const weigh = (id: string, grams: number) => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;

@@ -284,8 +284,8 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
   const unused = { spool: '', slot: null, plannedMg: 0, usedMg: 0, earlier: [], next: [] };
   const tools = distinct([...weights, ...print.materials].map(({ tool }) => tool)).sort((a, b) => a - b);
   const materials = tools.flatMap((tool) => {
-    const old = print.materials.find((one) => one.tool === tool);
-    const { weightMg, sliced } = weights.find((one) => one.tool === tool) ?? {};
+    const old = print.materials.find((material) => material.tool === tool);
+    const { weightMg, sliced } = weights.find((weight) => weight.tool === tool) ?? {};
     if (weightMg === undefined && !old?.usedMg) return [];
     const isNeeded = sliced && print.outcome === 'running';
     return { ...unused, ...old, tool, weightMg: weightMg ?? 0, ...(isNeeded && { sliced }) };

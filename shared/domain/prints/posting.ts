@@ -25,7 +25,7 @@ export function postPrints(draft: Draft): void {
     else if (stored.attempt?.began && before.attempt?.began === false) putLast(draft, stored);
     const print = storePlace(draft, before, stored);
     // An earlier call may have posted figures that have been replaced since.
-    const posted = draft.touched().flatMap((one) => (one.table === 'ledgers' ? one.id : []));
+    const posted = draft.touched().flatMap((change) => (change.table === 'ledgers' ? change.id : []));
     for (const spool of distinct([...spoolsOf(print), ...(before ? spoolsOf(before) : []), ...posted]))
       post(draft, spool, before, print);
   }
@@ -83,7 +83,7 @@ function startBefore(draft: Draft, { id, printer }: Print): number | undefined {
   const { rows } = journalOf(draft, printer);
   const following = runIn(rows, id)?.start;
   if (following === undefined) return undefined;
-  const starts = runsOf(draft, printer).flatMap((one) => runIn(rows, one.id)?.start ?? []);
+  const starts = runsOf(draft, printer).flatMap((run) => runIn(rows, run.id)?.start ?? []);
   const previous = Math.max(following - 1, ...starts.filter((start) => start < following));
   const middle = (previous + following) / 2;
   return middle < following ? middle : previous;

@@ -22,5 +22,5 @@ export function withReportedSpool(
 /** The reported spools that an ended print was not charged to. There are none once a person has chosen its spools. */
 export function disputedSpools({ usage, reportedSpools }: Print): Id[] {
   if (usage.some(({ spoolChosen }) => spoolChosen)) return [];
-  return reportedSpools.flatMap(({ spool }) => (usage.some((one) => one.spool === spool) ? [] : spool));
+  return reportedSpools.flatMap(({ spool }) => (usage.some((figure) => figure.spool === spool) ? [] : spool));
 }

@@ -35,7 +35,9 @@ export const scanFile = command(
       const summary = findPlate(file, scanned.index);
       if (summary === undefined) continue;
       const replace = (plate: Plate) =>
-        edit(draft, 'files', id, { plates: file.plates.map((one) => (one === summary ? plate : one)) });
+        edit(draft, 'files', id, {
+          plates: file.plates.map((existing) => (existing === summary ? plate : existing)),
+        });
       const objects = scanned.scan?.objects;
       if (summary.hotendsUnread) {
         if (!scanned.hotendsUnread) replace(withHotends(summary, scanned));
@@ -70,7 +72,9 @@ function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
   for (const { id: part, model, plates } of mesh.loses ? draft.find('parts', byFile(id)) : [])
     edit(draft, 'parts', part, {
       model: model && { ...model, reviewed: false },
-      plates: plates.map((one) => (one.slice ? { ...one, slice: { ...one.slice, needsReview: true } } : one)),
+      plates: plates.map((plate) =>
+        plate.slice ? { ...plate, slice: { ...plate.slice, needsReview: true } } : plate,
+      ),
     });
 }
 
@@ -85,7 +89,7 @@ function followWeight(
   plates: readonly Plate[],
 ): number {
   const [summary = null, scanned = null] = plates.map(({ filaments }) => {
-    const filament = filaments.find((one) => one.tool === tool);
+    const filament = filaments.find((candidate) => candidate.tool === tool);
     return filament ? weightOf(filament, material) : null;
   });
   return follow(weightMg, summary, scanned);

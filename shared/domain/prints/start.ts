@@ -202,7 +202,7 @@ export function checkStart(
   const left = reasons.filter((blocker) => !accepts(acceptance, blocker));
   const isUnfed = mapping.some(({ spool, slot }) => spool === null && slot === null);
   if (left.length === 0 && !isUnfed) return null;
-  if (left.length > 0 && left.every((one) => one.code === 'noSpool' && one.has === undefined))
+  if (left.length > 0 && left.every((blocker) => blocker.code === 'noSpool' && blocker.has === undefined))
     return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'spool' } });
   const [short] = left;
   if (short?.code === 'grams' && left.every(({ code }) => code === 'grams'))
@@ -286,7 +286,7 @@ function createPrint(
   if (upload) renewConsent(draft, printer.id, 'confirmation');
   const materials = mountSpools(draft, printer, checked);
   const accepted = [...checked.blockers, EMPTY_SENSOR]
-    .filter((one) => accepts(acceptance, one))
+    .filter((blocker) => accepts(acceptance, blocker))
     .map(acceptanceKey);
   const ejection = planEjection({ ...printer, cycles }, checked.requirements);
   draft.put(

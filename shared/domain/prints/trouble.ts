@@ -68,7 +68,9 @@ const isReported = ({ attempt, outside, rejects }: Print) =>
 function reviewPrinter(draft: Draft, before: Print, print: Print): void {
   const printer = draft.get('printers', print.printer);
   if (!isConnected(printer)) return;
-  const others = [...draft.all('prints')].filter((one) => one.printer === printer.id && one.id !== print.id);
+  const others = [...draft.all('prints')].filter(
+    (sibling) => sibling.printer === printer.id && sibling.id !== print.id,
+  );
   const added = failuresInARow(printer, [...others, print]) - failuresInARow(printer, [...others, before]);
   const { failures, failure, lastPrint } = printer.connection;
   if (added !== 0) editConnection(draft, printer.id, { failures: Math.max(0, failures + added) });

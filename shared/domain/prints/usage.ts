@@ -7,7 +7,7 @@ type Amount = Readonly<{ spool: string | null; usedMg: number }>;
 
 export const totalMg = (amounts: readonly Amount[]): number => sumBy(amounts, 'usedMg');
 export const mgOn = (amounts: readonly Amount[], spool: string | null): number =>
-  totalMg(amounts.filter((one) => one.spool === spool));
+  totalMg(amounts.filter((amount) => amount.spool === spool));
 
 /** Returns a print's materials with the fields that summarise them. */
 export const summarise = (materials: readonly PrintMaterial[]) => ({
@@ -48,8 +48,8 @@ export function split(mg: number, weights: readonly number[]): number[] {
   });
 }
 
-export const isBetter = (one: Source, other: Source): boolean =>
-  SOURCES.indexOf(one) < SOURCES.indexOf(other);
+export const isBetter = (source: Source, other: Source): boolean =>
+  SOURCES.indexOf(source) < SOURCES.indexOf(other);
 
 /** Whether a person should check a figure from this source. */
 export const isUncertain = (source: Source): boolean => isBetter('computed', source);

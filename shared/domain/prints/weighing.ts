@@ -44,13 +44,17 @@ export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id):
 }
 
 const hasFed = (print: Print, spool: Id) =>
-  [...usageBySpool(print), ...(print.reading?.usage ?? [])].some((one) => one.spool === spool);
+  [...usageBySpool(print), ...(print.reading?.usage ?? [])].some((figure) => figure.spool === spool);
 
-const isReserved = (print: Print, spool: Id) => reservationsOf(print).some((one) => one.spool === spool);
+const isReserved = (print: Print, spool: Id) =>
+  reservationsOf(print).some((reservation) => reservation.spool === spool);
 
 /** The running prints that may have used a spool, even if it has been unloaded since. */
 function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
-  const running = [...draft.all('printers')].flatMap((one) => [one.print, one.connection?.external?.print]);
+  const running = [...draft.all('printers')].flatMap((record) => [
+    record.print,
+    record.connection?.external?.print,
+  ]);
   const mayUse = (print: Print) =>
     hasFed(print, id) || isReserved(print, id) || (print.printer === printer && print.outside !== null);
   return distinct(running)
@@ -132,7 +136,9 @@ function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
 export function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): void {
   if (print.outside !== null) return;
   const planned = print.materials;
-  const wholes = planned.map((one) => (one.spool === spool ? countedMg(one) + one.plannedMg : 0));
+  const wholes = planned.map((material) =>
+    material.spool === spool ? countedMg(material) + material.plannedMg : 0,
+  );
   const earlierMg = sum(planned.map(({ earlier }) => mgOn(earlier, spool)));
   const shares = split(clamp(mg - earlierMg, 0, sum(wholes)), wholes);
   const materials = planned.map((material, n) => {
@@ -144,7 +150,7 @@ export function countFed(draft: Draft, print: Print, spool: Id | null, mg: numbe
 
 /** Counts a job's print up to its last checkpoint. Call it when nobody knows how it ended, which may last for days. */
 export function countCheckpoint(draft: Draft, id: Id): void {
-  for (const spool of distinct(draft.get('prints', id)?.materials.map((one) => one.spool) ?? [])) {
+  for (const spool of distinct(draft.get('prints', id)?.materials.map((material) => material.spool) ?? [])) {
     const print = draft.get('prints', id);
     const mg = mgOn(print?.reading?.usage ?? [], spool);
     if (print && mg > mgOn(usageBySpool(print), spool)) countFed(draft, print, spool, mg);

@@ -36,7 +36,7 @@ function wantsMore(draft: Draft, { table, id, before }: Touched, part: Id): bool
 export function resumeSlicing(draft: Draft): void {
   for (const { id, attempts } of [...draft.all('slicings')]) {
     const kept = attempts.filter(({ problem }) => !isCircumstantial(problem));
-    if (kept.length < attempts.length && draft.touched().some((one) => wantsMore(draft, one, id)))
+    if (kept.length < attempts.length && draft.touched().some((change) => wantsMore(draft, change, id)))
       saveSlicing(draft, id, { attempts: kept });
   }
 }

@@ -90,7 +90,7 @@ export const slicePart = command(
       if (requests.some(({ at }) => at < meta.at - REQUEST_MS) && other !== part.id)
         saveSlicing(draft, other, { requests: [] });
     const { requests, attempts } = slicingOf(draft, part.id);
-    const others = requests.filter((one) => one.material !== material);
+    const others = requests.filter((request) => request.material !== material);
     return saveSlicing(draft, part.id, {
       requests:
         quantity === undefined
@@ -207,9 +207,9 @@ function findTask(draft: Draft, { part: id, profile, source }: OfTask) {
     !(part.model ? sourceOf(part.model) === source : awaitsFile(part) || part.template)
   )
     return undefined;
-  const current = slicingOf(draft, id).attempts.filter((one) => one.source === source);
-  const attempt = current.find((one) => one.profile === profile);
-  return { part, attempt, others: current.filter((one) => one !== attempt) };
+  const current = slicingOf(draft, id).attempts.filter((earlier) => earlier.source === source);
+  const attempt = current.find((candidate) => candidate.profile === profile);
+  return { part, attempt, others: current.filter((earlier) => earlier !== attempt) };
 }
 
 export function findClaim(draft: Draft, task: OfTask) {
@@ -313,9 +313,13 @@ export const finishSlice = command(
         ...(standsAlone && { standsAlone }),
       },
     };
-    const stale = platesLike(libraryOf(draft), part, profile).filter((one) => !keepsTo(one, area));
+    const stale = platesLike(libraryOf(draft), part, profile).filter(
+      (candidate) => !keepsTo(candidate, area),
+    );
     const plates = part.plates.map((entry) =>
-      stale.some((one) => isSamePlate(one, entry)) ? { ...entry, replacedBy: refOf(plate) } : entry,
+      stale.some((stalePlate) => isSamePlate(stalePlate, entry))
+        ? { ...entry, replacedBy: refOf(plate) }
+        : entry,
     );
     return edit(draft, 'parts', part.id, { plates: [...plates, plate] });
   },

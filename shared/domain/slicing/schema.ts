@@ -108,7 +108,9 @@ export const attemptFor = (
   shop: Readonly<{ slicings: ReadonlyMap<string, Slicing> }>,
   { part, profile, source }: TaskKey,
 ): Attempt | undefined =>
-  shop.slicings.get(part)?.attempts.find((one) => one.profile === profile && one.source === source);
+  shop.slicings
+    .get(part)
+    ?.attempts.find((attempt) => attempt.profile === profile && attempt.source === source);
 
 /** What stands between a model and a plate that can be printed. */
 export const SlicingState = z.discriminatedUnion('code', [

@@ -44,7 +44,7 @@ function sliceOne(shop: ModelShop): void {
 }
 
 function check(shop: ModelShop): void {
-  for (const job of shop.openJobs().filter((one) => one.fileId !== null)) {
+  for (const job of shop.openJobs().filter((open) => open.fileId !== null)) {
     expect(platesOf(shop, findPart(shop, job.part)).filter((plate) => isSamePlate(plate, job))).toHaveLength(
       1,
     );

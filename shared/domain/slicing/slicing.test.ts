@@ -263,9 +263,9 @@ describe('automatic slicing', () => {
     const shop = new ModelShop().addProfile('automatic').do(clips(5));
     shop.sliceAll();
     const part = shop.clip();
-    const plates = part.plates.map((one) => ({
-      ...one,
-      ...(one.slice && { slice: omitUndefined({ ...one.slice, area: undefined }) }),
+    const plates = part.plates.map((plate) => ({
+      ...plate,
+      ...(plate.slice && { slice: omitUndefined({ ...plate.slice, area: undefined }) }),
     }));
     shop.commit([{ table: 'parts', id: part.id, entity: { ...part, plates } } as Change], []);
     return shop;

@@ -116,7 +116,9 @@ function suspectOfLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id,
   const print = last?.kind === 'run' ? draft.get('prints', last.id) : undefined;
   // A spool that was added afterwards was given the weight that it had then.
   if (!print?.span || createdAt > (print.endedAt ?? 0)) return;
-  if (print.usage.some((one) => one.spool === null && one.usedMg > 0 && (one.slot ?? slot) === slot))
+  if (
+    print.usage.some((figure) => figure.spool === null && figure.usedMg > 0 && (figure.slot ?? slot) === slot)
+  )
     edit(draft, 'prints', print.id, {
       span: { ...print.span, spools: distinct([...print.span.spools, id]) },
     });

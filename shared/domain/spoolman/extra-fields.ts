@@ -39,7 +39,7 @@ export function withExtra(
   if (changes === undefined) return [...old];
   const values = [...changes, ...old];
   return fieldsIn(draft, entity).flatMap(({ key }) => {
-    const value = values.find((one) => one.key === key)?.value ?? null;
+    const value = values.find((candidate) => candidate.key === key)?.value ?? null;
     return value === null ? [] : [{ key, value }];
   });
 }

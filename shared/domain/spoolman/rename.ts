@@ -29,7 +29,7 @@ export const renameValue = command(
   z.object({ key: FieldKey, from: FieldValue, to: FieldValue }),
   (draft, { key, from, to }) =>
     editEach(draft, ({ spoolman }) =>
-      spoolman.extra.some((one) => one.key === key && parseValue(one.value) === parseValue(from))
+      spoolman.extra.some((field) => field.key === key && parseValue(field.value) === parseValue(from))
         ? {
             spoolman: { ...spoolman, extra: withExtra(draft, 'spool', spoolman.extra, [{ key, value: to }]) },
           }

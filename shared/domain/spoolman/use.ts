@@ -69,7 +69,7 @@ function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
 /** Whether a print is being metered, which a report from an unknown printer may repeat. */
 const isAnyMetered = (draft: Draft): boolean =>
   [...draft.all('printers')].some(
-    (one) => isConnected(one) && printUnderWay(one, (id) => draft.get('prints', id)),
+    (printer) => isConnected(printer) && printUnderWay(printer, (id) => draft.get('prints', id)),
   );
 
 /** A print that began under the reports stays under them. */
@@ -96,7 +96,7 @@ function chargeReport(draft: Draft, { id, usageFrom, print: running }: Printer, 
 /** Notes the spool that a printer names. If the records have it elsewhere, it and the printer's spools are marked. */
 function nameSpool(draft: Draft, printer: Printer, { id, printer: holder, retired }: Spool): void {
   const { rows } = journalOf(draft, printer.id);
-  const print = printUnderWay(printer, (one) => draft.get('prints', one));
+  const print = printUnderWay(printer, (printId) => draft.get('prints', printId));
   if (print) {
     if (print.reportedSpools.some(({ spool }) => spool === id)) return;
     // People forget to choose another spool in the client when they take one out.

@@ -12,7 +12,8 @@ function setUp() {
       { type: 'spoolman.addFilament', vendor: index + 1, material: 'PLA', colour: 'Red', article: 'R1' },
     );
   const filaments = () => [...shop.filaments.values()];
-  const vendors = () => filaments().map((one) => vendorOf(one, (key) => shop.vendors.get(key))?.spoolmanId);
+  const vendors = () =>
+    filaments().map((filament) => vendorOf(filament, (key) => shop.vendors.get(key))?.spoolmanId);
   return { shop, filaments, vendors };
 }
 

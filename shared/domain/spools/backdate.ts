@@ -42,8 +42,8 @@ export const backdateLoad = command(
         row.kind === 'run' && !row.isRunning && (row === run || (row.start ?? 0) < load.position);
       const print = hasBegun ? draft.getLiveOrArchived('prints', row.id) : undefined;
       if (print === undefined) continue;
-      const figures = print.usage.map((one) =>
-        isMoved(one) ? { ...one, spool: id, spoolChosen: true } : one,
+      const figures = print.usage.map((figure) =>
+        isMoved(figure) ? { ...figure, spool: id, spoolChosen: true } : figure,
       );
       book(draft, print, print, figures);
     }
@@ -52,7 +52,7 @@ export const backdateLoad = command(
         putRow(draft, { ...row, printer: null, spool: id });
     const place = { position: start - 0.25, at: first.startedAt };
     const activity = currentActivity(draft);
-    for (const row of [...before.filter((one) => inSlot.includes(one) || one.spool === id), load])
+    for (const row of [...before.filter((figure) => inSlot.includes(figure) || figure.spool === id), load])
       putRow(draft, { ...row, ...place, activity, recorded: { position: row.position, at: row.at } });
     return accept(id);
   },

@@ -69,8 +69,8 @@ describe('stockOf', () => {
         const wanted = [...fixture.jobs.values()]
           .filter(({ completedAt, approval }) => completedAt === null && approval !== 'pending')
           .flatMap((open) =>
-            open.materials.map((one) => ({
-              mg: one.spool === null ? waitingCopies(open) * one.weightMg : 0,
+            open.materials.map((material) => ({
+              mg: material.spool === null ? waitingCopies(open) * material.weightMg : 0,
             })),
           );
         // Retiring the last filament leaves a shop without spool records, in which nothing is short.
@@ -80,9 +80,11 @@ describe('stockOf', () => {
           filament: { id },
           demandedMg,
         } of stock) {
-          const spools = [...fixture.spools.values()].filter((one) => one.filament === id && !one.retired);
+          const spools = [...fixture.spools.values()].filter(
+            (sibling) => sibling.filament === id && !sibling.retired,
+          );
           expect(demandedMg).toBeLessThanOrEqual(
-            spools.reduce((sum, one) => sum + Math.max(0, freeOn(one)), 0),
+            spools.reduce((sum, sibling) => sum + Math.max(0, freeOn(sibling)), 0),
           );
           expect(Number.isSafeInteger(demandedMg)).toBe(true);
         }

@@ -89,7 +89,9 @@ export function shortagesOf(shop: Inventory, allocation = new Allocation(shop)):
 function bestMatch({ filaments }: Inventory, { material, colour }: Shortfall): Id | null {
   const distance = (filament: Filament) => (colour === null ? 0 : colourDistance(colour, filament));
   const [best] = [...filaments.values()]
-    .filter((one) => !one.retired && filamentSuits({ material, colour, colourRequired: true }, one))
+    .filter(
+      (filament) => !filament.retired && filamentSuits({ material, colour, colourRequired: true }, filament),
+    )
     .sort(
       (a, b) =>
         distance(a) - distance(b) ||

@@ -96,9 +96,9 @@ export class Draft {
   touched(): readonly Touched[] {
     if (this.#touched.length < 2) return this.#touched;
     const first = new Map<string, Touched>();
-    for (const one of this.#touched) {
-      const key = `${one.table}/${one.id}`;
-      if (!first.has(key)) first.set(key, one);
+    for (const change of this.#touched) {
+      const key = `${change.table}/${change.id}`;
+      if (!first.has(key)) first.set(key, change);
     }
     return [...first.values()];
   }
@@ -238,7 +238,9 @@ export class Draft {
     return ids
       .map((id) => this.get('prints', id))
       .filter(
-        (print) => print?.outcome === 'running' && reservationsOf(print).some((one) => one.spool === spool),
+        (print) =>
+          print?.outcome === 'running' &&
+          reservationsOf(print).some((reservation) => reservation.spool === spool),
       )
       .filter((print) => print !== undefined);
   }
@@ -373,8 +375,7 @@ export class Draft {
 
 const asStored = (table: TableName, entity: object) => (table === 'jobs' ? storedJob(entity as Job) : entity);
 
-const compareTables = (one: TableChanges, other: TableChanges) =>
-  TABLES.indexOf(one.table) - TABLES.indexOf(other.table);
+const compareTables = (a: TableChanges, b: TableChanges) => TABLES.indexOf(a.table) - TABLES.indexOf(b.table);
 
 export function formatId(table: NumberedTable, number: number): Id {
   return `${idPrefixOf(table)}-${String(number).padStart(4, '0')}`;

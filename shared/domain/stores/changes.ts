@@ -63,7 +63,7 @@ const gives = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =>
 
 function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
   const own = [...line.values.map(({ value }) => value), colourText(line)];
-  const has = ({ value }: OrderedValue) => own.some((one) => sameText(one, value));
+  const has = ({ value }: OrderedValue) => own.some((ownValue) => sameText(ownValue, value));
   return wanted.length === 0 ? own.join('') === '' : wanted.every(has);
 }
 
@@ -104,7 +104,7 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
   let unpaired = given.map((from) => ({ from, wanted: toOrderLine(draft, from) }));
   for (const isLike of likenesses)
     unpaired = unpaired.filter(({ from, wanted }) => {
-      const line = order.lines.find((one) => !pairs.has(one) && isLike(one, wanted, from));
+      const line = order.lines.find((candidate) => !pairs.has(candidate) && isLike(candidate, wanted, from));
       if (line !== undefined) pairs.set(line, from);
       return line === undefined;
     });

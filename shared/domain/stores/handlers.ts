@@ -175,7 +175,9 @@ export const ignoreInOrders = command(
       ignoredSkus: withName(settings.ignoredSkus, sku),
       ignoredOptions: withName(settings.ignoredOptions, option),
     });
-    const waiting = [...draft.all('orders')].filter((one) => isActive(one) && one.lines.some(hasUnknownSku));
+    const waiting = [...draft.all('orders')].filter(
+      (order) => isActive(order) && order.lines.some(hasUnknownSku),
+    );
     for (const order of waiting.sort(inIdOrder)) resolveSkusOf(draft, order, meta);
     return accept('');
   },

@@ -37,7 +37,9 @@ export const withKeptValues = (draft: Draft, line: StoreLine): StoreLine => ({
  * @param others all lines of its order
  */
 export function toOrderLine(draft: Draft, line: StoreLine, others: readonly StoreLine[] = []) {
-  const contains = others.filter(({ bundle }) => bundle === line.key).map((one) => skuOf(draft, one));
+  const contains = others
+    .filter(({ bundle }) => bundle === line.key)
+    .map((component) => skuOf(draft, component));
   return {
     sku: skuOf(draft, line),
     name: fit(line.title) || undefined,

@@ -20,7 +20,9 @@ it('follows a line whose units have each got their own text', () => {
   const { shop, sync } = connected();
   const tags = { ...line('LID', 2), values: [{ option: 'Personalization', value: 'Emma, Liam' }] };
   const lines = () =>
-    shop.order('O-0001').lines.map(({ line: one }) => [one.quantity, one.values[0]?.value, one.priceCents]);
+    shop
+      .order('O-0001')
+      .lines.map(({ line: ordered }) => [ordered.quantity, ordered.values[0]?.value, ordered.priceCents]);
   sync('paid', [tags]).do({
     type: 'order.edit',
     id: 'O-0001',

@@ -233,9 +233,10 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
 function notify(draft: Draft, store: Store, given: StoreOrder, reason: NoticeReason | null): void {
   const { ref, number, pendingMethod: method } = given;
   const notices = store.notices.filter(
-    (one) => one.ref !== ref || !isLasting(one) || (one.reason === reason && one.method === method),
+    (notice) =>
+      notice.ref !== ref || !isLasting(notice) || (notice.reason === reason && notice.method === method),
   );
-  if (reason !== null && !notices.some((one) => one.ref === ref && one.reason === reason)) {
+  if (reason !== null && !notices.some((notice) => notice.ref === ref && notice.reason === reason)) {
     const order = findOrder(draft, store, given).order?.id ?? null;
     notices.push({ ref, number, order, reason, ...(method && { method }), dismissed: false });
   }

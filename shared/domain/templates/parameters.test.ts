@@ -22,7 +22,7 @@ late = 1;
 `;
 
 function check(name: string, given: string) {
-  const parameter = parametersOf(SOURCE).find((one) => one.name === name);
+  const parameter = parametersOf(SOURCE).find((candidate) => candidate.name === name);
   if (parameter === undefined) throw new Error(`no parameter ${name}`);
   const checked = valueFor(parameter, given);
   return 'fault' in checked ? checked.fault : checked.value;

@@ -31,7 +31,7 @@ export function literalIn(text: string): ParameterValue | undefined {
   if (NUMBER.test(text)) return Number(text);
   return /^"((?:[^"\\]|\\.)*)"$/s
     .exec(text)?.[1]
-    ?.replace(/\\(.)/gs, (_, one: string) => ESCAPES[one] ?? one);
+    ?.replace(/\\(.)/gs, (_, character: string) => ESCAPES[character] ?? character);
 }
 
 /** A comment after a parameter is a range such as `[4:0.5:20]`, a list such as `[10:Small, 20:Large]`, or a text's length. */
@@ -41,12 +41,12 @@ function limitsIn(comment: string, value: ParameterValue): Pick<Parameter, 'choi
   if (isText && /^\d+$/.test(comment)) return { ...open, max: Math.min(open.max, Number(comment)) };
   const list = /^\[(.+)\]$/.exec(comment)?.[1];
   if (list === undefined || typeof value === 'boolean') return open;
-  const range = list.split(':').map((one) => one.trim());
-  if (!isText && range.every((one) => NUMBER.test(one)))
+  const range = list.split(':').map((bound) => bound.trim());
+  if (!isText && range.every((bound) => NUMBER.test(bound)))
     return { ...open, min: range.length > 1 ? Number(range[0]) : 0, max: Number(range.at(-1)) };
   const choices = (list.match(/(?:"[^"]*"|[^,"])+/g) ?? []).map((entry) => {
-    const [first = '', second = first] = (entry.match(/(?:"[^"]*"|[^:"])+/g) ?? []).map((one) =>
-      one.trim().replace(/^"(.*)"$/, '$1'),
+    const [first = '', second = first] = (entry.match(/(?:"[^"]*"|[^:"])+/g) ?? []).map((half) =>
+      half.trim().replace(/^"(.*)"$/, '$1'),
     );
     return { value: isText ? first : Number(first), label: second };
   });

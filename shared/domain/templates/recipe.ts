@@ -64,9 +64,9 @@ export function recipeFor(
   const parameters = parametersOf(template.template ?? '');
   const values: RecipeValue[] = [];
   for (const { name: option, kind, parameter: name } of options) {
-    const [given, second] = part.parameters.filter((one) => one.name === name);
+    const [given, second] = part.parameters.filter((candidate) => candidate.name === name);
     if (name === null || (given === undefined && kind !== 'text')) continue;
-    const parameter = parameters.find((one) => one.name === name);
+    const parameter = parameters.find((candidate) => candidate.name === name);
     if (parameter === undefined) return { fault: 'noParameter', option };
     // One of two values would be lost.
     if (second && second.value !== given?.value) return { fault: 'unbound', option };

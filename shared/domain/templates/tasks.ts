@@ -44,9 +44,9 @@ export const templateIdOf = ({ part }: Rendering): Id => part.personal?.of ?? pa
 function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part {
   const { personal } = part;
   const product = shop.products.get(line.product);
-  if (!personal || !product || product.parts.some((one) => one.part === personal.of)) return part;
+  if (!personal || !product || product.parts.some((entry) => entry.part === personal.of)) return part;
   const [template, second] = configure(optionContext(shop), product, line).parts.filter(
-    (one) => shop.parts.get(one.part)?.template,
+    (entry) => shop.parts.get(entry.part)?.template,
   );
   // With several, nothing says which has replaced which.
   if (!template || second || ownItems(shop, order.items, line).length > 1) return part;

@@ -34,7 +34,7 @@ function buy(given: Readonly<Record<string, string>>, id = 'O') {
 }
 const values = () =>
   renderingsOf(shop).map(({ recipe }) =>
-    Object.fromEntries(recipe.values.map((one) => [one.parameter, one.value])),
+    Object.fromEntries(recipe.values.map((value) => [value.parameter, value.value])),
   );
 const states = () => personalisedItems(shop, null).map(({ state }) => state);
 
@@ -139,7 +139,7 @@ describe('a product with a template', () => {
       shop.do({
         type: 'product.edit',
         id: 'PD',
-        parts: parts.map((one) => ({ ...one, quantity: 1 })),
+        parts: parts.map((part) => ({ ...part, quantity: 1 })),
         options,
       } as never);
     const SAMPLE = { fileId: LID };

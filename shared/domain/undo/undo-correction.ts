@@ -34,7 +34,9 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   if (!isUnchanged(change, print) || wasRejected || isResumed || isTooLate)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: print.id } });
   const jobs = changes.filter(
-    (one) => one.table === 'jobs' && isUnchanged(one, viewIn(draft, draft.getLiveOrArchived('jobs', one.id))),
+    (candidate) =>
+      candidate.table === 'jobs' &&
+      isUnchanged(candidate, viewIn(draft, draft.getLiveOrArchived('jobs', candidate.id))),
   );
   const refusal = isRebooked
     ? rebook(draft, print, restored, restored.usage, meta)

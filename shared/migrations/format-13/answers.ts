@@ -68,7 +68,7 @@ function withValue(
   value: string,
   fields: (old: OptionValue) => Partial<OptionValue> = () => ({}),
 ) {
-  const old = option.values.find((one) => isSpelt(one, value));
+  const old = option.values.find((candidate) => isSpelt(candidate, value));
   const base = old ?? { ...PLAIN_VALUE, value };
   const entry = { ...base, ...fields(base) };
   return { entry, option: { ...option, values: put(option.values, old, entry) } };
@@ -93,12 +93,12 @@ function withColour(
 
 /** @param parts what the value prints, if that is not the product as it was */
 function withChoice(product: Converted, { option: name, value }: OrderedValue, parts?: Parts): Converted {
-  const old = product.options.find((one) => isCalled(one, name));
+  const old = product.options.find((candidate) => isCalled(candidate, name));
   if (old?.kind === 'colour') return withColour(product, name, value, value);
   // Lines without the option went on printing the product itself.
   const plain = withValue(old ?? { ...PLAIN_OPTION, name, kind: 'parts' }, '');
   const { option, entry } = withValue(plain.option, value, () => ({ parts: plain.entry.parts }));
-  const elsewhere = product.options.flatMap((one) => (one === old ? [] : one.parts));
+  const elsewhere = product.options.flatMap((sibling) => (sibling === old ? [] : sibling.parts));
   const next = parts
     ? withValueParts({ parts: product.parts, option }, entry, parts, elsewhere)
     : { parts: product.parts, option };
@@ -115,7 +115,7 @@ function withAnswer(
   values: readonly OrderedValue[],
   colour?: string,
 ): Converted {
-  const named = values.map((one, position) => ({ ...one, option: one.option || nameAt(position) }));
+  const named = values.map((value, position) => ({ ...value, option: value.option || nameAt(position) }));
   const isOwn = host.id === meant.id;
   const [first, second] = named;
   if (first !== undefined && second === undefined) {
@@ -135,7 +135,7 @@ function withAnswer(
   // A combination of colours was printed in the product's own, which is not what its buyer chose.
   const hasColours = named.some(({ option }) => /colou?r|farbe/i.test(option));
   const isPlain = isOwn && colour === undefined && !hasColours && values.every(({ option }) => option !== '');
-  return isPlain ? named.reduce<Converted>((product, one) => withChoice(product, one), host) : host;
+  return isPlain ? named.reduce<Converted>((product, choice) => withChoice(product, choice), host) : host;
 }
 
 /** Turns the answers into options of the product that has the plain SKU. If none has it, the first that was meant gets it. */
@@ -145,7 +145,7 @@ export function withOptions(released: readonly OldProduct[]): Converted[] {
   );
   const live = released.filter(({ retired }) => !retired);
   const owners = new Map(
-    live.flatMap(({ id, sku, aliases }) => [sku, ...aliases].map((one) => [bySku(one), id])),
+    live.flatMap(({ id, sku, aliases }) => [sku, ...aliases].map((spelling) => [bySku(spelling), id])),
   );
   for (const meant of live)
     for (const alias of meant.aliases) {
@@ -160,7 +160,7 @@ export function withOptions(released: readonly OldProduct[]): Converted[] {
       if (isNew) owners.set(bySku(item), own.id);
       products.set(own.id, {
         ...own,
-        aliases: [...own.aliases.filter((one) => one !== alias), ...(isNew ? [item] : [])],
+        aliases: [...own.aliases.filter((ownAlias) => ownAlias !== alias), ...(isNew ? [item] : [])],
       });
       const host = products.get(owners.get(bySku(item)) ?? own.id) as Converted;
       products.set(host.id, withAnswer(host, meant, values, colour));

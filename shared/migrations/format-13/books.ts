@@ -73,7 +73,7 @@ function chooseMeters(shop: OldShop, journals: readonly OldJournal[]): Set<unkno
   );
   const printers = shop
     .rows('printers')
-    .filter((one) => !one['connection'] && reporting.has(String(one['id'])));
+    .filter((printer) => !printer['connection'] && reporting.has(String(printer['id'])));
   for (const printer of printers) printer['usageFrom'] = 'reports';
   return new Set(printers.map(({ id }) => id));
 }
@@ -102,7 +102,7 @@ function convertPrint({ reports, ...print }: OldPrint, charged: ReadonlySet<stri
   if (print.endedAt !== null) return print;
   const materials = print.materials.map((material) => {
     const { spool, weightMg, usedMg, plannedMg, next } = material;
-    const reportedMg = reports?.spools.find((one) => one.spool === spool)?.usedMg ?? 0;
+    const reportedMg = reports?.spools.find((reported) => reported.spool === spool)?.usedMg ?? 0;
     const releasedMg = clamp(weightMg - usedMg - plannedMg - sumBy(next, 'plannedMg'), 0, reportedMg);
     return { ...material, usedMg: usedMg + releasedMg };
   });
@@ -137,7 +137,7 @@ function convertLedger(
     );
   const opening = ledger.openingWeighing && {
     ...ledger.openingWeighing,
-    includes: ledger.openingWeighing.includes.map((one) => ({ ...one, mg: leastMg(one, wholeMg) })),
+    includes: ledger.openingWeighing.includes.map((share) => ({ ...share, mg: leastMg(share, wholeMg) })),
   };
   let balanceMg = ledger.openingMg;
   let weighing = opening;
@@ -155,9 +155,9 @@ function convertLedger(
     balanceMg -= mg;
     if (row.kind === 'use') return { ...row, mg };
     // Without a share, today's rules would ask the clock.
-    const isShared = (one: OldShare) => one.print === row.id;
+    const isShared = (share: OldShare) => share.print === row.id;
     const wasInside =
-      ledger.rows.some((one) => isWeighing(one) && one.includes.some(isShared)) ||
+      ledger.rows.some((candidate) => isWeighing(candidate) && candidate.includes.some(isShared)) ||
       opening?.includes.some(isShared);
     if (wasInside && !isBefore && weighing && !weighing.includes.some(isShared))
       weighing.includes.push({ print: row.id, mg: 0, fraction: 0 });

@@ -61,16 +61,18 @@ export function withValueParts(
   elsewhere: readonly number[],
 ): Answered {
   const parts = [...before];
-  const positions = wanted.map((one) => {
-    const position = parts.findIndex((part) => isSame(part, one));
-    return position < 0 ? parts.push(one) - 1 : position;
+  const positions = wanted.map((wantedPart) => {
+    const position = parts.findIndex((part) => isSame(part, wantedPart));
+    return position < 0 ? parts.push(wantedPart) - 1 : position;
   });
-  const common = [...before.keys()].filter((one) => !option.parts.includes(one) && !elsewhere.includes(one));
-  const dropped = common.filter((one) => !positions.includes(one));
-  const own = positions.filter((one) => option.parts.includes(one) || one >= before.length);
-  const values = option.values.map((one) => ({
-    ...one,
-    parts: one === value ? distinct(own) : [...one.parts, ...dropped],
+  const common = [...before.keys()].filter(
+    (position) => !option.parts.includes(position) && !elsewhere.includes(position),
+  );
+  const dropped = common.filter((position) => !positions.includes(position));
+  const own = positions.filter((position) => option.parts.includes(position) || position >= before.length);
+  const values = option.values.map((sibling) => ({
+    ...sibling,
+    parts: sibling === value ? distinct(own) : [...sibling.parts, ...dropped],
   }));
   return { parts, option: { ...option, values, parts: distinct([...option.parts, ...dropped, ...own]) } };
 }

@@ -70,7 +70,9 @@ function shareAsked(isSetUp: boolean): number {
     shop.do({ type: 'batch', commands: drain(planFileSteps('orders', etsyCsv(...rows), shop)).commands });
     const questions = openQuestions(shop).filter(({ type }) => type !== 'product');
     if (day > 0) asked += new Set(questions.flatMap(({ lines }) => lines.map(({ order }) => order))).size;
-    for (const id of new Set(questions.flatMap((one) => (one.type === 'product' ? [] : one.product))))
+    for (const id of new Set(
+      questions.flatMap((question) => (question.type === 'product' ? [] : question.product)),
+    ))
       shop.do({ type: 'product.edit', id, options: kindOf(Number(id.slice(1))).options } as never);
   }
   expect(shop.orders.size).toBe(175);

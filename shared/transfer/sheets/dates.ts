@@ -102,8 +102,14 @@ function withoutSerial(cell: string): string {
  */
 export function parseDate(cell: string, edge: DayEdge, format: CellFormat): CellResult<number> {
   const [date, time] = splitTime(withoutSerial(cell));
-  const [one = '', other] = readings(date, format.dateOrder);
-  const at = parseZonedTime(one + time, time !== '' && format.unit === 'utc' ? 'UTC' : format.timeZone, edge);
+  const [first = '', second] = readings(date, format.dateOrder);
+  const at = parseZonedTime(
+    first + time,
+    time !== '' && format.unit === 'utc' ? 'UTC' : format.timeZone,
+    edge,
+  );
   if (at === null) return fail(fileMessage('notDate'));
-  return other === undefined ? ok(at) : fail(fileMessage('ambiguousDate', { cell, one, other }));
+  return second === undefined
+    ? ok(at)
+    : fail(fileMessage('ambiguousDate', { cell, one: first, other: second }));
 }

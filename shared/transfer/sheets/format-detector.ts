@@ -125,13 +125,14 @@ export class FormatDetector {
     const columns = formats.map((format, i) => {
       const column = this.#columns[i]?.column;
       const weights = this.#numbersIn(i, 'mg', format);
-      const isSmall = weights.some((one) => one > 0) && weights.every((one) => one <= MAX_KILOGRAMS);
+      const isSmall =
+        weights.some((weight) => weight > 0) && weights.every((weight) => weight <= MAX_KILOGRAMS);
       return { format, weights, isSmall, isFull: FULL_WEIGHTS.has(column?.field) };
     });
     const full = columns.find(({ isFull }) => isFull);
     const inKilograms =
       (full !== undefined && (full.isSmall || full.format.unit === 'kg')) ||
-      columns.some(({ isSmall, weights }) => isSmall && weights.some((one) => one > 0 && one < 1));
+      columns.some(({ isSmall, weights }) => isSmall && weights.some((weight) => weight > 0 && weight < 1));
     return columns.map(({ format, isSmall }) =>
       inKilograms && isSmall ? { ...format, unit: 'kg' } : format,
     );

@@ -170,7 +170,8 @@ export function matchHeaders(
     return { header, ...parseHeader(header), column, isMapped: target !== undefined, isExact: true };
   });
   const openHeaders = () => all.filter(({ column, isMapped }) => column === undefined && !isMapped);
-  const openColumns = () => readableColumns(sheet).filter((one) => !all.some(({ column }) => column === one));
+  const openColumns = () =>
+    readableColumns(sheet).filter((candidate) => !all.some(({ column }) => column === candidate));
 
   for (const column of openColumns()) {
     const names = [column.header.toLowerCase(), ...column.aliases];

@@ -15,7 +15,7 @@ const items = list(text);
 
 const writePositions = (positions: readonly number[]) => positions.map((position) => position + 1).join(' ');
 const readPositions = (cell: string) =>
-  cell.split(/[ ,+]+/).flatMap((one) => (one === '' ? [] : Number(one) - 1));
+  cell.split(/[ ,+]+/).flatMap((number) => (number === '' ? [] : Number(number) - 1));
 
 function meaningOf({ kind }: ProductOption, entry: OptionValue): string | null {
   if (kind === 'quantity') return String(entry.quantity);
@@ -61,7 +61,9 @@ export function readOptions(cell: string, format: CellFormat): CellResult<readon
     const [name = '', given = '', value = '', meaning = '', parts = '', filament, parameter, skus = ''] =
       splitParts(item);
     const known = options.get(nameKey(name));
-    const kind = OPTION_KINDS.find((one) => nameKey(one) === nameKey(given || (known?.kind ?? '')));
+    const kind = OPTION_KINDS.find(
+      (candidate) => nameKey(candidate) === nameKey(given || (known?.kind ?? '')),
+    );
     if (kind === undefined || (known && known.kind !== kind))
       return fail(fileMessage('oneOf', { values: known ? [known.kind] : OPTION_KINDS }));
     const option = known ?? { name, kind };
@@ -86,12 +88,12 @@ export const withAliases = (
   stored: readonly ProductOption[],
 ): OptionInput[] =>
   options.map((option) => {
-    const old = stored.find((one) => nameKey(one.name) === nameKey(option.name));
+    const old = stored.find((candidate) => nameKey(candidate.name) === nameKey(option.name));
     const isFree = (alias: string) => !options.some(({ name }) => nameKey(name) === nameKey(alias));
     const values = option.values?.map((entry) => ({
       ...entry,
       aliases: old?.values
-        .find((one) => one.value === entry.value)
+        .find((value) => value.value === entry.value)
         ?.aliases.filter((alias) => !option.values?.some(({ value }) => value === alias)),
     }));
     return { ...option, aliases: old?.aliases.filter(isFree), values };

@@ -101,18 +101,18 @@ export function* readSheet(
     !isStray(row, header) &&
     !totals.isLabelled(row.cells) &&
     !row.cells.every((cell, i) => cell === (header.cells[i] ?? ''));
-  for (const row of sample.filter((one) => one.kind === 'row')) {
+  for (const row of sample.filter((entry) => entry.kind === 'row')) {
     if (isData(row) && !isRemark(row, header, false) && !totals.hasOnlyAmounts(row.cells)) {
       detector.add(row);
       if (sheet.hasPersonalData !== true) addExamples(described, row.cells);
     }
     yield PAUSE;
   }
-  const codeAt = matched.findIndex((one) => one.header === EXPORT_CODE_HEADER);
+  const codeAt = matched.findIndex((match) => match.header === EXPORT_CODE_HEADER);
   const createdAt = matched.findIndex(
     ({ header, column }) => column?.field === 'createdAt' && header === column.header,
   );
-  const isExported = ({ header }: Column) => matched.some((one) => one.header === header);
+  const isExported = ({ header }: Column) => matched.some((match) => match.header === header);
   yield {
     kind: 'columns',
     columns: described.filter(
@@ -151,7 +151,7 @@ export function* readSheet(
       else if (remarks.length < MAX_FOOTNOTES && isRemark(row, header, row.line > lastLine + 1))
         remarks.push(row);
       else {
-        for (const one of [...remarks.splice(0), row]) yield* read(one);
+        for (const entry of [...remarks.splice(0), row]) yield* read(entry);
         lastLine = row.line;
       }
     }

@@ -44,7 +44,9 @@ export async function readWorkbook(bytes: Uint8Array, name?: string): Promise<Wo
   const filled = workbook.sheets.filter(({ cells }) => cells?.values().some(isFilled));
   const sheets = filled.map((sheet) => sheet.name);
   if (sheets.length === 0) return refused({ code: 'empty', params: {} });
-  const sheet = filled.find((one) => one.name === name || (name === undefined && filled.length === 1));
+  const sheet = filled.find(
+    (candidate) => candidate.name === name || (name === undefined && filled.length === 1),
+  );
   if (sheet === undefined)
     return refused({ code: 'chooseSheet', params: { sheets: sheets.join(', ') } }, sheets);
   return { sheets, ...readSheet(sheet, workbook.dateSystem === '1904') };

@@ -123,7 +123,7 @@ export const PARTS: readonly Part[] = (
 }));
 
 export function partNamed(name: string): Part {
-  const part = PARTS.find((one) => one.name === name);
+  const part = PARTS.find((candidate) => candidate.name === name);
   if (part === undefined) throw new RangeError(`The farm has no ${name}.`);
   return part;
 }

@@ -187,13 +187,15 @@ function pack({ part }: Slice, objects: readonly Placed[], gcode: string, thumbn
     '<config><plate><metadata key="index" value="1"/>',
     `<metadata key="prediction" value="${part.minutes * 60}"/>`,
     '<metadata key="label_object_enabled" value="true"/>',
-    ...objects.map((one) => `<object identify_id="${bambuId(one)}" name="${one.name}" skipped="false"/>`),
+    ...objects.map(
+      (object) => `<object identify_id="${bambuId(object)}" name="${object.name}" skipped="false"/>`,
+    ),
     '</plate></config>',
   ];
-  const boxes = objects.map((one) => ({
-    id: bambuId(one),
-    name: one.name,
-    bbox: [one.x, one.y, one.x + one.width, one.y + one.depth],
+  const boxes = objects.map((object) => ({
+    id: bambuId(object),
+    name: object.name,
+    bbox: [object.x, object.y, object.x + object.width, object.y + object.depth],
   }));
   const entries = {
     'Metadata/plate_1.gcode': Buffer.from(gcode),

@@ -86,9 +86,11 @@ describe('encodeTranscript', () => {
     );
     const key = (value: unknown) => JSON.stringify(value, Object.keys(Object(value) as object).sort());
     await fc.assert(
-      fc.property(purpose, purpose, (one, other) => {
-        fc.pre(key(one) !== key(other));
-        expect(Buffer.compare(encodeTranscript(binding, one), encodeTranscript(binding, other))).not.toBe(0);
+      fc.property(purpose, purpose, (first, second) => {
+        fc.pre(key(first) !== key(second));
+        expect(Buffer.compare(encodeTranscript(binding, first), encodeTranscript(binding, second))).not.toBe(
+          0,
+        );
       }),
     );
   });

@@ -62,7 +62,7 @@ async function join(address: Address, credential: JoinCredential) {
     shown: [] as string[],
     saved: [] as unknown[],
   };
-  const one: JoinAttempt = await startJoin(address, shop.joiner, {
+  const attempt: JoinAttempt = await startJoin(address, shop.joiner, {
     node: 'n-1',
     name: 'Laser-PC',
     addresses: [],
@@ -73,14 +73,14 @@ async function join(address: Address, credential: JoinCredential) {
     },
     showDigits: ({ digits }) => recorded.shown.push(digits),
   });
-  return { one, ...recorded };
+  return { attempt, ...recorded };
 }
 
 describe('joining over TLS', () => {
   it('admits a joiner with an invitation and delivers the full grant', async () => {
     const { address } = await startMember();
-    const { one, saved } = await join(address, shop.invite());
-    expect(await one.outcome).toMatchObject({ ok: true, grant: { members: { length: 100 } } });
+    const { attempt, saved } = await join(address, shop.invite());
+    expect(await attempt.outcome).toMatchObject({ ok: true, grant: { members: { length: 100 } } });
     expect(saved).toEqual([{ clusterId: shop.clusterId, shop: 'Workshop' }]);
   });
 
@@ -90,27 +90,27 @@ describe('joining over TLS', () => {
       const { grant } = await shop.admit(applicant);
       return { ok: true, grant: { ...grant, bootstrap } };
     });
-    const { one, saved } = await join(address, shop.invite());
-    expect((await one.outcome).ok).toBe(true);
+    const { attempt, saved } = await join(address, shop.invite());
+    expect((await attempt.outcome).ok).toBe(true);
     expect(saved[0]).toHaveLength(bootstrap.length);
   });
 
   it('admits a joiner with digits', async () => {
     const { server, address, requested } = await startMember();
-    const { one, shown } = await join(address, { way: 'digits', clusterId: shop.clusterId });
+    const { attempt, shown } = await join(address, { way: 'digits', clusterId: shop.clusterId });
     await requested;
     const [request] = server.requests.list();
     server.requests.approve(request!.id, 'n-0');
     // The member's opening is still in flight, so wait for the digits before confirming.
     await expect.poll(() => shown).toEqual([request!.digits]);
-    one.confirm();
-    expect(await one.outcome).toMatchObject({ ok: true });
+    attempt.confirm();
+    expect(await attempt.outcome).toMatchObject({ ok: true });
   });
 
   it('delivers a rejection to the joiner', async () => {
     const { address } = await startMember();
-    const { one } = await join(address, { ...shop.invite(), id: 'i-unknown' });
-    expect(await one.outcome).toEqual({ ok: false, refusal: { code: 'unknownInvitation' } });
+    const { attempt } = await join(address, { ...shop.invite(), id: 'i-unknown' });
+    expect(await attempt.outcome).toEqual({ ok: false, refusal: { code: 'unknownInvitation' } });
   });
 
   it('still admits joiners after a burst over the connection limit', async () => {
@@ -127,9 +127,11 @@ describe('joining over TLS', () => {
       }),
     );
     expect(outcomes).toContain('ok');
-    expect(outcomes.filter((one) => !['ok', 'busy', 'closed', 'connectionLost'].includes(one))).toEqual([]);
-    const { one } = await join(address, credential);
-    expect(await one.outcome).toMatchObject({ ok: true });
+    expect(
+      outcomes.filter((outcome) => !['ok', 'busy', 'closed', 'connectionLost'].includes(outcome)),
+    ).toEqual([]);
+    const { attempt } = await join(address, credential);
+    expect(await attempt.outcome).toMatchObject({ ok: true });
   });
 
   it('rejects with JoinDialError if nothing is listening', async () => {

@@ -25,17 +25,17 @@ describe('PendingJoinRequests', () => {
 
   it('routes a decision only to the request with that ID', () => {
     const requests = new PendingJoinRequests(() => undefined);
-    const [one, other] = [1, 2].map(() => ({ approve: vi.fn(), decline: vi.fn() }));
-    requests.add(request('r-1'), one!);
-    requests.add(request('r-2'), other!);
+    const [first, second] = [1, 2].map(() => ({ approve: vi.fn(), decline: vi.fn() }));
+    requests.add(request('r-1'), first!);
+    requests.add(request('r-2'), second!);
     expect(requests.approve('r-1', 'n-0', { operator: 'Ada' })).toBe(true);
     expect(requests.decline('r-2')).toBe(true);
-    expect(one!.approve).toHaveBeenCalledExactlyOnceWith('n-0', { operator: 'Ada' });
-    expect(one!.decline).not.toHaveBeenCalled();
-    expect(other!.approve).not.toHaveBeenCalled();
-    expect(other!.decline).toHaveBeenCalledOnce();
+    expect(first!.approve).toHaveBeenCalledExactlyOnceWith('n-0', { operator: 'Ada' });
+    expect(first!.decline).not.toHaveBeenCalled();
+    expect(second!.approve).not.toHaveBeenCalled();
+    expect(second!.decline).toHaveBeenCalledOnce();
     requests.remove('r-1');
     expect(requests.approve('r-1', 'n-0')).toBe(false);
-    expect(one!.approve).toHaveBeenCalledOnce();
+    expect(first!.approve).toHaveBeenCalledOnce();
   });
 });

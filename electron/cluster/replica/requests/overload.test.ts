@@ -36,7 +36,7 @@ describe.each(['the leader', 'a follower'])('with a slow quorum, on %s', (role) 
     const { shop, running, appended } = await slowShop(8_000);
     const submitted = Array.from({ length: 10 }, () => running.submit(FULL_BATCH));
     const errors = await shop.settled(
-      Promise.all(submitted.map((one) => one.catch((cause: unknown) => cause))),
+      Promise.all(submitted.map((request) => request.catch((cause: unknown) => cause))),
     );
     const sent = MAX_SENT / MAX_BATCH;
     const refusal = new NotApplied('too many changes are pending on this workstation; try again');
@@ -121,18 +121,18 @@ describe('a lagging follower', () => {
 it('ignores progress reported by followers and former leaders', async () => {
   const shop = await openShop();
   const leader = await shop.ready();
-  const [one = '', other = ''] = shop.followers();
+  const [first = '', second = ''] = shop.followers();
   const healthy = { damaged: false, forked: false, stalled: false, wall: 0 };
   const far = { type: 'status', applied: 1_000, last: 1_000, ...healthy } as const;
-  const lags = () => [one, other].map((id) => shop.node(id).running.status().lag);
-  shop.sendAs(other, one, far);
+  const lags = () => [first, second].map((id) => shop.node(id).running.status().lag);
+  shop.sendAs(second, first, far);
   await shop.run(6_000);
   expect(lags()).toEqual([0, 0]);
-  for (const id of [one, other]) shop.sendAs(leader, id, far);
+  for (const id of [first, second]) shop.sendAs(leader, id, far);
   await shop.run(6_000);
   expect(lags()).not.toContain(0);
   await shop.stop(leader);
   await shop.ready();
-  for (const id of [one, other])
+  for (const id of [first, second])
     expect(await shop.settled(shop.node(id).running.submit(addPrinter(id)))).toMatchObject({ ok: true });
 });

@@ -53,10 +53,10 @@ describe('a previously verified segment', () => {
     verify(lines, known);
     expect(known.size).toBeGreaterThanOrEqual(2);
     verify(lines, known);
-    const [one = 0, other = 0] = lines.flatMap((line, n) => (line.startsWith('["segment"') ? [n] : []));
-    const swapped = lines.with(one, lines[other] ?? '').with(other, lines[one] ?? '');
+    const [first = 0, second = 0] = lines.flatMap((line, n) => (line.startsWith('["segment"') ? [n] : []));
+    const swapped = lines.with(first, lines[second] ?? '').with(second, lines[first] ?? '');
     expect(() => verify(swapped, known)).toThrow(StateError);
-    expect(() => verify(lines.toSpliced(other, 1), known)).toThrow(StateError);
+    expect(() => verify(lines.toSpliced(second, 1), known)).toThrow(StateError);
   });
 
   it.each(['written', 'loaded'])('is verified again if one character differs from what was %s', (how) => {

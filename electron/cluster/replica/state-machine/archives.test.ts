@@ -49,10 +49,11 @@ describe('SegmentedArchive', () => {
     await fc.assert(
       fc.property(records, (all) => {
         const { stored } = archive();
-        all.forEach((one) => stored.add(one));
+        all.forEach((entity) => stored.add(entity));
         expect(stored.length).toBe(all.length);
-        for (const [position, one] of all.entries()) expect(stored.at(position)).toEqual(one);
-        for (const { id } of all) expect(stored.get(id)).toEqual(all.findLast((one) => one.id === id));
+        for (const [position, entity] of all.entries()) expect(stored.at(position)).toEqual(entity);
+        for (const { id } of all)
+          expect(stored.get(id)).toEqual(all.findLast((candidate) => candidate.id === id));
         expect([stored.at(all.length), stored.get('0'), stored.has('0')]).toEqual([
           undefined,
           undefined,
@@ -68,12 +69,12 @@ describe('SegmentedArchive', () => {
       fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, batchSize, lost) => {
         const plain = archive();
         const ahead = archive();
-        for (const one of all) plain.stored.add(one);
+        for (const entity of all) plain.stored.add(entity);
         for (let at = 0; at < all.length; at += batchSize) {
           const batch = all.slice(at, at + batchSize);
           const discarded = Array.from({ length: lost }, () => record('lost', '.'.repeat(50_000)));
           drain(ahead.stored.write([...batch, ...discarded]));
-          for (const one of batch) ahead.stored.add(one);
+          for (const entity of batch) ahead.stored.add(entity);
         }
         expect(ahead.stored.freeze()).toEqual(plain.stored.freeze());
         expect(ahead.digest.toString()).toBe(plain.digest.toString());
@@ -86,7 +87,7 @@ describe('SegmentedArchive', () => {
     await fc.assert(
       fc.property(records, fc.nat(700), (all, from) => {
         const { stored } = archive();
-        all.forEach((one) => stored.add(one));
+        all.forEach((entity) => stored.add(entity));
         const ids: string[] = [];
         const begin = Math.min(from, all.length);
         for (let end = begin; end > 0;) {
@@ -105,19 +106,19 @@ describe('SegmentedArchive', () => {
   it('restores from a snapshot and stays identical after further appends', async () => {
     await fc.assert(
       fc.property(records, records, (before, after) => {
-        const one = archive();
-        before.forEach((job) => one.stored.add(job));
-        const other = restored(one.stored);
-        expect(other.digest.toString()).toBe(one.digest.toString());
+        const single = archive();
+        before.forEach((job) => single.stored.add(job));
+        const other = restored(single.stored);
+        expect(other.digest.toString()).toBe(single.digest.toString());
         for (const job of after) {
-          one.stored.add(job);
+          single.stored.add(job);
           other.stored.add(job);
         }
-        expect(other.digest.toString()).toBe(one.digest.toString());
+        expect(other.digest.toString()).toBe(single.digest.toString());
         expect(other.stored.freeze().segments.map(({ sha256 }) => sha256)).toEqual(
-          one.stored.freeze().segments.map(({ sha256 }) => sha256),
+          single.stored.freeze().segments.map(({ sha256 }) => sha256),
         );
-        expect(other.stored.get('1')).toEqual(one.stored.get('1'));
+        expect(other.stored.get('1')).toEqual(single.stored.get('1'));
       }),
       { numRuns: fuzzRuns(20) },
     );

@@ -21,17 +21,17 @@ describe('a workstation that missed a peer status', () => {
   it('requests it without waiting for the periodic update', async () => {
     const shop = await openShop();
     const leader = await shop.ready();
-    const [one = '', other = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
-    await shop.stop(one);
+    const [first = '', second = ''] = ['a', 'b', 'c'].filter((id) => id !== leader);
+    await shop.stop(first);
     // Simulates a connection left open from the previous boot, so the peer does not notice the restart.
     let hasAsked = false;
     shop.intercept((from, to, message) => {
       if (message.type !== 'status') return 'pass';
-      hasAsked ||= from === one && to === other && message.wantsReply === true;
-      return from === other && !hasAsked ? 'lose' : 'pass';
+      hasAsked ||= from === first && to === second && message.wantsReply === true;
+      return from === second && !hasAsked ? 'lose' : 'pass';
     });
-    await shop.start(one);
-    await shop.until('it knows', () => shop.node(one).running.peers.has(other), 2_000);
+    await shop.start(first);
+    await shop.until('it knows', () => shop.node(first).running.peers.has(second), 2_000);
   });
 });
 

@@ -141,11 +141,11 @@ describe('idle workstations after a partition', () => {
     const shop = await openShop();
     await shop.ready();
     await shop.run(2_000);
-    const [one = '', other = ''] = shop.followers();
-    const knows = () => shop.node(one).running.peers.has(other);
-    shop.isolate(one);
+    const [first = '', second = ''] = shop.followers();
+    const knows = () => shop.node(first).running.peers.has(second);
+    shop.isolate(first);
     await shop.until('it is missed', () => !knows());
-    shop.rejoin(one);
+    shop.rejoin(first);
     await shop.until('it knows', knows, 1_000);
   });
 });

@@ -188,7 +188,7 @@ export class TestCluster {
       backlogs: () => transport.backlogs(),
       send: (to, message) => {
         const deliveries = Array.from(this.#interceptors, (interceptor) => interceptor(id, to, message));
-        const delivery = deliveries.find((one) => one !== 'pass') ?? 'pass';
+        const delivery = deliveries.find((candidate) => candidate !== 'pass') ?? 'pass';
         if (delivery === 'pass') transport.send(to, message);
         else if (delivery !== 'lose') setTimeout(() => transport.send(to, message), delivery.later);
       },

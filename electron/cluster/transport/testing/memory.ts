@@ -65,9 +65,9 @@ class Network<M> {
 
   heal(a: NodeId, b: NodeId): void {
     this.#cuts.delete(pairKey(a, b));
-    const one = this.#running.get(a);
-    const other = this.#running.get(b);
-    if (one !== undefined && other !== undefined) this.#connect(one, other);
+    const first = this.#running.get(a);
+    const second = this.#running.get(b);
+    if (first !== undefined && second !== undefined) this.#connect(first, second);
   }
 
   #connect(a: MemoryTransport<M>, b: MemoryTransport<M>): void {

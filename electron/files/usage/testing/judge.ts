@@ -18,9 +18,9 @@ export function largestError(
     if (object === null || !skipped.includes(object)) truth.set(tool, (truth.get(tool) ?? 0) + mm);
     if ((steps.length - 1 - n) % Math.ceil(steps.length / SAMPLES) !== 0) return;
     const used = extrudedMm(profile, 0, first + end * (last - first), skipped);
-    for (const one of new Set([...truth.keys(), ...used.keys()])) {
-      const errorMm = Math.abs((used.get(one) ?? 0) - (truth.get(one) ?? 0));
-      if (errorMm > 0) largest = Math.max(largest, errorMm / (profile.totalMm.get(one) ?? 0));
+    for (const usedTool of new Set([...truth.keys(), ...used.keys()])) {
+      const errorMm = Math.abs((used.get(usedTool) ?? 0) - (truth.get(usedTool) ?? 0));
+      if (errorMm > 0) largest = Math.max(largest, errorMm / (profile.totalMm.get(usedTool) ?? 0));
     }
   });
   return largest;

@@ -55,7 +55,7 @@ export const Extra = z.record(z.string(), FieldValue.nullable()).nullable();
 export function extraEdit(shop: Shop, entity: FieldEntity, extra: z.output<typeof Extra> | undefined) {
   if (!extra) return undefined;
   return Object.entries(extra).map(([key, value]) => {
-    const field = fieldsOf(shop, entity).find((one) => one.key === key);
+    const field = fieldsOf(shop, entity).find((candidate) => candidate.key === key);
     if (field === undefined) throw new HttpError(400, `Unknown extra field ${key}.`);
     const problem = value === null ? null : misfit(field, value);
     if (problem !== null) throw new HttpError(400, `Invalid extra field for key ${key}: ${problem}`);
@@ -98,7 +98,7 @@ function problemWith(field: ExtraField, defined: readonly ExtraField[]): string 
   }
   const problem = defaultValue === null ? null : misfit(field, defaultValue);
   if (problem !== null) return `Default value is not valid: ${problem}`;
-  const old = defined.find((one) => one.key === key);
+  const old = defined.find((candidate) => candidate.key === key);
   if (old === undefined)
     return defined.length < MAX_EXTRA_FIELDS ? null : `At most ${MAX_EXTRA_FIELDS} fields can be defined.`;
   if (old.type !== type) return 'Field type cannot be changed.';
@@ -133,7 +133,7 @@ export function replaceFields(entity: FieldEntity, list: unknown): InternalComma
 
 /** @throws HttpError with status 404 */
 export function findField(shop: Shop, entity: FieldEntity, key: string): ExtraField {
-  const field = fieldsOf(shop, entity).find((one) => one.key === key);
+  const field = fieldsOf(shop, entity).find((candidate) => candidate.key === key);
   if (field === undefined) throw new HttpError(404, `No extra field with the key ${key} found.`);
   return field;
 }

@@ -33,10 +33,10 @@ function parsePaging<T>(input: unknown, keysFor: (field: string) => SortKey<T>[]
   const order = [...asked, ...lastKeys.map((key) => ({ key, sign: 1 }))];
   return (items: readonly T[]): T[] => {
     const rows = items.map((item) => ({ item, keys: order.map(({ key }) => key(item)) }));
-    rows.sort((one, other) => {
+    rows.sort((first, second) => {
       for (const [position, { sign }] of order.entries()) {
-        const a = one.keys[position];
-        const b = other.keys[position];
+        const a = first.keys[position];
+        const b = second.keys[position];
         if (a === b) continue;
         if (a === undefined || b === undefined) return a === undefined ? 1 : -1;
         return a < b ? -sign : sign;

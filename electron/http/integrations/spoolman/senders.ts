@@ -23,7 +23,7 @@ export function isRepeat(
 ): boolean {
   const named = shop.tokens.get(principalId(principal))?.printer ?? sender;
   const printer = shop.printers.get(named ?? (isLength ? shop.spools.get(id)?.printer : null));
-  const print = printUnderWay(printer, (one) => shop.prints.get(one));
+  const print = printUnderWay(printer, (printId) => shop.prints.get(printId));
   return (
     isConnected(printer) && print !== undefined && print.reportedSpools.some(({ spool }) => spool === id)
   );

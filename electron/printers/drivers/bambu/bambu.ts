@@ -256,7 +256,9 @@ function parseAddress(address: string) {
     camera: searchParams.has('camera') ? Number(searchParams.get('camera')) : null,
   };
   if (
-    !Object.values(ports).every((one) => one === null || (Number.isInteger(one) && one > 0 && one < 2 ** 16))
+    !Object.values(ports).every(
+      (number) => number === null || (Number.isInteger(number) && number > 0 && number < 2 ** 16),
+    )
   )
     throw new DriverError('unreachable');
   return { hostname, ports };

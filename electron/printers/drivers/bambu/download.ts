@@ -39,7 +39,7 @@ async function find(client: Client, places: Places): Promise<Found> {
   }
   for (const paths of places) {
     const found: Found[] = [];
-    for (const path of paths.filter((one) => !/[\r\n\0]/.test(one))) {
+    for (const path of paths.filter((candidate) => !/[\r\n\0]/.test(candidate))) {
       const sizeBytes = await sizeOf(path);
       if (sizeBytes > 0) found.push({ path, sizeBytes });
     }

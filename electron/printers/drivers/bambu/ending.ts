@@ -34,15 +34,15 @@ export class Ending {
     const codes = codesOf(status);
     const hasResumed = before.gcode_state === 'PAUSE' && status.gcode_state === 'RUNNING';
     for (const [code, sighting] of this.#sightings) {
-      if (codes.some((one) => one.code === code)) continue;
+      if (codes.some((reported) => reported.code === code)) continue;
       sighting.until = Math.min(sighting.until, now);
       if (hasResumed || (isActive && sighting.until < now - CODE_DELAY_MS)) this.#sightings.delete(code);
     }
     const old = this.#isNew ? codesOf(isActive ? status : before) : [];
-    for (const one of [...codes, ...errorCode(reason)]) {
-      if (this.#sightings.get(one.code)?.until === Infinity) continue;
-      const isOld = old.some(({ code }) => code === one.code);
-      this.#sightings.set(one.code, { ...one, since: isOld ? -Infinity : now, until: Infinity });
+    for (const reported of [...codes, ...errorCode(reason)]) {
+      if (this.#sightings.get(reported.code)?.until === Infinity) continue;
+      const isOld = old.some(({ code }) => code === reported.code);
+      this.#sightings.set(reported.code, { ...reported, since: isOld ? -Infinity : now, until: Infinity });
     }
     this.#isNew = false;
   }

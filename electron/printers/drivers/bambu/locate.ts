@@ -28,7 +28,7 @@ export function placesOf(
   const { gcode_file = '', print_type = '' } = run?.origin ?? {};
   const isCloud = url === '' ? print_type === 'cloud' : /^https?:/.test(url);
   const within = (folders: readonly string[], names: readonly string[]) =>
-    folders.map((folder) => names.map((one) => folder + one));
+    folders.map((folder) => names.map((fileName) => folder + fileName));
 
   const path = ON_CARD.exec(url)?.[1];
   // Some clients encode the name, and Bambu Studio does not.

@@ -38,7 +38,8 @@ export function fedHotends(status: Print): (Hotend | undefined)[] {
   const layouts = status.ams?.ams?.map(layoutOf) ?? [];
   const inputs = status.vir_slot?.length ?? 0;
   const length =
-    layouts.find((one) => one?.feedsRack)?.labels.length ?? (inputs > 2 ? Math.min(inputs, MAX_FED) : 0);
+    layouts.find((layout) => layout?.feedsRack)?.labels.length ??
+    (inputs > 2 ? Math.min(inputs, MAX_FED) : 0);
   return Array.from({ length }, (_, position) =>
     hotendsOf(status).find(({ id, addr_id = id - FIRST_IN_RACK }) => addr_id === position),
   );
@@ -50,7 +51,8 @@ function rackOf(status: Print): Hotend[] {
   const mounted = hotendsOf(status).find(({ id, diameter }) => id === ON_RIGHT_EXTRUDER && diameter);
   const empty = H2C_POSITIONS.filter((position) => !parked.some(({ id }) => id === position));
   const { tar_id, src_id } = status.device?.nozzle ?? {};
-  const id = empty.length === 1 ? empty[0] : [tar_id, src_id].find((one) => empty.includes(one ?? UNUSED));
+  const id =
+    empty.length === 1 ? empty[0] : [tar_id, src_id].find((nozzleId) => empty.includes(nozzleId ?? UNUSED));
   return mounted && id !== undefined ? [{ ...mounted, id }, ...parked] : parked;
 }
 
@@ -76,7 +78,9 @@ export function nozzleMapping(status: Print, needs: readonly Need[]): { nozzle_m
   for (const { tool, side } of needs) if (side === 'left') mapping[tool] = FIXED;
   const rack = rackOf(status);
   for (const group of Map.groupBy(onRack, ({ hotend }) => hotend?.group).values()) {
-    const free = rack.filter((one) => !mapping.includes(one.id) && group.every((need) => suits(one, need)));
+    const free = rack.filter(
+      (nozzle) => !mapping.includes(nozzle.id) && group.every((need) => suits(nozzle, need)),
+    );
     // A hotend that last held this colour has the least to purge.
     const colour = group[0]?.colourHex?.slice(1).toUpperCase();
     const chosen = free.find(({ color_m }) => colour && color_m?.startsWith(colour)) ?? free[0];

@@ -188,7 +188,7 @@ export class Run {
     if (slot === undefined || slot === this.#fed) return;
     const emptied = trays.find((tray) => tray.slot === this.#fed && tray.loaded === false)?.slot;
     if (emptied !== undefined && !facts.toolSlots.includes(slot))
-      facts.toolSlots = facts.toolSlots.map((one) => (one === emptied ? slot : one));
+      facts.toolSlots = facts.toolSlots.map((toolSlot) => (toolSlot === emptied ? slot : toolSlot));
     this.#fed = slot;
   }
 

@@ -194,7 +194,7 @@ describe('trays', () => {
   const unit = (id: number, ...trays: string[]) => ({ id: String(id), tray: trays.map(tray) });
   const full = (ams: object) => ({ ...IDLE, ams, vt_tray: { id: '254' } });
   const slots = ({ trays }: PrinterReport) => trays.map(({ slot, label }) => `${slot} ${label}`);
-  const loaded = ({ trays }: PrinterReport) => trays.map((one) => one.loaded);
+  const loaded = ({ trays }: PrinterReport) => trays.map((reported) => reported.loaded);
 
   it('tells an undescribed spool from none, and forgets the tag of the spool before', () => {
     const tagged = { id: '0', tray: [{ ...tray('0'), tray_uuid: 'AB' }] };
@@ -232,7 +232,7 @@ describe('trays', () => {
         ...full({ ams: [unit(0, '1'), unit(1, '1')], tray_now: '1' }),
         device: { extruder: { info: [{ id: 0, snow }] } },
       })
-        .trays.filter((one) => one.feeding)
+        .trays.filter((reported) => reported.feeding)
         .map(({ label }) => label);
     expect([feeding(0x101), feeding(0xffff)]).toEqual([['B2'], []]);
   });

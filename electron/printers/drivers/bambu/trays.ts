@@ -104,7 +104,9 @@ function feedingOf(status: Print, positions: readonly Position[]): Position | 'n
   const flatId = now === LEFT_HOLDER ? NO_AMS_TRAY : now;
   // An A2L numbers its AMS lite like its presence bits, or from 0.
   return positions.find(
-    (one) => one.flatId === flatId || (one.unit === AMS_LITE_OF_A2L && FIRST_LITE_BIT + one.index === now),
+    (position) =>
+      position.flatId === flatId ||
+      (position.unit === AMS_LITE_OF_A2L && FIRST_LITE_BIT + position.index === now),
   );
 }
 

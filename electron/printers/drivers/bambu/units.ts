@@ -36,7 +36,7 @@ const RACK_UNITS = [
 /** Null for a unit of an unknown kind. */
 export function layoutOf({ id, info = '0' }: Pick<Unit, 'id' | 'info'>): Layout | null {
   const kind = bitsOf(info, 0, 4);
-  const rack = RACK_UNITS.find((one) => (kind === 0 ? one.usualId === id : one.kind === kind));
+  const rack = RACK_UNITS.find((unit) => (kind === 0 ? unit.usualId === id : unit.kind === kind));
   if (rack) return { ...rack, firstBit: rack.firstId, feedsRack: true };
   if (kind > LAST_KIND_BY_ID) return null;
   const first = id * TRAYS_PER_AMS;

@@ -49,7 +49,7 @@ export function traysOf(equipment: Equipment): Tray[] {
   const trays = connectedBoxes(equipment).flatMap(({ id, materials }) =>
     LETTERS.map((_, index) => {
       const slot = slotOf(id, index);
-      const material = materials.find((one) => one.id === index);
+      const material = materials.find((candidate) => candidate.id === index);
       return trayOf(slot, labelOf(slot - 1), material);
     }),
   );
@@ -110,7 +110,7 @@ export function matchesFor(equipment: Equipment, wanted: StartRequest['trays']):
     throw new DriverError('trayMissing', holder.label);
   }
   return wanted.map(({ tool, slot }) => {
-    const tray = trays.find((one) => one.slot === slot);
+    const tray = trays.find((candidate) => candidate.slot === slot);
     if (tool >= MAX_CFS_TOOLS || !tray?.material || tray.colourHex === null || tray.external)
       throw new DriverError('trayMissing', tray?.label ?? String(slot));
     const boxId = Math.ceil(slot / 4);

@@ -35,8 +35,9 @@ export class Files {
     const answer = UploadAnswer.safeParse(readJson(this.#http.check(response).body)).data;
     if (answer && answer.code !== 200 && answer.code !== 0)
       throw new DriverError('refused', answer.message ?? String(answer.code));
-    const isComplete = (one?: ListedFile) => one !== undefined && (one.file_size ?? Infinity) >= sizeBytes;
-    const listed = await this.#lookUntil(name, (one) => signal.aborted || isComplete(one));
+    const isComplete = (entry?: ListedFile) =>
+      entry !== undefined && (entry.file_size ?? Infinity) >= sizeBytes;
+    const listed = await this.#lookUntil(name, (entry) => signal.aborted || isComplete(entry));
     if (listed === undefined) throw new DriverError('fileDiffers');
     const listedBytes = listed?.file_size ?? null;
     const isIntact = (await this.#readBack(file, listedBytes)) ?? (listedBytes ?? sizeBytes) === sizeBytes;
@@ -51,7 +52,7 @@ export class Files {
     const { isOpen, status } = this.#session.tracker;
     if (isOpen && status.printFileName === file.path) throw new DriverError('busy');
     this.#session.set({ opGcodeFile: `deleteprt:${file.path}` });
-    if ((await this.#lookUntil(name, (one) => !one)) !== undefined) throw new DriverError('noEffect');
+    if ((await this.#lookUntil(name, (listed) => !listed)) !== undefined) throw new DriverError('noEffect');
   }
 
   async describe(name: string): Promise<StoredFileInfo> {

@@ -9,7 +9,7 @@ const Index = (min: number, max: number) => Numeric.pipe(z.int().min(min).max(ma
 
 /** Leaves out the items that do not match. */
 const listOf = <T>(item: z.ZodType<T>) =>
-  z.array(orNull(item)).transform((items) => items.filter((one) => one !== null));
+  z.array(orNull(item)).transform((items) => items.filter((parsed) => parsed !== null));
 
 /** The name that an upload has, or else the whole path, as on a USB drive. */
 export const nameOf = (path: string): string => path.replace(/^.*?\/gcodes\//, '');

@@ -55,7 +55,7 @@ export function slotMap(canvas: Canvas | null, trays: StartRequest['trays']) {
   const positions = positionsOf(canvas);
   if (trays.length === 0 && positions.length > 0) throw new DriverError('trayMissing');
   return trays.map(({ tool, slot }) => {
-    const position = positions.find((one) => one.slot === slot);
+    const position = positions.find((candidate) => candidate.slot === slot);
     if (!position?.loaded) throw new DriverError('trayMissing', position?.label);
     return { t: tool, canvas_id: position.canvas_id, tray_id: position.tray_id };
   });

@@ -30,7 +30,7 @@ const section = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.object(shape).catch(z.object(shape).parse({}));
 /** Leaves out the items that cannot be read. */
 const list = <T>(item: z.ZodType<T>) =>
-  z.array(orNull(item)).transform((items) => items.filter((one) => one !== null));
+  z.array(orNull(item)).transform((items) => items.filter((parsed) => parsed !== null));
 
 export const Result = z.record(z.string(), z.unknown());
 export type Result = z.output<typeof Result>;

@@ -71,7 +71,7 @@ export class RunOutWatch {
 export function slotMap(wanted: StartRequest['trays'], trays: readonly Tray[] | null) {
   if (trays !== null && wanted.length === 0) throw new DriverError('trayMissing');
   return wanted.map(({ tool, slot }) => {
-    const tray = trays?.find((one) => one.slot === slot);
+    const tray = trays?.find((candidate) => candidate.slot === slot);
     if (tray?.loaded !== true) throw new DriverError('trayMissing', tray?.label);
     return { t: tool, canvas_id: Math.floor((slot - 1) / TRAYS), tray_id: (slot - 1) % TRAYS };
   });

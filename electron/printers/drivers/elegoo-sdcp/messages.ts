@@ -8,7 +8,7 @@ const Value = orNull(Numeric);
 const Amount = orNull(Numeric.pipe(z.number().nonnegative()));
 const Index = Numeric.pipe(z.int().nonnegative());
 const listOf = <T>(item: z.ZodType<T>) =>
-  z.array(orNull(item)).transform((items) => items.filter((one) => one !== null));
+  z.array(orNull(item)).transform((items) => items.filter((parsed) => parsed !== null));
 
 /** The status has a bare name, and the history a path. */
 const FileName = orNull(z.string().transform((path) => Text.parse(path.split('/').at(-1))));

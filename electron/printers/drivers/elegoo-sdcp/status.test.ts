@@ -22,7 +22,7 @@ const PRINTING = status([1], { ...NAMED, Status: 13, Progress: 40, CurrentTicks:
 /** The report after these statuses. `latest` is what the history says. */
 function after(statuses: readonly Status[], latest: Parameters<Tracker['name']>[1] = null) {
   const tracker = new Tracker();
-  for (const one of statuses) tracker.observe(one);
+  for (const reported of statuses) tracker.observe(reported);
   const last = statuses.at(-1)!;
   tracker.name(last, latest);
   return PrinterReport.parse(tracker.report(last));
@@ -63,7 +63,9 @@ describe('the captured status', needsExternalFixtures('printers/elegoo'), () => 
       () => 0,
     ).status();
     const shape = (value: unknown): unknown =>
-      JSON.parse(JSON.stringify(value), (_, one: unknown) => (typeof one === 'object' ? one : typeof one));
+      JSON.parse(JSON.stringify(value), (_, field: unknown) =>
+        typeof field === 'object' ? field : typeof field,
+      );
     expect(shape(simulated)).toEqual(shape(captured()));
     const { CurrentStatus, PrintInfo } = simulated;
     expect(captured()).toMatchObject({ CurrentStatus, PrintInfo: { Status: PrintInfo.Status } });
@@ -99,7 +101,7 @@ describe('states', () => {
     const RESTING = status([1], { ...CLEARED, Status: 9 });
     function stateAfter(...statuses: Status[]) {
       const flag = new JobFlag();
-      return after(statuses.map((one, index) => flag.correct(one, index * STUCK_MS))).state;
+      return after(statuses.map((reported, index) => flag.correct(reported, index * STUCK_MS))).state;
     }
 
     it('is idle after a while if the printer never clears it', () => {

@@ -66,7 +66,7 @@ function stateOf(status: Status): Pick<PrinterReport, 'state' | 'busyWith'> {
   if (running) return { state: running, busyWith: null };
   if (isPrintUnderWay(status)) return { state: 'busy', busyWith: busyWith(STAGE_KINDS, code) };
   if (outcomeOf(status) === 'failed' && hasJob(status)) return { state: 'error', busyWith: null };
-  const activity = status.CurrentStatus.find((one) => one !== ACTIVITY.idle);
+  const activity = status.CurrentStatus.find((candidate) => candidate !== ACTIVITY.idle);
   if (activity === undefined) return { state: 'idle', busyWith: null };
   return { state: 'busy', busyWith: busyWith(ACTIVITY_KINDS, activity) };
 }

@@ -48,7 +48,7 @@ export function traysOf(detail: Detail): Tray[] {
     return [{ ...unknownTray(1, 'Ext'), external: true, ...contentOf(indepMatlInfo, hasRightFilament) }];
   const current = hasRightFilament === false ? 0 : (station?.currentSlot ?? null);
   return STATION_SLOTS.map((slot) => {
-    const reported = station?.slotInfos.find((one) => one?.slotId === slot);
+    const reported = station?.slotInfos.find((slotInfo) => slotInfo?.slotId === slot);
     return {
       ...unknownTray(slot, String(slot)),
       ...contentOf(reported, reported?.hasFilament ?? null),

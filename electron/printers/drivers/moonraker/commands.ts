@@ -43,7 +43,9 @@ export function describeCommands(
       read(command.name);
       return effectsOf(command, known);
     });
-    known[name] = effects.filter((one, at) => at === effects.indexOf(one) || at === effects.lastIndexOf(one));
+    known[name] = effects.filter(
+      (effect, at) => at === effects.indexOf(effect) || at === effects.lastIndexOf(effect),
+    );
   }
   for (const name of names) read(name);
   return known;

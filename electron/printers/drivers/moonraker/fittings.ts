@@ -31,7 +31,8 @@ function findLight(settings: RawStatus, objects: readonly string[]): Light | nul
     const scale = Positive.parse(settings[object.toLowerCase()]?.scale) ?? 1;
     return { object, field: 'value', command: (on) => `SET_PIN PIN=${name} VALUE=${on ? scale : 0}` };
   }
-  const colours = (on: boolean) => ['RED', 'GREEN', 'BLUE', 'WHITE'].map((one) => `${one}=${Number(on)}`);
+  const colours = (on: boolean) =>
+    ['RED', 'GREEN', 'BLUE', 'WHITE'].map((channel) => `${channel}=${Number(on)}`);
   return {
     object,
     field: 'color_data',

@@ -47,12 +47,12 @@ function outlineOf({ center, polygon }: z.output<typeof Defined>): PlateObject['
 
 export async function readLayout(http: HttpClient): Promise<PlateLayout> {
   const { exclude_object, toolhead } = (await http.get(QUERY, Answer, { maxBytes: MAX_BYTES })).result.status;
-  const objects = (exclude_object?.objects ?? []).flatMap((one) =>
-    one === null ? [] : { id: one.name, name: one.name, outline: outlineOf(one) },
+  const objects = (exclude_object?.objects ?? []).flatMap((object) =>
+    object === null ? [] : { id: object.name, name: object.name, outline: outlineOf(object) },
   );
   return {
     bed: toolhead && [toolhead.axis_minimum, toolhead.axis_maximum],
-    objects: [...new Map(objects.map((one) => [one.id, one])).values()].slice(0, MAX_OBJECTS),
+    objects: [...new Map(objects.map((object) => [object.id, object])).values()].slice(0, MAX_OBJECTS),
   };
 }
 

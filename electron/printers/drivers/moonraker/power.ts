@@ -29,7 +29,9 @@ export function supplyOf(devices: readonly PowerDevice[], config: PowerConfig): 
   const off = switches.filter(isOff);
   // Of several devices that are named after the printer, one may switch something beside it.
   if (off.length > 0)
-    return off.length === switches.length || off.some((one) => isBound(one, config)) ? 'off' : 'maybeOff';
+    return off.length === switches.length || off.some((device) => isBound(device, config))
+      ? 'off'
+      : 'maybeOff';
   if (switches.length > 0) return 'unknown';
   // A `klipper_device` is a pin of the board itself.
   const others = devices.filter(({ device, type }) => type !== 'klipper_device' && !ACCESSORY.test(device));

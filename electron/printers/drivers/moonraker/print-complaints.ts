@@ -55,10 +55,14 @@ export class PrintComplaints {
   check(lines: readonly ConsoleLine[], file: string, endedAt: number): void {
     const stored = complaintsIn(linesOfPrint(lines, file, endedAt));
     const own = stored.flatMap(([complaint, wasAsked]) => (wasAsked ? [] : [complaint]));
-    const has = (list: readonly Complaint[], { text }: Complaint) => list.some((one) => one.text === text);
+    const has = (list: readonly Complaint[], { text }: Complaint) =>
+      list.some((complaint) => complaint.text === text);
     const all = stored.map(([complaint]) => complaint);
-    const heard = [...this.list, ...this.#unchecked.filter((one) => has(own, one) || !has(all, one))];
-    this.list = [...own.filter((one) => !has(heard, one)), ...heard].reduce(withComplaint, []);
+    const heard = [
+      ...this.list,
+      ...this.#unchecked.filter((complaint) => has(own, complaint) || !has(all, complaint)),
+    ];
+    this.list = [...own.filter((complaint) => !has(heard, complaint)), ...heard].reduce(withComplaint, []);
     this.#unchecked = [];
   }
 }

@@ -9,7 +9,9 @@ const PASSIVE = { ...EMPTY, pause_on_runout: false };
 const DUAL = { extruder1: {} };
 const USED = { print_stats: { state: 'cancelled' } };
 const switches = (sensors: RawStatus) =>
-  Object.fromEntries(Object.entries(sensors).map(([name, one]) => [`filament_switch_sensor ${name}`, one]));
+  Object.fromEntries(
+    Object.entries(sensors).map(([name, sensor]) => [`filament_switch_sensor ${name}`, sensor]),
+  );
 const motion = (extruder: string) => ({ 'filament_motion_sensor encoder': { ...EMPTY, extruder } });
 
 /** Each object stands for both its status and its configuration. */
@@ -40,7 +42,9 @@ it.each<[string, RawStatus, number[]]>([
   ['the toolhead of a CFS', { box: {}, ...switches({ filament_sensor: EMPTY }) }, []],
   ['that of an MMU', { mmu: { ttg_map: [0], gate_status: [1] }, ...switches({ toolhead: EMPTY }) }, []],
 ])('reads %s', async (_, status, tools) => {
-  const settings = Object.fromEntries(Object.entries(status).map(([name, one]) => [name.toLowerCase(), one]));
+  const settings = Object.fromEntries(
+    Object.entries(status).map(([name, fields]) => [name.toLowerCase(), fields]),
+  );
   const equipment = await Equipment.of(settings, Object.keys(status), () => Promise.resolve(null));
   expect(equipment.emptyTools({ print_stats: { state: 'standby' }, ...status })).toEqual(tools);
 });

@@ -55,7 +55,10 @@ export function findSensors(
   const unnamed = sensors.filter(({ tool }) => tool === undefined);
   const isOneEach = unnamed.length === extruders.length;
   return new Map(
-    sensors.map((one) => [one.object, Number(one.tool ?? (isOneEach ? unnamed.indexOf(one) : 0))]),
+    sensors.map((sensor) => [
+      sensor.object,
+      Number(sensor.tool ?? (isOneEach ? unnamed.indexOf(sensor) : 0)),
+    ]),
   );
 }
 

@@ -229,9 +229,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
   async function gcode(...commands: string[]) {
     const { awaited } = tracker.terminal;
     const complaint = new Promise<string | null>((resolve) => {
-      for (const one of commands)
-        awaited.set(one, (text) => {
-          if (text !== null || one === commands.at(-1)) resolve(text);
+      for (const sent of commands)
+        awaited.set(sent, (text) => {
+          if (text !== null || sent === commands.at(-1)) resolve(text);
         });
     });
     try {
@@ -239,7 +239,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       const reason = server.hasTerminal ? await within(TERMINAL_LAG_MS, complaint, null) : null;
       if (reason !== null) throw new DriverError('refused', reason);
     } finally {
-      for (const one of commands) awaited.delete(one);
+      for (const sent of commands) awaited.delete(sent);
     }
   }
 

@@ -58,7 +58,7 @@ export class Conversation {
         // The client's id in the recorded topic was another.
         const lastPart = (topic: string) => topic.split('/').at(-1);
         this.#send = (message, topic = '') =>
-          publish(topics.find((one) => lastPart(one) === lastPart(topic)) ?? topic, message);
+          publish(topics.find((candidate) => lastPart(candidate) === lastPart(topic)) ?? topic, message);
       }),
     );
     const web = await listen(http, scheme);

@@ -33,7 +33,7 @@ export async function connectRecorder(
       fingerprint: null,
       loopbackOnly: true,
       pollMs: 100,
-      onTraffic: (traffic) => intercept(traffic).forEach((one) => onTraffic?.(one)),
+      onTraffic: (traffic) => intercept(traffic).forEach((exchange) => onTraffic?.(exchange)),
     }),
   )({
     signal: lifetime.signal,

@@ -130,13 +130,13 @@ function design(
   const plates = fills.map((tools, n) => slice(name, model, tools, totalMm, n + 1));
   const content = model === 'P1S' ? pack(plates.map(({ gcode }) => gcode)) : (plates[0]?.gcode ?? []);
   const format = model === 'P1S' ? ('3mf' as const) : ('gcode' as const);
-  const metadata = { format, printerModel: model, nozzleUm, plates: plates.map((one) => one.plate) };
+  const metadata = { format, printerModel: model, nozzleUm, plates: plates.map((sliced) => sliced.plate) };
   return { name, model, nozzleUm, plates, metadata, content: Buffer.from(content) };
 }
 
 function designsFor(model: string, plates: Filament[][]) {
   return NOZZLES_UM.flatMap((nozzleUm) =>
-    (model === 'P1S' ? [plates] : plates.map((one) => [one])).map((some, n) =>
+    (model === 'P1S' ? [plates] : plates.map((sliced) => [sliced])).map((some, n) =>
       design(`${model.slice(0, 4)}-${nozzleUm}-${plates[0]?.length}-${n}`, model, nozzleUm, some),
     ),
   );
@@ -209,7 +209,7 @@ export function orderIn(content: Buffer | null, plateIndex: number) {
   );
 }
 
-const FILES = new Map(DESIGNS.map((one) => [fileId(one.name), one]));
+const FILES = new Map(DESIGNS.map((entry) => [fileId(entry.name), entry]));
 
 function open(id: string) {
   const found = FILES.get(id);

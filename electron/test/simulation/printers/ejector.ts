@@ -129,7 +129,8 @@ export class Ejector {
     );
     ensure(ejections === 0 || !this.settings || heightMm <= MAX_HEIGHT_MM, wrong('too tall to eject'));
     const unattended = printer.history.filter(
-      (one) => one !== run && !panelRuns.has(one.id) && (one.endedAt ?? Infinity) > vouchedAt,
+      (earlierRun) =>
+        earlierRun !== run && !panelRuns.has(earlierRun.id) && (earlierRun.endedAt ?? Infinity) > vouchedAt,
     );
     const last = unattended.at(-1);
     if (!isAutomatic || last === undefined) return [];

@@ -192,7 +192,9 @@ export class PrinterHost {
   today(): AttentionItem[] {
     const input = { shop: this.#access.shop(), statuses: this.#statuses, now: this.clock.now() };
     const warnings = this.clock.warnings(this.#process.replica.core.leader, String);
-    const halt = warnings.some((one) => one.code === 'clockImplausible' && one.leader) ? 'clock' : null;
+    const halt = warnings.some((warning) => warning.code === 'clockImplausible' && warning.leader)
+      ? 'clock'
+      : null;
     const plan = { agenda: drain(planAgenda({ ...input, halt })) };
     return attentionItems({ ...input, health: null, plan });
   }
@@ -311,7 +313,7 @@ export class PrinterHost {
       checkers: new Map(),
     };
     this.#held.set(record, held);
-    const machine = this.#environment.machines.find((one) => this.#reaches(one, record.id));
+    const machine = this.#environment.machines.find((candidate) => this.#reaches(candidate, record.id));
     if (held.session?.machine !== machine || machine === undefined) {
       held.session?.close();
       held.session = null;

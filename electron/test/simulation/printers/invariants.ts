@@ -71,8 +71,8 @@ export function checkOutcomes(machine: Machine, prints: readonly Print[]): void 
     const runs = machine.printer.history.filter(({ file }) => file.name === name);
     ensure(
       isReleased ||
-        runs.some((one) =>
-          stoppedAtEnd ? hasMadeParts(one) : (one.state === 'done') === (outcome === 'done'),
+        runs.some((candidate) =>
+          stoppedAtEnd ? hasMadeParts(candidate) : (candidate.state === 'done') === (outcome === 'done'),
         ),
       () => `${name} is recorded as ${outcome}, but was ${run?.state ?? 'never started'}`,
     );

@@ -141,7 +141,8 @@ function answerScreen(machine: Machine, record: Printer, shop: LiveState, floor:
   const isInDoubt = record.connection?.identityInDoubt === true;
   // A clone with another name is shown as another printer.
   if (machine.address !== id && (isInDoubt || build.hostName) && floor.random.chance(0.3))
-    for (const one of floor.machines) if (one === machine || one.id === build.clone) one.address = one.id;
+    for (const moved of floor.machines)
+      if (moved === machine || moved.id === build.clone) moved.address = moved.id;
   if (machine.address !== id) return null;
   if (isInDoubt) return { command: { type: 'printer.recognise', id } };
   if (record.fault !== null && !machine.printer.halted && floor.random.chance(0.4)) {
@@ -190,12 +191,12 @@ function settle(
   if (run.state === 'done') return { command: { type: 'job.finish', id, print } };
   const materials = plan.map(({ tool }) => ({
     tool,
-    usedMg: Math.round(MG_PER_MM * totalMm(run.usage.filter((one) => one.tool === tool))),
+    usedMg: Math.round(MG_PER_MM * totalMm(run.usage.filter((figure) => figure.tool === tool))),
   }));
   // The form has no place for a second spool.
   const isStated =
     weighsParts &&
-    run.usage.every((one) => plan.some(({ tool, slot }) => tool === one.tool && slot === one.slot));
+    run.usage.every((figure) => plan.some(({ tool, slot }) => tool === figure.tool && slot === figure.slot));
   return { command: { type: 'job.fail', id, print, retry: true, ...(isStated && { materials }) } };
 }
 
@@ -230,7 +231,7 @@ function keepBooks(machine: Machine, shop: LiveState, floor: Floor): Request | n
     return { command, onAnswer: (...answer) => [shelf.push(reel), onAnswer?.(...answer)] };
   }
   const print = [...shop.prints.values()].findLast(
-    (one) => one.printer === machine.id && usageQuestions(one).length > 0,
+    (candidate) => candidate.printer === machine.id && usageQuestions(candidate).length > 0,
   );
   const [run, reprint] = machine.printer.history.filter(({ file }) => print && file.name === fileOf(print));
   if (print === undefined || typeof run?.endedAt !== 'number' || reprint !== undefined) return null;

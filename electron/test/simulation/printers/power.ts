@@ -139,7 +139,7 @@ export function usePlug(
 }
 
 function swapAddresses(machine: Machine, { machines, random, timeline, count }: Floor): void {
-  const others = machines.filter((one) => one !== machine && one.outlet !== null);
+  const others = machines.filter((neighbour) => neighbour !== machine && neighbour.outlet !== null);
   if (others.length === 0) return;
   const other = random.pick(others);
   const first = machine.outlet;

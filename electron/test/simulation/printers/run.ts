@@ -388,7 +388,7 @@ class Run {
   /** Sends a Spoolman report once, as its HTTP route would. */
   async #report({ id: name }: Machine, command: InternalCommand): Promise<boolean | null> {
     const { replica, isAwake } = this.#random.pick(this.#shop);
-    const id = [...(replica?.shop.tokens.values() ?? [])].find((one) => one.name === name)?.id;
+    const id = [...(replica?.shop.tokens.values() ?? [])].find((candidate) => candidate.name === name)?.id;
     if (replica === null || !isAwake || id === undefined || replica.core.leader === null) return false;
     const answer = replica.submit(parse(command), { principal: { kind: 'token', id } });
     const result = await Promise.race([this.timeline.sleep(400), answer.catch(() => undefined)]);

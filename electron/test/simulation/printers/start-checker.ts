@@ -142,7 +142,7 @@ export class StartChecker {
     }
     if (address !== id) wrong('wrong machine', true, `in place of ${address}`);
     const order = orderIn(run.file.content, plateIndex);
-    const part = ORDERS.find((one) => one.id === job)?.part;
+    const part = ORDERS.find((candidate) => candidate.id === job)?.part;
     if (order === undefined || order.part !== part || order.design.model !== build.model)
       wrong('wrong file', true, `which runs ${order?.id ?? 'a damaged file'} for ${job}`);
     if (fault !== null) wrong('unreleased fault', known?.fault === fault, 'after a thermal runaway');

@@ -15,7 +15,8 @@ const BLIND: Readonly<Record<'flow' | 'skip', readonly DriverKind[]>> = {
 export const canReport = (kind: DriverKind, what: keyof typeof BLIND): boolean => !BLIND[what].includes(kind);
 
 export const takenMg = (runs: readonly Run[], spool: string): number =>
-  MG_PER_MM * totalMm(runs.flatMap(({ usage }) => usage.filter((one) => (one.spool as Reel).id === spool)));
+  MG_PER_MM *
+  totalMm(runs.flatMap(({ usage }) => usage.filter((figure) => (figure.spool as Reel).id === spool)));
 
 export class Truth {
   readonly #leftMg = new Map<string, number>();

@@ -106,7 +106,7 @@ class UsageEvidence {
   /** The run that a history lists, as a fact. OctoPrint's lists the last run of each file. */
   listed(file: string): Fact[] {
     const run = this.#machine.printer.history.findLast(
-      (one) => one.file.name === file && one.endedAt !== null,
+      (candidate) => candidate.file.name === file && candidate.endedAt !== null,
     );
     if (
       run === undefined ||
@@ -129,7 +129,9 @@ class UsageEvidence {
   #looksLikeLastShown(run: Run): boolean {
     const { build, printer } = this.#machine;
     const isSame = ({ file }: Run) => file.name === run.file.name;
-    const last = printer.history.slice(0, run.id - 1).findLast((one) => isSame(one) || this.isEvident(one));
+    const last = printer.history
+      .slice(0, run.id - 1)
+      .findLast((earlierRun) => isSame(earlierRun) || this.isEvident(earlierRun));
     return !hasRunIds(build.kind) && last !== undefined && isSame(last);
   }
 

@@ -112,7 +112,7 @@ export function AddSpool({
 function onlyMatch(material: string | undefined, colour: string | null): string {
   if (material === undefined) return '';
   const [only, another] = [...useReplica.getState().tables.filaments.values()].filter(
-    (one) => !one.retired && filamentSuits({ material, colour, colourRequired: true }, one),
+    (filament) => !filament.retired && filamentSuits({ material, colour, colourRequired: true }, filament),
   );
   return only && !another ? only.id : '';
 }

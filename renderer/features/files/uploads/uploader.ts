@@ -248,7 +248,7 @@ export function createUploader({ upload, replica, run, allows }: UploaderOptions
           ...result.zip.skipped.map(({ name, code }) => inZip(name, { state: 'skipped', error: code })),
         ];
     store.setState(({ uploads }) => ({
-      uploads: uploads.flatMap((one) => (one.key === key ? contents : one)),
+      uploads: uploads.flatMap((queued) => (queued.key === key ? contents : queued)),
     }));
     return unconfirmed ? [] : contents;
   };

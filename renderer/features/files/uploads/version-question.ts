@@ -25,7 +25,7 @@ export function questionOnPart(shop: Shop, id: string, files: readonly LibraryFi
     .filter((other) => other.id !== id && [null, submittedBy].includes(other.submittedBy))
     .filter((other) => other.supersededBy === null || isVersionOf(shop, other.id, id));
   const question =
-    others.length > 0 ? questionAbout(shop, [id, ...distinct(others.map((one) => one.id))]) : undefined;
+    others.length > 0 ? questionAbout(shop, [id, ...distinct(others.map((other) => other.id))]) : undefined;
   return question?.version ? question : undefined;
 }
 

@@ -47,7 +47,7 @@ function useAwaitedPart(): Part | undefined {
   return useReplica(({ tables: { orders, parts } }) => {
     const order = screen === 'orders' ? orders.get(item) : undefined;
     const [id = '', other] = distinct(
-      order?.items.flatMap((one) => (partsToSlice(order, one) > 0 ? one.part : [])) ?? [],
+      order?.items.flatMap((orderItem) => (partsToSlice(order, orderItem) > 0 ? orderItem.part : [])) ?? [],
     );
     return other === undefined ? parts.get(id) : undefined;
   });

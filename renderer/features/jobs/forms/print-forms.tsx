@@ -63,7 +63,7 @@ export function useEndingUsage(job: Job | undefined, isDone: boolean) {
   const { decimal } = useSchemas();
   const estimate = useUsageEstimate(job);
   const metered = (print: Print, tool: number) =>
-    readingWhenEnded(print, isDone)?.usage.filter((one) => one.tool === tool) ?? [];
+    readingWhenEnded(print, isDone)?.usage.filter((figure) => figure.tool === tool) ?? [];
   const isMetered = (print: Print) => (print.reading?.usage.length ?? 0) > 0;
   return {
     values(print: Print, field = 'usedMg'): Values {

@@ -22,7 +22,7 @@ function formatState(translator: Translator, printer: Printer, statuses: QueueSh
   const blocker = [
     ...recordBlockers(printer),
     ...(statuses ? statusBlockers(printer, statuses.get(printer.id)) : []),
-  ].find((one) => one.code !== NEEDS_CLEARING && severityOf(one) !== 'manual');
+  ].find((candidate) => candidate.code !== NEEDS_CLEARING && severityOf(candidate) !== 'manual');
   return (state === 'free' || state === NEEDS_CLEARING) && blocker
     ? formatBlocker(translator, blocker)
     : translator.t(`forms.choose.state.${state}`);

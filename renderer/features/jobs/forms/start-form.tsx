@@ -202,7 +202,9 @@ function ReasonList({ job, printer, reasons, blocking }: ReasonListProps) {
   if (reasons.length === 0) return null;
   const title = t(blocking ? 'forms.job.start.final' : 'forms.job.start.overruled');
   const Icon = blocking ? CircleAlert : TriangleAlert;
-  const fixes = new Map(reasons.map((one) => [formatBlocker(translator, one), formatFix(translator, one)]));
+  const fixes = new Map(
+    reasons.map((reason) => [formatBlocker(translator, reason), formatFix(translator, reason)]),
+  );
   return (
     <section className="overruled" data-final={blocking} aria-label={title}>
       <p>

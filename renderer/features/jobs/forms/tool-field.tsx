@@ -34,7 +34,7 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
   const { entry } = need;
   const name = toolField(entry.tool, 'spool');
   const tool = number(entry.tool + 1);
-  const mapped = shown.mapping.find((one) => one.tool === entry.tool);
+  const mapped = shown.mapping.find((assignment) => assignment.tool === entry.tool);
   const accepts = (spool: Spool, filament: Filament) =>
     (entry.spool ?? spool.id) === spool.id &&
     !contentBlockers(need, contentOf(filament), isSent).some(isHard);
@@ -56,7 +56,7 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
         accepts(spool, filament),
     );
   const describeSlot = (value: string) => {
-    const slot = slots.find((one) => slotValue(one.slot) === value);
+    const slot = slots.find((candidate) => slotValue(candidate.slot) === value);
     if (slot === undefined) return { value, title: value || t('materials.bestMatch') };
     return {
       value,

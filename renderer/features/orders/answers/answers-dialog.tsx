@@ -69,7 +69,7 @@ function Questions({ planFor }: Readonly<{ planFor: Planner }>) {
   const setValues = useSetValues();
   const { items, products, hasMore, answered, cancelled } = planFor(useWatch<Values>());
   const rows: readonly Row[] = [...items, ...products.flatMap(({ rows }) => rows)];
-  const suggestions = rows.map(suggestedValues).filter((one) => one !== undefined);
+  const suggestions = rows.map(suggestedValues).filter((suggestion) => suggestion !== undefined);
   if (rows.length === 0) return <p className="answers">{t('optionScreens.answers.none')}</p>;
   return (
     <div className="answers">
@@ -107,7 +107,9 @@ function Questions({ planFor }: Readonly<{ planFor: Planner }>) {
             type="button"
             className="button"
             onClick={() =>
-              setValues(() => Object.fromEntries(suggestions.flatMap((one) => Object.entries(one))))
+              setValues(() =>
+                Object.fromEntries(suggestions.flatMap((suggestion) => Object.entries(suggestion))),
+              )
             }
           >
             {t('optionScreens.answers.useAll', { count: suggestions.length })}

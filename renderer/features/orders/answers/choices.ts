@@ -56,14 +56,14 @@ export function optionChoices(
 }
 
 export const optionCalled = (product: Product, name: string): ProductOption =>
-  [...optionsOf(product), PERSONALISATION].find((one) => isCalled(one, name)) ?? MAIN_COLOUR;
+  [...optionsOf(product), PERSONALISATION].find((option) => isCalled(option, name)) ?? MAIN_COLOUR;
 
 /** `own` is to be followed by the value's parts or quantity. */
 type AboutValue = Omit<ValueAnswer, 'value'> | 'own';
 
 /** The positions that a value can choose between, and those that it gets anyway. */
 export function partsToChoose({ parts, options }: Product, option: ProductOption) {
-  const chosen = options.flatMap((one) => (one.kind === 'parts' ? one.parts : []));
+  const chosen = options.flatMap((sibling) => (sibling.kind === 'parts' ? sibling.parts : []));
   const common = [...parts.keys()].filter((position) => !chosen.includes(position));
   return option.parts.length > 0 ? { open: option.parts, fixed: common } : { open: common, fixed: [] };
 }
@@ -75,7 +75,7 @@ export function partNamedAfter(
   question: QuestionOf<'value'>,
 ) {
   const part = suggestPart(shop, product, printableParts(shop), question.value);
-  const position = product.parts.findIndex((one) => one.part === part);
+  const position = product.parts.findIndex((candidate) => candidate.part === part);
   const { open } = partsToChoose(product, optionCalled(product, question.option));
   return part === undefined || (position >= 0 && !open.includes(position)) ? undefined : { part, position };
 }
@@ -99,22 +99,26 @@ export function valueChoices(
     }));
   const likely = suggestion && 'sameAs' in suggestion ? `same/${suggestion.sameAs}` : undefined;
   if (kind === 'colour' || kind === 'material') {
-    const stocked = [...shop.filaments.values()].filter(({ retired }) => !retired).map((one) => one[kind]);
+    const stocked = [...shop.filaments.values()]
+      .filter(({ retired }) => !retired)
+      .map((filament) => filament[kind]);
     const sliced = product.parts.flatMap(({ part }) =>
       platesOf(shop, findPart(shop, part)).flatMap(({ filaments }) => mainMaterial(filaments) ?? []),
     );
     const near = suggestion && !('sameAs' in suggestion) ? suggestion[kind] : undefined;
     // A similar colour is of use only if the shop has it.
-    const suggested = kind === 'material' ? near : stocked.find((one) => sameText(one, near ?? ''));
+    const suggested =
+      kind === 'material' ? near : stocked.find((candidate) => sameText(candidate, near ?? ''));
     const more = kind === 'colour' ? [Colour.safeParse(value).data] : sliced;
-    const names = [suggested, ...stocked.sort(), ...more].flatMap((one) => one || []);
+    const names = [suggested, ...stocked.sort(), ...more].flatMap((candidate) => candidate || []);
     // A line without a value gets one of the option's own, if it has any.
-    const offered = value === '' && choices.length > 0 ? [] : distinctBy(names, (one) => one.toLowerCase());
+    const offered =
+      value === '' && choices.length > 0 ? [] : distinctBy(names, (spelling) => spelling.toLowerCase());
     choices.push(
-      ...offered.map((one) => ({
-        id: `in/${one}`,
-        label: t('optionScreens.answers.printIn', { name: one }),
-        answer: { [kind]: one },
+      ...offered.map((choice) => ({
+        id: `in/${choice}`,
+        label: t('optionScreens.answers.printIn', { name: choice }),
+        answer: { [kind]: choice },
       })),
     );
     if (value !== '')

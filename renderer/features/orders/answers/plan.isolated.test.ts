@@ -26,8 +26,9 @@ function titleOf({ question, variant }: Row): string {
 function formFor(shop: OrderShop) {
   const values: Values = {};
   const plan = () => planAnswers(ENGLISH, shop, values);
-  const rows = () => [...plan().items, ...plan().products.flatMap((one) => one.rows)];
-  const row = (title: string) => rows().find((one) => titleOf(one) === title) ?? expect.unreachable(title);
+  const rows = () => [...plan().items, ...plan().products.flatMap((section) => section.rows)];
+  const row = (title: string) =>
+    rows().find((candidate) => titleOf(candidate) === title) ?? expect.unreachable(title);
   return {
     plan,
     row,
@@ -205,7 +206,7 @@ it.each([
   );
   const rows = formFor(shop)
     .plan()
-    .products.flatMap((one) => one.rows);
+    .products.flatMap((section) => section.rows);
   expect(rows.map((row) => [row.chosen, row.suggested])).toEqual([['', suggested]]);
 });
 
@@ -249,7 +250,7 @@ it('asks whether a line without a text is plain, and whether a list is one text 
   form.answer('?', 'oneEach');
   form.save();
   expect(shop.openJobs()).toMatchObject([{ order: 'A', part: LID_PART }]);
-  expect(shop.order('B').lines.map((one) => one.line.values[0]?.value)).toEqual(['Emma', 'Liam']);
+  expect(shop.order('B').lines.map((orderLine) => orderLine.line.values[0]?.value)).toEqual(['Emma', 'Liam']);
 });
 
 it('offers only the whole text for a list of another length, and asks once about "No thanks"', () => {

@@ -105,7 +105,9 @@ class Plan {
   /** The questions about options and values, given the answers so far. */
   questions(): Exclude<Question, { type: 'product' }>[] {
     for (const [id, said] of this.#said) this.#products.set(id, answeredProduct(said));
-    return openQuestions({ ...this.#shop, products: this.#products }).filter((one) => one.type !== 'product');
+    return openQuestions({ ...this.#shop, products: this.#products }).filter(
+      (question) => question.type !== 'product',
+    );
   }
 
   #about(product: Product): Said {
@@ -180,11 +182,11 @@ class Plan {
     const parts = appliesToParts(kind) ? this.#ticked(row.field, [...product.parts.keys()]) : [];
     const others = [
       // An option for the main colour takes the place of the product's list of colours.
-      ...optionsOf(product).filter((one) => !isMainColour(one) || product.options.some(isMainColour)),
-      ...[...options.values()].map((one) => ({
-        kind: one.kind ?? 'nothing',
-        filament: one.filament ?? 0,
-        parts: one.parts ?? [],
+      ...optionsOf(product).filter((option) => !isMainColour(option) || product.options.some(isMainColour)),
+      ...[...options.values()].map((option) => ({
+        kind: option.kind ?? 'nothing',
+        filament: option.filament ?? 0,
+        parts: option.parts ?? [],
       })),
     ];
     if (others.some((other) => setSameColour(other, { kind, filament, parts })))
@@ -329,14 +331,14 @@ function answeredProduct(said: Said): Product {
 
 export function planAnswers(translator: Translator, shop: QuestionShop, values: Partial<Values>) {
   const plan = new Plan(translator, shop, values);
-  const unknown = openQuestions(shop).filter((one) => one.type === 'product');
-  const items = unknown.slice(0, MAX_SHOWN).map((one) => plan.askProduct(one));
+  const unknown = openQuestions(shop).filter((question) => question.type === 'product');
+  const items = unknown.slice(0, MAX_SHOWN).map((question) => plan.askProduct(question));
   const byProduct = Map.groupBy(plan.questions(), ({ product }) => product);
   const shown = [...byProduct].slice(0, MAX_SHOWN);
   const optionRows = new Map(
     shown.map(([id, asked]) => [
       id,
-      asked.flatMap((one) => (one.type === 'option' ? plan.askOption(one) : [])),
+      asked.flatMap((question) => (question.type === 'option' ? plan.askOption(question) : [])),
     ]),
   );
   const rest = Map.groupBy(plan.questions(), ({ product }) => product);

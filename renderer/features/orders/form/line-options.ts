@@ -18,8 +18,8 @@ import { optionInput, parseValues } from './values-text.ts';
 const productsBySku = weakMemo(
   (products: Shop['products']) =>
     new Map(
-      [...products.values()].flatMap((one) =>
-        one.retired ? [] : skusOf(one).map((sku) => [bySku(sku), one] as const),
+      [...products.values()].flatMap((product) =>
+        product.retired ? [] : skusOf(product).map((sku) => [bySku(sku), product] as const),
       ),
     ),
 );
@@ -61,7 +61,7 @@ export function optionIssues(shop: OptionShop, values: Partial<Values>): z.core.
       const { name } =
         (unknown.type === 'value' ? unknown.option : offered.findLast(({ kind }) => kind === 'parts')) ?? {};
       if (name === undefined) return [];
-      const field = offered.some((one) => one.name === name)
+      const field = offered.some((parameter) => parameter.name === name)
         ? optionInput(lineField(key, 'values'), name)
         : lineField(key, 'colour');
       const reason = unknown.type === 'value' ? 'unchosen' : 'combination';

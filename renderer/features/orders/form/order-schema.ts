@@ -77,7 +77,7 @@ export function linesSchema(
       const shown = missing.includes('weightMg') ? texts : { ...texts, weightMg: '' };
       const { data, error } = lineSchema(decimal, quantity, required).safeParse(shown);
       for (const issue of error?.issues ?? []) {
-        const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'quantity';
+        const name = LINE_INPUTS.find((input) => input === issue.path[0]) ?? 'quantity';
         context.addIssue({ ...issue, path: [lineField(key, name)] });
       }
       if (data === undefined) return [];
@@ -95,7 +95,8 @@ export function orderSchema(decimal: DecimalSeparator, shop: OptionShop & Pick<S
   // The shop would answer with the order that has it, and the form would close as if it had been saved.
   const externalId = fields.shape.externalId.refine(
     (text) =>
-      text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
+      text === null ||
+      ![...shop.orders.values()].some((order) => order.externalId === text && order.id !== id),
     { params: { reason: 'exists' } },
   );
   const options = z.custom<Partial<Values>>().transform((values, context) => {
@@ -148,7 +149,7 @@ export function orderCommand(
     lines.flatMap(({ key, inputs }) => {
       const id = storedIdOf(key);
       const edit = pickChanged(inputs, (name) =>
-        LINE_INPUTS.some((one) => one === name && changed(lineField(key, one))),
+        LINE_INPUTS.some((input) => input === name && changed(lineField(key, input))),
       );
       return id === undefined || Object.keys(edit).length === 0 ? [] : [[id, edit] as const];
     }),

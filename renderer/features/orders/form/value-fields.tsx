@@ -43,14 +43,15 @@ export function ValueFields({ name, product, options, values, onChange }: ValueF
   const colours = useShopColours(product?.parts ?? []);
   const found = product && assign(context, product, values).found;
   const offered = options.flatMap((option) => {
-    const own = values.filter((one) => found?.get(one)?.name === option.name);
+    const own = values.filter((value) => found?.get(value)?.name === option.name);
     return option.kind === 'nothing'
       ? []
       : (own.length > 0 ? own : [undefined]).map((given) => ({ label: option.name, option, given }));
   });
   const others = values.flatMap((given, position) => {
     const kind = found?.get(given)?.kind;
-    const isShown = (kind === undefined || kind === 'text') && !offered.some((one) => one.given === given);
+    const isShown =
+      (kind === undefined || kind === 'text') && !offered.some((field) => field.given === given);
     return isShown ? { label: given.option || nameAt(position), option: undefined, given } : [];
   });
   if (offered.length + others.length === 0) return null;
@@ -59,7 +60,9 @@ export function ValueFields({ name, product, options, values, onChange }: ValueF
       {[...offered, ...others].map(({ label, option, given }, position) => {
         const change = (value: string) => {
           const next = value === '' && option ? [] : [{ option: given?.option || label, value }];
-          onChange(given ? values.flatMap((one) => (one === given ? next : one)) : [...values, ...next]);
+          onChange(
+            given ? values.flatMap((current) => (current === given ? next : current)) : [...values, ...next],
+          );
         };
         return (
           <ValueField

@@ -75,7 +75,7 @@ export function AddressAlert({ printer }: Props) {
   const hasChanged = useLive(({ statuses }) => statuses.get(printer)?.problem?.code === 'identityChanged');
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState('');
-  const kind = DRIVER_KINDS.find((one) => one === connection?.kind);
+  const kind = DRIVER_KINDS.find((candidate) => candidate === connection?.kind);
   if (connection === undefined || kind === undefined) return null;
   // A serial number does not change, so a different one is certainly another printer.
   if (found === undefined && (!hasChanged || connection.traits.uniqueIdentity)) return null;

@@ -21,7 +21,7 @@ export function KindField({ isNew }: Readonly<{ isNew: boolean }>) {
   const { field: kind } = useController<Values>({ name: 'kind' });
   const { field: brand } = useController<Values>({ name: 'brand' });
   const pick = (value: string) => {
-    const choice = CHOICES.find((one) => one.value === value);
+    const choice = CHOICES.find((candidate) => candidate.value === value);
     kind.onChange(choice?.kind ?? value);
     brand.onChange(choice?.label ?? '');
   };

@@ -20,7 +20,7 @@ export function useSender(printer: string, scope = `controls:${printer}`): Sende
   const request: Sender['request'] = async (action, params = {}, file = null) => {
     setSending((all) => [...all, action]);
     const isAccepted = await client.control({ printer, file }, { action, params }, scope);
-    setSending((all) => all.filter((one) => one !== action));
+    setSending((all) => all.filter((pending) => pending !== action));
     return isAccepted;
   };
   return {

@@ -17,7 +17,8 @@ import { type LivePrinter, runStatusOf } from '../../../store/live/live-state.ts
 /** `Nozzle`, or `Nozzle 2` if there are several. */
 export function formatHeater({ t }: Translator, all: readonly Temperature[], index: number): string {
   const heater = all[index]?.heater ?? 'nozzle';
-  const countIn = (some: readonly Temperature[]) => some.filter((one) => one.heater === heater).length;
+  const countIn = (some: readonly Temperature[]) =>
+    some.filter((temperature) => temperature.heater === heater).length;
   const name = t(`live.heaters.${heater}`);
   return countIn(all) > 1 ? `${name} ${countIn(all.slice(0, index + 1))}` : name;
 }

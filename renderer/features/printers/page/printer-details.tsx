@@ -49,7 +49,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
 function ConnectionDetail({ printer: { id, connection } }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
   if (connection === null) return null;
-  const kind = DRIVER_KINDS.find((one) => one === connection.kind);
+  const kind = DRIVER_KINDS.find((candidate) => candidate === connection.kind);
   return (
     <Detail name={t('connect.heading')}>
       {kind ? MANIFESTS[kind].name : connection.kind}
@@ -77,7 +77,7 @@ function ReportedDetails({
   const nozzles = formatReportedNozzles(translator, reported);
   // Further nozzles on one side are spares in a rack.
   const fitted = reported.filter(
-    ({ side }, index) => side === null || index === reported.findIndex((one) => one.side === side),
+    ({ side }, index) => side === null || index === reported.findIndex((nozzle) => nozzle.side === side),
   );
   const differs =
     nozzlesUm.length > 0 &&

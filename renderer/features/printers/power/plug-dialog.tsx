@@ -124,13 +124,13 @@ function DeviceFields({
   return (
     <div className="fields">
       <SelectField name="kind" label={t('power.kind')} width={3} onPick={() => form.setValue('channel', '')}>
-        {kinds.map((one) => (
-          <option key={one} value={one}>
-            {t(`power.kinds.${one}`)}
+        {kinds.map((plugKind) => (
+          <option key={plugKind} value={plugKind}>
+            {t(`power.kinds.${plugKind}`)}
           </option>
         ))}
       </SelectField>
-      {kinds.some((one) => one === kind && hasOwnAddress(one)) && (
+      {kinds.some((plugKind) => plugKind === kind && hasOwnAddress(plugKind)) && (
         <>
           <TextField
             name="url"

@@ -35,7 +35,7 @@ export function Combination({ parts }: Pick<Product, 'parts'>) {
       own !== undefined &&
       (kind === 'text' ||
         listed.length === 0 ||
-        listed.some((one) => isSpelt(one, own)) ||
+        listed.some((candidate) => isSpelt(candidate, own)) ||
         (kind === 'colour' && context.colourNamed(own) !== undefined));
     const value = fits ? own : (listed[0]?.value ?? (kind === 'text' && name));
     return value ? { option: name, value } : [];

@@ -69,7 +69,7 @@ export function OptionFields() {
   const addOfKind = (kind: OptionKind) => {
     const taken = keys.map((key) => values[optionField(key, 'kind')]);
     const free = purposesFor(translator, library, parts).find(
-      (one) => one.kind === kind && !taken.includes(one.id),
+      (purpose) => purpose.kind === kind && !taken.includes(purpose.id),
     );
     const name = kind === 'nothing' || taken.includes(kind) ? '' : t(`optionScreens.usualNames.${kind}`);
     add(

@@ -44,7 +44,10 @@ export const formatPurpose = ({ kind, filament }: Purpose) =>
 
 export function parsePurpose(text = ''): Purpose {
   const [kind, filament = 0] = text.split('/');
-  return { kind: OPTION_KINDS.find((one) => one === kind) ?? 'nothing', filament: Number(filament) };
+  return {
+    kind: OPTION_KINDS.find((optionKind) => optionKind === kind) ?? 'nothing',
+    filament: Number(filament),
+  };
 }
 
 export const hasValues = (kind: OptionKind) => kind !== 'text' && kind !== 'nothing';
@@ -103,13 +106,13 @@ function withNewKey(values: Partial<Values>, field: string, fieldOf: (key: strin
 /** Returns the form values that add a blank value to an option. */
 export function addValue(values: Partial<Values>, option: string): Values {
   const field = optionField(option, 'values');
-  const [key, keys] = withNewKey(values, field, (one) => valueField(option, one, 'value'));
+  const [key, keys] = withNewKey(values, field, (newKey) => valueField(option, newKey, 'value'));
   return { [valueField(option, key, 'value')]: '', [field]: keys };
 }
 
 /** Returns the form values that add an option. One that needs its values listed starts with two blank ones. */
 export function addOption(values: Partial<Values>, name: string, purpose: Purpose): Values {
-  const [key, keys] = withNewKey(values, OPTIONS_FIELD, (one) => optionField(one, 'kind'));
+  const [key, keys] = withNewKey(values, OPTIONS_FIELD, (newKey) => optionField(newKey, 'kind'));
   const added = {
     [optionField(key, 'name')]: name,
     [optionField(key, 'kind')]: formatPurpose(purpose),
@@ -208,7 +211,7 @@ export function parseOptions(values: Partial<Values>, decimal: DecimalSeparator)
       kind === 'parts' &&
       !parameter &&
       listed.length > 0 &&
-      ![target, ...listed].some((one) => one.parts?.length)
+      ![target, ...listed].some((value) => value.parts?.length)
     )
       issues.push(customIssue(field('kind'), 'noChosenParts'));
     if (name === undefined) return [];

@@ -24,7 +24,9 @@ export function PartTicks({ name, label, parts, hint }: PartTicksProps) {
             type="checkbox"
             checked={chosen.includes(key)}
             onChange={({ target }) =>
-              onChange((target.checked ? [...chosen, key] : chosen.filter((one) => one !== key)).join())
+              onChange(
+                (target.checked ? [...chosen, key] : chosen.filter((chosenKey) => chosenKey !== key)).join(),
+              )
             }
           />
           {label}

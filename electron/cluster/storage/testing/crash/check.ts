@@ -26,7 +26,7 @@ export async function checkRecovery(
   const found = await withOpenStorage(directory, async (storage) => {
     const { warnings, ...actual } = storage.opened;
     const expected = possibleStates(expectation).map(toOpenedState);
-    if (!expected.some((one) => isDeepStrictEqual(one, actual)))
+    if (!expected.some((allowed) => isDeepStrictEqual(allowed, actual)))
       throw new DataLossError(
         `recovered ${formatState(actual)}, expected one of ${expected.map(formatState).join(' | ')}`,
       );

@@ -51,7 +51,7 @@ export function expectationAt(
     if (at > operations) break;
     if (!done) inFlight = [...inFlight, work];
     else {
-      inFlight = inFlight.filter((one) => one !== work);
+      inFlight = inFlight.filter((pending) => pending !== work);
       state = applyOperation(state, work);
     }
   }
@@ -62,7 +62,7 @@ export function expectationAt(
 export function possibleStates({ state, inFlight }: Expectation): readonly ModelState[] {
   return inFlight.reduce<readonly ModelState[]>(
     (all, work) =>
-      all.flatMap((one) => [one, ...partialResults(work).map((part) => applyOperation(one, part))]),
+      all.flatMap((before) => [before, ...partialResults(work).map((part) => applyOperation(before, part))]),
     [state],
   );
 }

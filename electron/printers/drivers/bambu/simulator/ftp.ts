@@ -36,9 +36,9 @@ async function openDataPort(printer: SimulatedPrinter, tls: TlsOptions | 'clear'
   const server = typeof tls === 'string' ? createTcpServer() : createServer(tls);
   const socket = new Promise<Socket | null>((resolve) => {
     if (tls === 'clear') server.once('connection', resolve);
-    server.once('secureConnection', (one: TLSSocket) => {
-      one.on('error', () => one.destroy());
-      resolve(one.isSessionReused() ? one : null);
+    server.once('secureConnection', (secured: TLSSocket) => {
+      secured.on('error', () => secured.destroy());
+      resolve(secured.isSessionReused() ? secured : null);
     });
   });
   return { ...(await listen(server, printer, 0)), socket };
@@ -107,10 +107,10 @@ export async function serveFtp(
         reply('150 Here comes the directory listing.');
         const folder = argument.replace(/^(-a ?)?\/?/, '').replace(/[^/]$/, '$&/');
         const lines = [...printer.files.values()]
-          .filter((one) => one.name.startsWith(folder) && !one.name.includes('/', folder.length))
+          .filter((stored) => stored.name.startsWith(folder) && !stored.name.includes('/', folder.length))
           .map(
-            (one) =>
-              `-rw-rw-rw-   1 root  root  ${one.sizeBytes} Jan 01 00:00 ${one.name.slice(folder.length)}\r\n`,
+            (stored) =>
+              `-rw-rw-rw-   1 root  root  ${stored.sizeBytes} Jan 01 00:00 ${stored.name.slice(folder.length)}\r\n`,
           );
         (await data.socket)?.end(lines.join(''));
         return '226 Directory send OK.';

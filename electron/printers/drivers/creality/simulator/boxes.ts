@@ -32,7 +32,9 @@ export class SimulatedBoxes {
 
   /** As the file list shows it. */
   matchOf(file: string): string {
-    return (this.#matches.get(file) ?? []).map((one) => `${one.id}=${nameOf(slotOf(one) - 1)} `).join('');
+    return (this.#matches.get(file) ?? [])
+      .map((match) => `${match.id}=${nameOf(slotOf(match) - 1)} `)
+      .join('');
   }
 
   /** Ties the tools to slots for a start. Without the CFS, all take whatever is on the holder. */
@@ -40,7 +42,8 @@ export class SimulatedBoxes {
     this.isEnabled = usesCfs;
     this.#printer.toolMap = usesCfs ? [] : Array.from({ length: 16 }, () => this.holder);
     if (!usesCfs) return;
-    for (const one of this.#matches.get(file) ?? []) this.#printer.toolMap[toolOf(one.id)] = slotOf(one);
+    for (const match of this.#matches.get(file) ?? [])
+      this.#printer.toolMap[toolOf(match.id)] = slotOf(match);
   }
 
   info() {

@@ -169,7 +169,7 @@ export async function serveCreality(
     if (event === 'paused' && printer.fault?.kind === 'runout' && firmware.isPrintingAir) printer.finish();
     else firmware.notice(event);
     // The servers run on the printer itself.
-    if (!printer.powered) for (const one of [main, web, camera]) one.drop();
+    if (!printer.powered) for (const listener of [main, web, camera]) listener.drop();
   });
   return {
     url: `ws://${printer.address}:${main.port}?http=${web.port}&camera=${camera.port}`,
@@ -182,7 +182,7 @@ export async function serveCreality(
     send,
     close: async () => {
       unsubscribe();
-      await Promise.all([main, web, camera].map((one) => one.close()));
+      await Promise.all([main, web, camera].map((listener) => listener.close()));
     },
   };
 }

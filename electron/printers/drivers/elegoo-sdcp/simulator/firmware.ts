@@ -117,10 +117,10 @@ export class Firmware {
         return ack(printer.resume());
       case 258: {
         const files = [...printer.files.values()];
-        const FileList = files.map((one) => ({
-          name: `/local/${one.name}`,
+        const FileList = files.map((file) => ({
+          name: `/local/${file.name}`,
           type: 1,
-          FileSize: one.sizeBytes,
+          FileSize: file.sizeBytes,
         }));
         return { Ack: 0, FileList };
       }
@@ -134,7 +134,7 @@ export class Firmware {
       case 321:
         return {
           Ack: 0,
-          HistoryDetailList: this.#tasks().filter((one) => command.Data.Id.includes(one.TaskId)),
+          HistoryDetailList: this.#tasks().filter((task) => command.Data.Id.includes(task.TaskId)),
         };
       case 324:
         return this.hasCanvas ? { ...this.#canvas(), Ack: 0 } : null;

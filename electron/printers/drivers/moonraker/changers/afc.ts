@@ -89,7 +89,7 @@ export const findAfc: FindChanger = (klipper) => {
         map.map(({ tool, slot }) => {
           const name = lanes[slot - 1]?.name ?? '';
           if (!SAFE_NAME.test(name)) throw new DriverError('refused', `Invalid name of lane ${slot}`);
-          const other = map.find((one) => one.slot === slot && one.tool !== tool);
+          const other = map.find((assignment) => assignment.slot === slot && assignment.tool !== tool);
           if (other && !afc.multiple_tool_mapping)
             throw new DriverError('refused', `T${tool} and T${other.tool} cannot share ${name}`);
           return `SET_MAP LANE=${name} MAP=T${tool}`;

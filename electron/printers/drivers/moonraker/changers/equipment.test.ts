@@ -9,7 +9,7 @@ async function read(status: RawStatus, dictionary: string | null = null, base: P
   // Klipper sends only the fields that were asked for.
   const asked = Object.entries(equipment.withFields({})).map(
     ([name, fields]) =>
-      [name, Object.fromEntries(fields.map((one) => [one, status[name]?.[one] ?? null]))] as const,
+      [name, Object.fromEntries(fields.map((field) => [field, status[name]?.[field] ?? null]))] as const,
   );
   const raw = Object.fromEntries(asked);
   const report = PrinterReport.parse(equipment.describe(raw, { ...OFFLINE_REPORT, state: 'idle', ...base }));

@@ -97,7 +97,7 @@ function busyWith(operation: z.output<typeof Controller>['operation']): BusyWith
 function parseDictionary(text: string): Map<string, string> {
   const values = new Map<string, string>();
   let section = '';
-  for (const line of text.split('\n').map((one) => one.trim())) {
+  for (const line of text.split('\n').map((raw) => raw.trim())) {
     const separator = line.search(/[=:]/);
     if (line.startsWith('[')) section = line.slice(1, line.indexOf(']'));
     else if (separator > 0)

@@ -126,7 +126,7 @@ function verify(state: ChangerState | null, map: ToolMap): void {
   const { trays, isBypassed, slotOf } = requireTrays(state, map);
   for (const { tool, slot } of isBypassed ? [] : map) {
     if (slotOf(tool) === slot) continue;
-    const [wanted, actual] = [slot, slotOf(tool) ?? 0].map((one) => trays[one - 1]?.label);
+    const [wanted, actual] = [slot, slotOf(tool) ?? 0].map((number) => trays[number - 1]?.label);
     throw new DriverError(
       'refused',
       `T${tool} is mapped to ${actual ?? 'nothing'} instead of ${wanted ?? slot}`,

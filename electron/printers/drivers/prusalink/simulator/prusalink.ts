@@ -213,8 +213,8 @@ class PrusaLink {
         return camera ? { ...ok(camera()), headers: { 'content-type': 'image/jpeg' } } : reply(204);
       default: {
         const files = [...printer.files.values()];
-        const pictured = files.find((one) => this.#thumbnail(one) === path);
-        const file = files.find((one) => this.#download(one) === path);
+        const pictured = files.find((candidate) => this.#thumbnail(candidate) === path);
+        const file = files.find((candidate) => this.#download(candidate) === path);
         const isLocked = this.#options.locksPrint && file === printer.active?.file;
         const body = pictured ? pictureIn(pictured) : isLocked ? null : file?.content;
         return body ? { ...ok(body), headers: { 'content-length': String(body.length) } } : reply(404);
@@ -335,7 +335,8 @@ class PrusaLink {
     if (call.method === 'DELETE') return this.#remove(name);
     const { files } = this.#printer;
     const file =
-      files.get(name) ?? [...files.values()].find((one) => !this.#isPi && this.#shortName(one) === name);
+      files.get(name) ??
+      [...files.values()].find((candidate) => !this.#isPi && this.#shortName(candidate) === name);
     return file ? ok(this.#describeFile(file)) : reply(404);
   }
 

@@ -57,7 +57,7 @@ export function afc(machine: Machine): SimulatedChanger {
       SET_MAP({ LANE = '', MAP = '' }) {
         const gate = lanes.indexOf(LANE);
         if (gate < 0) throw new CommandError(`The value '${LANE}' is not valid for LANE`);
-        const tool = gates.find((one) => `T${one}` === MAP.toUpperCase());
+        const tool = gates.find((index) => `T${index}` === MAP.toUpperCase());
         // An unknown tool is only logged.
         if (tool === undefined) return;
         machine.toolMap()[toolOf(gate)] = gateOf(machine, tool) + 1;

@@ -23,7 +23,7 @@ export function happyHare(machine: Machine): SimulatedChanger {
     objects() {
       const map = gates.map((tool) => gateOf(machine, tool));
       const gate = printer.feeding === null ? UNKNOWN : (gates[printer.feeding - 1] ?? BYPASS);
-      const spools = gates.map((one) => describedSpool(machine, one));
+      const spools = gates.map((index) => describedSpool(machine, index));
       return {
         mmu: {
           enabled: settings.enabled,
@@ -36,9 +36,9 @@ export function happyHare(machine: Machine): SimulatedChanger {
           filament: printer.feeding === null ? 'Unloaded' : 'Loaded',
           ttg_map: map,
           // A gate without a sensor is unknown until it is used or described.
-          gate_status: gates.map((one) =>
-            (settings.described && isKnown(one)) || one === gate
-              ? Number(spoolIn(printer, one) !== null)
+          gate_status: gates.map((index) =>
+            (settings.described && isKnown(index)) || index === gate
+              ? Number(spoolIn(printer, index) !== null)
               : UNKNOWN,
           ),
           gate_material: spools.map((spool) => spool?.material ?? ''),
