@@ -11,7 +11,8 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { jobFieldsFromName } from '../../api/uploaded-job.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { FileLibrary, UploadCheck } from '../library/library.ts';
+import type { UploadCheck } from '../library/intake.ts';
+import type { FileLibrary } from '../library/library.ts';
 import { judgeCompleteness } from '../slicer/completeness.ts';
 import { type Entry, readEntry } from './directory.ts';
 

@@ -82,7 +82,7 @@ it('the file of an archived order is kept, served and copied to a new workstatio
   expect([shop.files.size, shop.archivedFiles.size]).toEqual([0, 1]);
   const names = await a.names();
   await a.replicator.reconcile();
-  await a.library.collect(id);
+  await a.library.copies.collect(id);
   const b = await shop.start('b');
   await b.replicator.reconcile();
   expect([(await a.names()).sort(), (await b.names()).sort()]).toEqual([names.sort(), names]);
@@ -272,7 +272,7 @@ describe('eviction', () => {
       command.type === 'file.scan' ? Promise.reject(new Unavailable()) : Promise.resolve(shop.try(command));
     const b = await shop.start('b');
     await a.add(BYTES);
-    await (await shop.start('c')).library.hold(shop.files.get(ID)!);
+    await (await shop.start('c')).library.copies.hold(shop.files.get(ID)!);
     b.ports.quotaBytes = 0;
     await b.replicator.reconcile();
     expect([shop.holdersOf(ID), await b.names()]).toEqual([['a', 'c'], []]);

@@ -137,7 +137,7 @@ describe('drawing', () => {
     let collecting: Promise<unknown> | undefined;
     a.ports.submit = async (command) => {
       if (command.type === 'file.scan' && command.thumbnails) {
-        collecting = a.library.collect(id);
+        collecting = a.library.copies.collect(id);
         await Promise.race([collecting, sleep(100)]);
       }
       return submit(command);

@@ -7,8 +7,9 @@ import type { Change } from '#shared/domain/model.ts';
 import { allFiles } from '#shared/domain/state/archives.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
-import type { FileLibrary, LibraryPorts } from './library.ts';
+import type { FileLibrary } from './library.ts';
 import { plan, type Step } from './plan.ts';
+import type { LibraryPorts } from './ports.ts';
 
 /** Delay from a change to the next pass, so that a burst of changes causes only one. */
 const WAKE_MS = 200;
@@ -91,7 +92,7 @@ export class Replicator {
     const held = [...allFiles(shop()).values()].filter(({ holders }) => holders.includes(self));
     const file = held[Math.floor(Math.random() * held.length)];
     this.#nextScrubAt = performance.now() + Math.max(IDLE_MS, (file?.sizeBytes ?? 0) / SCRUB_BYTES_PER_MS);
-    if (file !== undefined) await this.#library.verify(file.id).catch(this.#onError);
+    if (file !== undefined) await this.#library.copies.verify(file.id).catch(this.#onError);
   }
 
   #schedule(ms: number): void {
@@ -163,7 +164,7 @@ export class Replicator {
     switch (step.type) {
       case 'collect':
       case 'reportLost':
-        await this.#library[step.type](step.id);
+        await this.#library.copies[step.type](step.id);
         return true;
       case 'scan':
         // This pass may have evicted the copy, which a scan would fetch again.
@@ -178,14 +179,14 @@ export class Replicator {
         });
         return true;
       case 'evict':
-        return this.#library.evict(step.file);
+        return this.#library.copies.evict(step.file);
       case 'fetch':
       case 'claim':
         if (step.type === 'fetch' && isUploading(step.file)) return false;
-        await this.#library.hold(step.file);
+        await this.#library.copies.hold(step.file);
         return true;
       case 'fetchThumbnails':
-        await this.#library.fetchThumbnails(step.file);
+        await this.#library.copies.fetchThumbnails(step.file);
         return true;
     }
   }

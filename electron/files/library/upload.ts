@@ -2,6 +2,7 @@
 import { type LibraryErrorCode, MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import { FileName, type SlicedFileProblem } from '#shared/domain/files/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
+import { isDiskFull } from '../../platform/fs-errors.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { readSlicedFile, type SlicedFile } from '../slicer/sliced-file.ts';
 
@@ -55,3 +56,8 @@ export function blameUpload(cause: unknown): never {
 
 /** Parses a sliced file. A model is only recognised. */
 export const parseUpload = (path: string): Promise<SlicedFile> => readSlicedFile(path).catch(blameUpload);
+
+/** Rethrows an error, as a LibraryError if the disk is full. */
+export function blameDisk(cause: unknown): never {
+  throw isDiskFull(cause) ? new LibraryError('diskFull', { cause }) : cause;
+}

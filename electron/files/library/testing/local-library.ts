@@ -1,7 +1,8 @@
 import { ChannelNetwork } from '../../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { BlobStore } from '../blob-store.ts';
-import { FileLibrary, type LibraryPorts } from '../library.ts';
+import { FileLibrary } from '../library.ts';
+import type { LibraryPorts } from '../ports.ts';
 
 /** A library without peers or background work. */
 export function createLocalLibrary(
