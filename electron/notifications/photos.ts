@@ -2,6 +2,7 @@
  * Adds a print's photo to its message, or else the plate's picture. The camera needs a moment, so the photo of an alarm
  * often follows it.
  */
+import { isFinding } from '#shared/attention/item.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
 import { type Channel, isPartlyDelivered, KINDS_WITH_PHOTOS } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
@@ -32,7 +33,9 @@ export type PhotoPorts = Readonly<{
 }>;
 
 const isPictured = ({ type, data: { item } }: Event) =>
-  item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);
+  item
+    ? item.kind === 'fault' || item.kind === 'failed' || isFinding(item)
+    : /^print\.(finished|failed|cancelled)$/.test(type);
 
 async function findPhoto(
   { photo, picture }: PhotoPorts,

@@ -464,3 +464,7 @@ export const about = <K extends ItemKind>(kind: K, severity: Severity, subject: 
   severity,
   subject,
 });
+
+/** Whether a printer has paused for something that its own camera has seen, which a picture then shows. */
+export const isFinding = (item: AttentionItem): boolean =>
+  item.kind === 'paused' && item.fault?.finding !== undefined;

@@ -30,9 +30,12 @@ export function formatDestinations(
   return joinFacts(kept, toDiscard > 0 && t('stock.discard', { number: number(toDiscard) }));
 }
 
-/** Returns a fault in the printer's own words, with its code. */
-const quote = (fault: PrinterFault | null) =>
-  fault?.text && fault.code ? `${fault.text} (${fault.code})` : fault?.text || (fault?.code ?? '');
+/** Returns what the printer has detected, or else a fault in the printer's own words, with its code. */
+function quote({ t }: Translator, fault: PrinterFault | null): string {
+  if (fault === null) return '';
+  const text = fault.finding ? t(`live.findings.${fault.finding}`) : fault.text;
+  return text && fault.code ? `${text} (${fault.code})` : text || fault.code;
+}
 
 /** The problems whose detail is a system error code, such as `ECONNREFUSED`. Only a connection test shows that code. */
 const NETWORK_PROBLEMS: readonly AttemptReason['code'][] = ['unreachable', 'badResponse'];
@@ -50,13 +53,13 @@ export function formatPrinterItem(
   const { t } = translator;
   switch (item.kind) {
     case 'fault':
-      return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), quote(item.fault)];
+      return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), quote(translator, item.fault)];
     case 'runout':
       return [t('attention.faults.runout')];
     case 'paused':
       return [
         t(item.fault?.kind === 'filament' ? 'attention.faults.filament' : 'attention.titles.paused'),
-        quote(item.fault) || (item.fault ? t(`live.faults.${item.fault.kind}`) : ''),
+        quote(translator, item.fault) || (item.fault ? t(`live.faults.${item.fault.kind}`) : ''),
       ];
     case 'question':
       return [t('attention.titles.question'), item.text];

@@ -30,6 +30,8 @@ export function formatPrinterProblem(
 }
 
 export function formatPrinterFault(translator: Translator, fault: PrinterFault): string {
+  if (fault.finding)
+    return withDetail(translator, translator.t(`live.findings.${fault.finding}`), fault.code);
   return withDetail(translator, translator.t(`live.faults.${fault.kind}`), faultDetail(fault));
 }
 

@@ -141,6 +141,15 @@ const ACTIONS: Readonly<Record<string, Action>> = {
       return said.join('\n') || 'The printer has accepted the command.';
     },
   },
+  spaghetti: {
+    parameters: [],
+    help: 'pause because its own camera sees spaghetti; only some brands can say so',
+    perform(printer) {
+      if (!printer.pause({ kind: 'attention', code: '', text: '' }))
+        throw new UsageError('Nothing is printing.');
+      return 'The print is paused. Continue with "panel-resume".';
+    },
+  },
   'thermal-runaway': {
     parameters: [],
     help: 'make the heater fail, which stops the firmware',

@@ -1,4 +1,4 @@
-import type { AttentionItem } from '#shared/attention/item.ts';
+import { type AttentionItem, isFinding } from '#shared/attention/item.ts';
 import { formatDestinations } from '#shared/attention/printer-messages.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { destinationsOf } from '#shared/domain/inventory/destinations.ts';
@@ -11,6 +11,7 @@ import { closeDialog } from '../../store/ui-store.ts';
 import { JobThumbnail, PartThumbnail } from '../files/thumbnail.tsx';
 import { OrderThumbnail } from '../orders/order-thumbnail.tsx';
 import { PrintExtent } from '../prints/print-facts.tsx';
+import { PrinterCamera } from '../printers/camera/printer-camera.tsx';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { formatReason } from '../prints/format-reason.ts';
@@ -24,10 +25,21 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
     'job' in item ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
   );
   const order = useRecord('orders', item.kind === 'lateOrder' ? item.subject.id : '');
+  if (isFinding(item)) return <CameraThumbnail printer={item.subject.id} print={print} />;
   if (job) return <JobThumbnail job={job} />;
   if (order) return <OrderThumbnail order={order} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
   return print && <PrintPhoto print={print} />;
+}
+
+/** The camera's picture of a paused printer. Until it arrives, or without a camera, the slicer's shows. */
+function CameraThumbnail({ printer, print }: Readonly<{ printer: string; print: Print | undefined }>) {
+  return (
+    <div className="camera-thumbnail">
+      {print && <PrintPhoto print={print} />}
+      <PrinterCamera printer={printer} place="card" />
+    </div>
+  );
 }
 
 /** What is on the plate, and for whom. */

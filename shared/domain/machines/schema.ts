@@ -71,6 +71,20 @@ const FAULT_KINDS = [
   'other',
 ] as const;
 
+/** What a printer can detect with its own camera, lidar or probe. `defect` is one that it does not name. */
+export const CameraFinding = z.enum([
+  'spaghetti',
+  'collapse',
+  'airPrinting',
+  'clumping',
+  'warping',
+  'firstLayer',
+  'defect',
+  'objectOnBed',
+  'pileUp',
+]);
+export type CameraFinding = z.output<typeof CameraFinding>;
+
 /**
  * An error that the printer reports. Clients translate `kind`; `code` and `text` come from the printer, or are empty.
  */
@@ -78,6 +92,9 @@ export const PrinterFault = z.object({
   kind: z.enum(FAULT_KINDS),
   code: Text,
   text: Text,
+  finding: CameraFinding.optional().meta({
+    description: "What the printer's own camera or sensors detected.",
+  }),
   past: z.literal(true).optional().meta({ description: 'It is over, and only explains the last print.' }),
 });
 export type PrinterFault = z.output<typeof PrinterFault>;

@@ -1,5 +1,5 @@
 /** Reads a printer's live status. */
-import type { Machine, PrinterFault, TrayFacts } from './schema.ts';
+import type { CameraFinding, Machine, PrinterFault, TrayFacts } from './schema.ts';
 
 /** The faults that hold a printer: those of a heater or the firmware, and whatever has halted it. */
 export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault[] =>
@@ -10,6 +10,13 @@ export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 
 /** The first latching fault that is not over. */
 export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
   latchingFaults(status).find(({ past }) => !past);
+
+/** These are about the printer's surroundings, so the print itself may be good. */
+const NO_FAILURES: readonly CameraFinding[] = ['objectOnBed', 'pileUp'];
+
+/** What the printer has detected and still reports, if that means that its print may have failed. */
+export const failureFinding = ({ faults }: Pick<MachineStatus, 'faults'>): CameraFinding | undefined =>
+  faults.find(({ finding, past }) => finding && !past && !NO_FAILURES.includes(finding))?.finding;
 
 /** The part of a printer's live status that the rules read. See `PrinterStatus` in the contract. */
 export type MachineStatus = Machine &

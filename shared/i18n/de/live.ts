@@ -87,6 +87,17 @@ export const live: Translation<typeof english> = {
     attention: 'Der Drucker braucht Hilfe. Bitte auf sein Display schauen.',
     other: 'Der Drucker meldet einen Fehler.',
   },
+  findings: {
+    spaghetti: 'Der Drucker hat Spaghetti erkannt.',
+    collapse: 'Der Drucker hat erkannt, dass das Teil verrutscht oder umgefallen ist.',
+    airPrinting: 'Der Drucker hat erkannt, dass er in die Luft druckt.',
+    clumping: 'Der Drucker hat einen Filamentklumpen an der Düse erkannt.',
+    warping: 'Der Drucker hat Warping erkannt.',
+    firstLayer: 'Der Drucker hat Fehler in der ersten Schicht erkannt.',
+    defect: 'Der Drucker hat einen Fehler im Druck erkannt.',
+    objectOnBed: 'Der Drucker hat einen Gegenstand auf dem Druckbett erkannt.',
+    pileUp: 'Der Drucker hat erkannt, dass sich Filament im Abfallschacht staut.',
+  },
   busyWith: {
     heating: 'Wartet auf eine Heizung.',
     homing: 'Referenzfahrt läuft.',

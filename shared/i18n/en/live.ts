@@ -81,6 +81,17 @@ export const live = {
     attention: 'The printer needs attention. Check its display.',
     other: 'The printer reports an error.',
   },
+  findings: {
+    spaghetti: 'The printer has detected spaghetti.',
+    collapse: 'The printer has detected that the part has shifted or fallen over.',
+    airPrinting: 'The printer has detected that it is printing in the air.',
+    clumping: 'The printer has detected a clump of filament on the nozzle.',
+    warping: 'The printer has detected warping.',
+    firstLayer: 'The printer has detected defects in the first layer.',
+    defect: 'The printer has detected a defect in the print.',
+    objectOnBed: 'The printer has detected an object on the bed.',
+    pileUp: 'The printer has detected filament piling up in the waste chute.',
+  },
   busyWith: {
     heating: 'Waiting for a heater.',
     homing: 'Homing.',

@@ -1,6 +1,8 @@
 /** Describes `print_error` and HMS (health management system) codes, which printers send without any text. */
 import { faultDetail, type PrinterFault } from '#shared/contract/printer-status.ts';
+import type { CameraFinding } from '#shared/domain/machines/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { findingFault } from '../findings.ts';
 import { hasBit, type Print } from './messages.ts';
 
 const MAX_FAULTS = 8;
@@ -18,6 +20,17 @@ const INFORMATION = 4;
 
 export type Code = Readonly<{ code: string; severity: number }>;
 
+/** Module 0C is the cameras and the lidar. Its other codes are about those themselves, such as a dirty lens. */
+const FINDINGS: readonly (readonly [CameraFinding, RegExp])[] = [
+  ['spaghetti', /^(0300-8003|0C00-(8042|C004|0300-0003-00(08|1B)))$/],
+  ['collapse', /^0500-8099$/],
+  ['airPrinting', /^(0300-800D|030.-(802F|0900-0002-0007)|0C00-(8040|0300-0003-00(0D|10)))$/],
+  ['clumping', /^(0300-8014|0C00-(803F|8043|0300-0002-00(0E|1C)))$/],
+  ['firstLayer', /^(0300-8002|0C00-(8001|C003|0300-0003-0007))$/],
+  ['objectOnBed', /^(0300-8017|0500-806E|0C00-(801[57]|0300-0002-0010))$/],
+  ['pileUp', /^(0300-800A|0C00-(8005|C006|0300-0003-0006))$/],
+];
+
 /** The first match wins. Modules 07, 12 and 18 are the AMS, AMS lite and AMS HT. */
 const DESCRIPTIONS: readonly (readonly [RegExp, PrinterFault['kind'], string])[] = [
   [/^0300-80(04|15)$|^(07|12|18)..-(8011|2.00-0002-0001)$/, 'runout', 'The spool is empty.'],
@@ -33,14 +46,10 @@ const DESCRIPTIONS: readonly (readonly [RegExp, PrinterFault['kind'], string])[]
   [/^0300-(804A|9B00-0001-0003)$|^0500-0400-0001-0051$/, 'firmware', 'Check the emergency stop button.'],
   [/^0500-0300-0001-00(0[12]|23)$/, 'firmware', 'A control module has failed. Restart the printer.'],
   [/^0300-4000$/, 'attention', 'Homing the Z axis failed.'],
-  [/^0300-8002$/, 'attention', 'The first layer may have defects.'],
-  [/^0300-8003$/, 'attention', 'The camera detected spaghetti.'],
   [/^0300-8005$/, 'attention', 'The toolhead cover has come off.'],
   [/^0300-8006$/, 'attention', 'The build plate is missing or out of place.'],
   [/^0300-8007$/, 'attention', 'A power cut interrupted the print.'],
-  [/^0300-800A$/, 'attention', 'Purged filament is piling up.'],
   [/^0300-800F$/, 'attention', 'The door is open.'],
-  [/^0300-8017$/, 'attention', 'There is an object on the bed.'],
   [/^0500-400[23]$/, 'attention', 'The printer cannot read the file.'],
   [/^0500-C010$/, 'attention', 'The memory card cannot be read or written.'],
 ];
@@ -92,6 +101,8 @@ export function faultsOf(...groups: (readonly Code[])[]): PrinterFault[] {
   return distinct(sorted.map(({ code }) => code))
     .slice(0, MAX_FAULTS)
     .map((code) => {
+      const [finding] = FINDINGS.find(([, pattern]) => pattern.test(code)) ?? [];
+      if (finding) return findingFault(finding, code);
       const [, kind = 'other', text = ''] = DESCRIPTIONS.find(([pattern]) => pattern.test(code)) ?? [];
       return { kind, code, text };
     });

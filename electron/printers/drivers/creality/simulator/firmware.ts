@@ -17,7 +17,12 @@ const CODES: Partial<Record<string, string>> = {
   Hi: 'F018',
 };
 const STATES = { preparing: 1, printing: 1, paused: 5, done: 2, cancelled: 4, failed: 4, interrupted: 0 };
-const ERRORS: Partial<Record<string, number>> = { temperature: 2564, firmware: 2002, filament: 2845 };
+const ERRORS: Partial<Record<string, number>> = {
+  temperature: 2564,
+  firmware: 2002,
+  filament: 2845,
+  attention: 101,
+};
 const POSITION = 'X:205.00 Y:301.00 Z:147.81';
 
 export class Firmware {
