@@ -7,7 +7,7 @@ import { byId } from '../domain/text.ts';
 import { getOrAdd } from '../lib/maps.ts';
 import { about, type AttentionItem, type Named, SHOP } from './item.ts';
 import type { Lateness } from './plan.ts';
-import { namedJob } from './printers.ts';
+import { namedJob } from './printer-facts.ts';
 
 /** An order's items for these say what it lacks already. */
 const OWN_CAUSES: readonly OrderObstacle['code'][] = [

@@ -8,7 +8,7 @@ import { suggestModel } from '../domain/machines/suggested-model.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { distinct } from '../lib/arrays.ts';
 import { about, type ItemOf } from './item.ts';
-import { namedJob, subjectOf } from './printers.ts';
+import { namedJob, subjectOf } from './printer-facts.ts';
 
 const MAX_SUGGESTIONS = 3;
 

@@ -10,7 +10,7 @@ import { viewJob } from '../domain/jobs/figures.ts';
 import { undecidedOf } from '../domain/orders/undecided.ts';
 import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
-import { namedJob, subjectOf } from './printers.ts';
+import { namedJob, subjectOf } from './printer-facts.ts';
 import { jobSubmission } from './submission.ts';
 
 /** @param awaitingModel the jobs that may fit a printer once someone has said which model it is */

@@ -7,7 +7,7 @@ import type { Printer } from '../domain/model.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import type { AttentionItem, ItemKind } from './item.ts';
 import { type AttentionInput, attentionItems } from './items.ts';
-import { summarise } from './printers.ts';
+import { summarisePrint } from './printer-facts.ts';
 
 /** How long an outage must last before anyone is told of it. */
 export const OUTAGE_GRACE_MS: Readonly<Partial<Record<ItemKind, number>>> = {
@@ -86,7 +86,7 @@ export function unrecordedFailures({ shop, statuses }: AttentionInput): Attentio
         outcome: 'failed',
         subject: { type: 'printer', id, name },
         reason: faultDetail(status.faults[0]),
-        print: summarise(shop, print),
+        print: summarisePrint(shop, print),
       },
     ];
   });
