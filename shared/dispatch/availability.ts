@@ -2,6 +2,7 @@
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { timeLeftMs } from '../domain/ejection/duration.ts';
 import { ejectionsLeft, willEject } from '../domain/ejection/rules.ts';
+import { hasOpenAlarm } from '../domain/prints/alarm-schema.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { asIfOn, isOnStandby, shutdownOf } from '../domain/machines/power.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
@@ -89,7 +90,8 @@ export function availabilityOf(around: Surroundings, printer: Printer): Availabi
     const isUnattended = printer.state === 'ready' && printer.connection?.confirmation?.byEjection === true;
     return { freeAt: now, isUnattended, left: printer.state === 'ready' ? left : attended(printer, left) };
   }
-  const ejects = isAutomatic(printer) && willEject(shop.prints.get(printer.print));
+  const print = shop.prints.get(printer.print);
+  const ejects = isAutomatic(printer) && willEject(print) && !hasOpenAlarm(print);
   return afterPrint(staffed, { printer, left }, running.endAt, ejects);
 }
 

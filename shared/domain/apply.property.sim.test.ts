@@ -701,6 +701,7 @@ describe('undo', () => {
       'job.requeue',
       'print.fail',
       'print.cancel',
+      'print.dismissAlarm',
     ];
     expect(all.filter((type) => !undone.has(type) && !permanent.includes(type))).toEqual([]);
   });

@@ -39,6 +39,7 @@ import { postPrints } from './prints/posting.ts';
 import { trimJournals } from './journal/rows.ts';
 import { checkUnshipped } from './orders/rejects.ts';
 import { settle } from './orders/settle.ts';
+import { judgeAlarms } from './prints/alarms.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { withdrawSpareUploads } from './prints/correction.ts';
 import { reviewFailures } from './prints/trouble.ts';
@@ -91,6 +92,12 @@ export const HOOKS: Readonly<Record<string, Hook>> = {
     watches: ['prints'],
     writes: ['prints', 'jobs', 'printers', 'spools'],
     run: carryOutResolutions,
+  },
+  judgeAlarms: {
+    watches: ['prints'],
+    writes: ['prints'],
+    run: (draft, { command: { type } }) =>
+      judgeAlarms(draft, type === 'job.finish' || type === 'print.correct'),
   },
   reviewFailures: {
     watches: ['prints'],

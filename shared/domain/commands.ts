@@ -29,6 +29,7 @@ import { changeSpool } from './printers/continue-print.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { importHistory, markHistory } from './prints/history.ts';
 import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
+import { claimPause, dismissAlarm, noteWatched, raiseAlarm } from './prints/alarms.ts';
 import { notePhoto } from './prints/photo.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { scanFile } from './prints/scan.ts';
@@ -172,6 +173,7 @@ export const COMMANDS = {
   'job.cancel': cancelJob,
   'print.fail': failPrint,
   'print.cancel': cancelPrint,
+  'print.dismissAlarm': dismissAlarm,
   'print.correct': correctPrint,
   'print.assign': assignPrint,
   'print.accept': acceptPrint,
@@ -350,6 +352,9 @@ const INTERNAL_COMMANDS = {
   'print.meter': meterPrint,
   'print.linkFile': linkFile,
   'print.photo': notePhoto,
+  'print.watch': noteWatched,
+  'print.alarm': raiseAlarm,
+  'print.claimPause': claimPause,
   'print.end': endAttempt,
   'spoolman.addVendor': addVendor,
   'spoolman.updateVendor': updateVendor,

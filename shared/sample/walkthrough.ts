@@ -148,6 +148,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('print.assign', 'P-0002', { job: REPEAT_JOB }, 'Rejected: the print was started in PrintRaft.'),
   step('print.fail', 'P-0002', { reason: 'Spaghetti' }, 'Rejected: the print was recorded by hand.'),
   step('print.cancel', 'P-0002', { retry: false }, 'Rejected for the same reason.'),
+  step('print.dismissAlarm', 'P-0002', {}, 'Rejected: the print has raised no alarm.'),
   step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
   step('job.handOver', JOB, {}, 'Rejected: the job is not done.'),
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),

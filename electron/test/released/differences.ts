@@ -344,6 +344,7 @@ const after13 = ({ name }: Fixture): Differences => ({
   // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.
   secrets: [andMore],
   printers: [
+    set('pauseOnAlarm', false),
     dropped('connection.cameraQuerySecretName'),
     derived('connection.cameraPathSecretNames', ({ cameraUrl }) => (cameraUrl === null ? undefined : ANY)),
     derived(
@@ -357,6 +358,8 @@ const after13 = ({ name }: Fixture): Differences => ({
     unchecked('outputs'),
     set('slotFilaments', []),
     set('members', []),
+    set('watched', false),
+    set('alarm', null),
   ],
   parts: [
     ...['printed', 'printCost'].map(dropped),
@@ -422,6 +425,7 @@ const after13 = ({ name }: Fixture): Differences => ({
     derived('changes', ({ changes }) =>
       (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
     ),
+    unchecked('changes.after.pauseOnAlarm'),
     ...['missing', 'variants', 'listings', 'handedOverAt', 'members', 'templateZip', 'templateColours'].map(
       (field) => unchecked(`changes.after.${field}`),
     ),

@@ -93,6 +93,7 @@ function formatTarget(translator: Translator, command: CommandInput): string {
       return t('shell.pending.subject.product');
     case 'print.fail':
     case 'print.cancel':
+    case 'print.dismissAlarm':
     case 'print.correct':
     case 'print.assign':
     case 'print.accept':

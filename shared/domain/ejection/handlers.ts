@@ -14,6 +14,7 @@ import {
   printerAt,
   STALE_REPORT,
 } from '../machines/connected.ts';
+import { hasOpenAlarm } from '../prints/alarm-schema.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -179,6 +180,7 @@ function obstacleAtEnd(
   const { state, cancelRequested } = running.attempt;
   if (ended.stoppedAtEnd) return 'stopped';
   if (ended.failureReason !== '') return 'complaint';
+  if (hasOpenAlarm(ended)) return 'alarm';
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
   if (cancelRequested || printer.fault !== null || !draft.settings.printerControl) return 'interrupted';
   // A file that has begun again in a gap may have been printed twice, and nobody saw the first part leave.

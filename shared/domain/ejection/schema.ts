@@ -118,7 +118,7 @@ export const printerEjectionFields = {
   ),
 };
 
-/** Why a print does not clear the plate. The last five are known only once it has ended. */
+/** Why a print does not clear the plate. The last six are known only once it has ended. */
 export const Obstacle = z.enum([
   'off',
   'notMarked',
@@ -137,6 +137,7 @@ export const Obstacle = z.enum([
   'unobserved',
   'stopped',
   'complaint',
+  'alarm',
 ]);
 export type Obstacle = z.output<typeof Obstacle>;
 

@@ -288,6 +288,8 @@ export const PRINTER_ACTIONS = [
   'print.failed',
   'print.fail',
   'print.cancel',
+  'print.alarm',
+  'print.dismissAlarm',
   'printer.confirm',
   'printer.refill',
   'printer.setFilament',

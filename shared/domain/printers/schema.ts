@@ -68,6 +68,10 @@ export const printerFields = {
       "What is deducted from its spools while it has no connection: the `prints` that are recorded, or its Spoolman client's `reports`, never both. `auto` is `prints` until the first report, which changes it to `reports`.",
     csv: ['Usage from'],
   }),
+  pauseOnAlarm: input(z.boolean().default(false), {
+    description: 'Whether PrintRaft pauses a print that seems to have failed. It never cancels one.',
+    csv: ['Pause on alarm'],
+  }),
   ...printerEjectionFields,
 
   retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),

@@ -5,6 +5,7 @@ import type { Draft } from '../state/draft.ts';
 import { ON_PRINTERS } from '../state/keys.ts';
 import { NEEDS_CLEARING } from '../machines/schema.ts';
 import { byId, type Id } from '../text.ts';
+import { hasOpenAlarm } from './alarm-schema.ts';
 import { storePrint } from './assignment.ts';
 import { isUndoneStart } from './lookup.ts';
 
@@ -34,6 +35,9 @@ function isOnPlate(draft: Draft, print: Print): boolean {
   return !draft.all('prints').some((other) => follows(other) && !isUndoneStart(other));
 }
 
+/** Parts that may be spaghetti do not count before a person has looked, even if they have left the plate. */
+const awaitsVerdict = (print: Print) => print.outcome === 'done' && hasOpenAlarm(print);
+
 /**
  * Sets `collectedAt` once the printer no longer waits to have a print cleared, whatever has ended the wait. Only an undo
  * puts a print back on its plate.
@@ -59,7 +63,8 @@ export function collectPrints(draft: Draft, isUndo: boolean): void {
     const job = draft.getLiveOrArchived('jobs', print?.job);
     if (print === undefined) continue;
     const isDue = print.outcome !== 'running' && job !== undefined && isOwned(job);
-    const collectedAt = isDue ? (print.collectedAt ?? (isOnPlate(draft, print) ? null : draft.at)) : null;
+    const isWaiting = () => awaitsVerdict(print) || isOnPlate(draft, print);
+    const collectedAt = isDue ? (print.collectedAt ?? (isWaiting() ? null : draft.at)) : null;
     if (collectedAt !== print.collectedAt) storePrint(draft, { ...print, collectedAt });
   }
 }

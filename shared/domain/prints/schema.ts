@@ -6,6 +6,7 @@ import { ChargedTo } from '../parts/lot-schema.ts';
 import { MadeOf, Member, StockEntry } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
+import { PrintAlarm } from './alarm-schema.ts';
 import { BookedFigure, Duration, Rates, Reading } from './usage-schema.ts';
 
 const SpoolUsage = z
@@ -243,6 +244,14 @@ export const printFields = {
   photoAt: managed(z.number().nullable().default(null), {
     description: 'When its photo was taken, or null. The photo may since have made room for newer ones.',
     unit: 'epochMs',
+    derived: true,
+  }),
+  watched: managed(z.boolean().default(false), {
+    description: 'The failure detector has scored at least one picture of it.',
+    derived: true,
+  }),
+  alarm: managed(PrintAlarm.nullable().default(null), {
+    description: 'Set once the failure detector or the printer has seen signs of a failure.',
     derived: true,
   }),
   outside: managed(Outside.nullable().default(null), { description: 'Null if it was started in PrintRaft.' }),

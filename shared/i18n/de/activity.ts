@@ -169,6 +169,8 @@ export const activity: Translation<typeof english> = {
       print: {
         fail: 'den Druck auf {{printer}} als fehlgeschlagen markiert',
         cancel: 'den Druck auf {{printer}} als abgebrochen markiert',
+        alarm: 'Anzeichen eines Fehldrucks auf {{printer}} gesehen',
+        dismissAlarm: 'den Alarm zum Druck auf {{printer}} als Fehlalarm markiert',
         release: '{{name}} auf {{printer}} nicht starten können',
         unknown: 'nicht feststellen können, was aus {{name}} auf {{printer}} wurde',
         done: 'erkannt, dass {{name}} auf {{printer}} fertig ist',

@@ -101,6 +101,7 @@ export const ejection: Translation<typeof english> = {
     unobserved: 'Das Ende wurde nicht beobachtet',
     stopped: 'Nach der letzten Schicht gestoppt',
     complaint: 'Das Auswerfen lief nicht fehlerfrei',
+    alarm: 'Der Druck hat einen Alarm ausgelöst',
   },
   stack: {
     empty: 'Keine Ersatzplatten',

@@ -79,6 +79,7 @@ export const fields: Translation<typeof english> = {
     profile: 'Slicen neuer Teile',
     acceptedAsWhole: 'als vollständig angenommen',
     ejects: 'wirft ihr Teil aus',
+    pauseOnAlarm: 'pausiert bei Alarm',
     selfClearing: 'räumt seine Platte selbst',
     maxEjectHeightMm: 'höchstes Teil',
     maxCycles: 'Zyklenlimit',

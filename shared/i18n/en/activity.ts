@@ -172,6 +172,8 @@ export const activity = {
       print: {
         fail: 'marked the print on {{printer}} as failed',
         cancel: 'marked the print on {{printer}} as cancelled',
+        alarm: 'saw signs that the print on {{printer}} has failed',
+        dismissAlarm: 'dismissed the alarm about the print on {{printer}}',
         release: 'could not start {{name}} on {{printer}}',
         unknown: 'could not tell what happened to {{name}} on {{printer}}',
         done: 'detected that {{name}} finished on {{printer}}',

@@ -94,6 +94,7 @@ export const ejection = {
     unobserved: 'Its end was not seen',
     stopped: 'Stopped after the last layer',
     complaint: 'The ejection did not run properly',
+    alarm: 'The print raised an alarm',
   },
   stack: {
     empty: 'No spare plates',

@@ -78,6 +78,7 @@ export const fields = {
     profile: 'slicing of new parts',
     acceptedAsWhole: 'accepted as complete',
     ejects: 'ejects its part',
+    pauseOnAlarm: 'pauses on an alarm',
     selfClearing: 'clears its own plate',
     maxEjectHeightMm: 'tallest part',
     maxCycles: 'cycle limit',

@@ -17,8 +17,12 @@ import type { Values } from '../resolver.ts';
 const spool = Commands['spool.create'].shape;
 const text = z.string();
 
-/** Plate clearing has a dialog of its own. */
-export const printerFormFields = omitFields(printerFields, ...fieldNames(printerEjectionFields));
+/** Plate clearing has a dialog of its own, and pausing on an alarm is in the printer's menu. */
+export const printerFormFields = omitFields(
+  printerFields,
+  'pauseOnAlarm',
+  ...fieldNames(printerEjectionFields),
+);
 
 export function printerSchemas(decimal: DecimalSeparator) {
   const printerEdit = formSchema(printerFormFields, decimal);

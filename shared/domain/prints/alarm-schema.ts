@@ -1,0 +1,20 @@
+/** The stored sign that a print may have failed. See docs/development/printing.md#failure-detection. */
+import { z } from 'zod';
+
+export const SeenBy = z.enum(['detector', 'printer']);
+
+export const PrintAlarm = z.strictObject({
+  at: z.number().meta({ description: 'When it was raised, in epoch milliseconds.' }),
+  seenBy: SeenBy,
+  photoAt: z.number().nullable().meta({ description: 'When its picture was taken. Null without one.' }),
+  /** Only `due` leads to `sent`, and nothing leads back, so at most one pause is sent. */
+  pause: z.enum(['due', 'sent']).nullable().meta({ description: 'Null unless PrintRaft pauses the print.' }),
+  verdict: z.enum(['failed', 'fine']).nullable().meta({
+    description: 'Whether the print had really failed. Null while that is not known.',
+  }),
+});
+export type PrintAlarm = Readonly<z.output<typeof PrintAlarm>>;
+
+/** Whether a print has an alarm that nobody has answered. */
+export const hasOpenAlarm = (print: Readonly<{ alarm: PrintAlarm | null }> | undefined): boolean =>
+  print?.alarm?.verdict === null;

@@ -1,0 +1,89 @@
+/**
+ * Raises a print's alarm, and records whether it was right. A print has at most one. Any workstation that sees the print
+ * may report, so the commands name no generation. See docs/development/printing.md#failure-detection.
+ */
+import { z } from 'zod';
+import { ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
+import { STALE_REPORT } from '../machines/connected.ts';
+import type { Print } from '../model.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id } from '../text.ts';
+import { type PrintAlarm, SeenBy } from './alarm-schema.ts';
+import { SKIPPED } from './rejects.ts';
+
+const OfPrint = z.object({ print: Id });
+
+/** Notes that the detector has scored a picture of the print. */
+export const noteWatched = command({ permission: null }, OfPrint, (draft, { print: id }) => {
+  draft.event = 'unlogged';
+  return edit(draft, 'prints', id, { watched: true });
+});
+
+/** A second report of an alarm can only add the picture that the first one lacked. */
+export const raiseAlarm = command(
+  { permission: null },
+  OfPrint.extend({ seenBy: SeenBy, photoAt: z.int().nonnegative().nullable() }),
+  (draft, { print: id, seenBy, photoAt }, { at }) => {
+    const print = draft.get('prints', id);
+    if (print?.alarm) {
+      draft.event = 'unlogged';
+      return edit(draft, 'prints', id, {
+        alarm: { ...print.alarm, photoAt: print.alarm.photoAt ?? photoAt },
+      });
+    }
+    if (print?.outcome !== 'running') return STALE_REPORT;
+    const pauses = draft.get('printers', print.printer)?.pauseOnAlarm && draft.settings.printerControl;
+    draft.event = { action: 'print.alarm', printer: print.printer, note: '' };
+    return edit(draft, 'prints', id, {
+      alarm: { at, seenBy, photoAt, pause: pauses ? 'due' : null, verdict: null },
+    });
+  },
+);
+
+/** Only the workstation that sees this command succeed may send the pause. */
+export const claimPause = command({ permission: null }, OfPrint, (draft, { print: id }) => {
+  const { alarm, outcome } = draft.get('prints', id) ?? {};
+  if (outcome !== 'running' || alarm?.pause !== 'due' || alarm.verdict !== null) return STALE_REPORT;
+  draft.event = 'unlogged';
+  return edit(draft, 'prints', id, { alarm: { ...alarm, pause: 'sent' } });
+});
+
+export const dismissAlarm = command(
+  {
+    permission: 'prints.control',
+    summary:
+      "Say that a print's alarm was false. The print raises no other, and its parts count. A paused printer needs `resume` too.",
+    sets: ['prints.alarm'],
+  },
+  ById,
+  (draft, { id }) => {
+    const print = draft.get('prints', id);
+    if (print === undefined) return notFound('prints', id);
+    if (print.alarm?.verdict !== null) return refuse({ code: 'alreadyDone', params: NO_PARAMS });
+    draft.event = { action: 'print.dismissAlarm', printer: print.printer, note: '' };
+    return edit(draft, 'prints', id, { alarm: { ...print.alarm, verdict: 'fine' } });
+  },
+);
+
+/**
+ * Call after each command. Whoever says what became of a print has also answered its alarm.
+ * @param isStated whether a person has stated the outcome in this command
+ */
+export function judgeAlarms(draft: Draft, isStated: boolean): void {
+  for (const { table, id, before } of draft.touched()) {
+    if (table !== 'prints') continue;
+    const print = draft.get(table, id);
+    if (!print?.alarm) continue;
+    const isCalledGood = isStated && print.outcome === 'done' && before?.outcome !== 'done';
+    const verdict = verdictOn(print, isCalledGood ? 'fine' : print.alarm.verdict);
+    edit(draft, 'prints', id, { alarm: { ...print.alarm, verdict } });
+  }
+}
+
+function verdictOn({ outcome, resolution, rejects }: Print, verdict: PrintAlarm['verdict']) {
+  if (resolution?.outcome === 'failed') return 'failed';
+  // A heater fault or a cracked part does not prove an alarm right that a person has seen to be false.
+  if (outcome === 'failed' || rejects.some(({ reason }) => reason !== SKIPPED)) return verdict ?? 'failed';
+  // The print has finished before its stop arrived, or the answer was undone, so the question is open again.
+  return verdict === 'failed' ? null : verdict;
+}
