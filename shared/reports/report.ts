@@ -12,6 +12,7 @@ import {
 } from '../contract/reports.ts';
 import { senderName } from '../domain/access/names.ts';
 import { addCost, NO_COST } from '../domain/costing/costs.ts';
+import { type Share, sharesOf } from '../domain/jobs/parts.ts';
 import { isOwned } from '../domain/jobs/schema.ts';
 import type { PrintCost } from '../domain/parts/lot-schema.ts';
 import { MILLICENTS_PER_CENT } from '../domain/prints/prices.ts';
@@ -26,8 +27,9 @@ import { compareNatural } from '../lib/strings.ts';
 import { allPrints } from './history.ts';
 import { PeriodLedger } from './ledger.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
+import { portionOf } from './portion.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
-import { type PrintingCosts, Tally } from './tally.ts';
+import { type Measured, type PrintingCosts, Tally } from './tally.ts';
 
 const MAX_REASONS = 10;
 
@@ -37,10 +39,13 @@ export type FullReport = Omit<Report, 'rows'> & Readonly<{ rows: Iterable<Report
 /** `key` replaces the usual comparison of names. */
 type Label = Pick<ReportRow, 'id' | 'name'> & Readonly<{ key?: string }>;
 
+const keyOf = ({ id, name, key }: Label) => key ?? id ?? name.toLowerCase();
+
 /** Collects values by id, or else by name in any letter case. */
 class Groups<T> extends Map<string, Label & T> {
-  of({ id, name, key = id ?? name.toLowerCase() }: Label, create: () => T): T {
-    const group = this.get(key) ?? { id, name, ...create() };
+  of(label: Label, create: () => T): T {
+    const key = keyOf(label);
+    const group = this.get(key) ?? { id: label.id, name: label.name, ...create() };
     this.set(key, group);
     return group;
   }
@@ -58,19 +63,35 @@ const largestFirst = (groups: Groups<{ sum: number }>) =>
 export const jobOf = ({ jobs, archive }: State, { job }: Print): Job | undefined =>
   job === null ? undefined : (jobs.get(job) ?? archive.jobs.get(job));
 
-function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | undefined): Label {
+function labelOf(shop: State, by: ReportScope['by'], print: Share): Label {
+  const job = jobOf(shop, print);
   switch (by) {
     case 'printer':
       return { id: print.printer, name: shop.printers.get(print.printer)?.name ?? '' };
     case 'job':
       return { id: print.job, name: viewJob(shop, job)?.name ?? nameOfPrint(shop, print) };
     case 'customer':
-      return job?.stockKey ? STOCK : customerNamed(job?.customer ?? '');
+      // A mixed plate's part that no job waits for goes to stock.
+      return job?.stockKey || (print.member !== undefined && print.job === null)
+        ? STOCK
+        : customerNamed(job?.customer ?? '');
     case 'person': {
       const id = job?.submittedBy ?? null;
       return named(id === null ? print.operator : (senderName(shop, id) ?? id));
     }
   }
+}
+
+/** Groups a print's shares by row, so that a customer with three tags on one plate has one print. */
+function byLabel(shop: State, by: ReportScope['by'], shares: readonly Share[]) {
+  const rows: { label: Label; own: Share[] }[] = [];
+  for (const share of shares) {
+    const label = labelOf(shop, by, share);
+    const row = rows.find((earlier) => keyOf(earlier.label) === keyOf(label));
+    if (row) row.own.push(share);
+    else rows.push({ label, own: [share] });
+  }
+  return rows;
 }
 
 function reasonsOf({ outcome, rejects, failureReason }: Print): Iterable<string> {
@@ -138,14 +159,18 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   const reasons = new Groups<{ sum: number }>();
   const ledger = by === 'customer' && scope.job === undefined ? new PeriodLedger(shop, period) : undefined;
 
-  const count = (print: Print, job: Job | undefined, span: Span, endedAt: number) => {
-    const measured = measure(shop, print, span);
+  const count = (whole: Measured, shares: readonly Share[], job: Job | undefined, endedAt: number) => {
+    const measured = portionOf(whole, shares);
+    const { print } = measured;
     total.add(measured);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
-    const { tally } = groups.of(labelOf(shop, by, print, job), newTally);
     const isStocked = ledger !== undefined && job !== undefined && isOwned(job);
-    tally.count(measured);
-    (isStocked ? groups.of(STOCK, newTally).tally : tally).charge(measured);
+    for (const { label, own } of byLabel(shop, by, shares)) {
+      const { tally } = groups.of(label, newTally);
+      const portion = portionOf(whole, own);
+      tally.count(portion);
+      (isStocked ? groups.of(STOCK, newTally).tally : tally).charge(portion);
+    }
     for (const { material, usedMg } of print.usage) materials.of(named(material), newSum).sum += usedMg;
     for (const reason of reasonsOf(print)) reasons.of(named(reason), newSum).sum += 1;
   };
@@ -154,7 +179,8 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     yield;
     ledger?.addPrint(print);
     const printer = printers.get(print.printer);
-    if (printer === undefined || isUndoneStart(print) || print.job !== (scope.job ?? print.job)) continue;
+    const shares = sharesOf(print).filter((share) => share.job === (scope.job ?? share.job));
+    if (printer === undefined || isUndoneStart(print) || shares.length === 0) continue;
     const endedAt = print.endedAt ?? now;
     printer.end = Math.max(printer.end, endedAt);
     // A printer's own history can begin before it was added.
@@ -165,7 +191,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     const job = jobOf(shop, print);
     const span = printingSpan(print, job, now);
     printer.busyMs += overlapMs(span, period);
-    if (isCounted) count(print, job, span, countsAt);
+    if (isCounted) count(measure(shop, print, span), shares, job, countsAt);
   }
   if (ledger) yield* chargeCustomers(ledger, groups, total.figures());
 

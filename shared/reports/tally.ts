@@ -11,7 +11,7 @@ export const toCost = (cents: number, complete: boolean): Cost => ({
   complete,
 });
 
-type Measured = ReturnType<typeof measure>;
+export type Measured = ReturnType<typeof measure>;
 /** In fractional cents. */
 export type PrintingCosts = Pick<Measured, 'materials' | 'machine' | 'energy'>;
 

@@ -11,7 +11,7 @@ import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts
 import { setFilter, useFilters } from '../filters-store.ts';
 import { customersOf } from '../orders/customers.ts';
 import { isInSubset, JOB_SUBSETS, type ListContext, materialsOf, SORT_COLUMNS } from './list-selectors.ts';
-import { JOB_FILTERS, jobCounts, queuedJobs } from './selectors.ts';
+import { JOB_FILTERS, jobCounts } from './selectors.ts';
 import { clearJobFilters, filterJobsBy, sortJobsBy, useJobsView } from './view-store.ts';
 
 /** The address of the timeline under Jobs. */
@@ -44,7 +44,7 @@ export function JobToolbar(props: ToolbarProps) {
       [material, printer, customer, from || to].filter(Boolean).length,
   );
   const [isOpen, setIsOpen] = useState(active > 0);
-  const counts = { ...jobCounts(props.jobs), Queued: queuedJobs(props.jobs).length };
+  const counts = jobCounts(props.jobs);
   return (
     <div className="jobs-bar">
       <div className="filter-row">

@@ -77,6 +77,13 @@ describe('findJobs', () => {
     expect(ids(null, 20)).toEqual(['J-1']);
   });
 
+  it("lists a job under Running while its parts are on another job's plate", () => {
+    const covered = aJob({ status: 'Queued', copies: 1, parts: 1, coveredParts: 1, coveredBy: ['PR-1'] });
+    const jobs = new Map([[covered.id, covered]]);
+    expect([findJobs(jobs, 'Queued', ''), findJobs(jobs, 'Running', '')]).toEqual([[], [covered]]);
+    expect(jobCounts(jobs)).toMatchObject({ Queued: 0, Running: 1 });
+  });
+
   it('agrees with jobCounts for every filter', async () => {
     await fc.assert(
       fc.property(someJobs, (jobs) => {

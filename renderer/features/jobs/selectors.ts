@@ -33,10 +33,13 @@ export const waitingJobCounts = weakMemo((jobs: Shop['jobs']): ReadonlyMap<strin
   return counts;
 });
 
+/** The tab that lists a job. One whose parts are all on another job's plate is running, although its status is `Queued`. */
+const tabOf = (job: Job): JobStatus => (job.status === 'Queued' && isCovered(job) ? 'Running' : job.status);
+
 /** The number of jobs in the replica that match each filter. */
 export const jobCounts = weakMemo((jobs: Shop['jobs']): Readonly<Record<JobFilter, number>> => {
   const counts: Record<JobFilter, number> = { All: jobs.size, Queued: 0, Running: 0, Done: 0, Cancelled: 0 };
-  for (const { status } of jobs.values()) counts[status] += 1;
+  for (const job of jobs.values()) counts[tabOf(job)] += 1;
   return counts;
 });
 
@@ -74,7 +77,7 @@ export function filterJobs(
   const seen = new Set<string>();
   return jobs.filter((job) => {
     const passes =
-      (filter === 'All' || job.status === filter) &&
+      (filter === 'All' || tabOf(job) === filter) &&
       isCompletedWithin(job, dateRange) &&
       matchesTerms(jobView(job), terms, related);
     if (!passes || seen.has(job.id)) return false;
@@ -110,11 +113,11 @@ export type JobSection = Readonly<{ status: (typeof SECTIONS)[number]; jobs: rea
 
 /** In queue order. */
 export const queuedJobs = weakMemo((jobs: Shop['jobs']): readonly Job[] =>
-  [...jobs.values()].filter((job) => job.status === 'Queued' && !isCovered(job)).sort(inQueueOrder),
+  [...jobs.values()].filter((job) => tabOf(job) === 'Queued').sort(inQueueOrder),
 );
 
 function sectionOf(job: Job, prints: Shop['prints']): JobSection['status'] {
-  if (job.status !== 'Queued' || !isCovered(job)) return job.status;
+  if (tabOf(job) === job.status) return job.status;
   return job.coveredBy.some((id) => prints.get(id)?.outcome === 'running') ? 'Running' : 'ToClear';
 }
 

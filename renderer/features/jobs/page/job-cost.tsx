@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
 import { estimateCost } from '#shared/domain/prints/job-cost.ts';
+import { sharesOf } from '#shared/domain/jobs/parts.ts';
 import { isCovered } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';
@@ -30,7 +31,9 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
   const { cost } = useReportFormats(currency);
   const prints = useTable('prints');
   const ended = useDeepSelector(() =>
-    [...prints.values()].filter((print) => print.job === job.id && print.endedAt !== null),
+    [...prints.values()].filter(
+      (print) => print.endedAt !== null && sharesOf(print).some((share) => share.job === job.id),
+    ),
   );
   const hasPrinted = ended.length > 0 || (job.completedAt !== null && job.print !== null);
   const query = useMemo((): ReportQuery | undefined => {
