@@ -1,17 +1,19 @@
 /** What the names of options say by themselves, and when two spellings are the same. */
 import { lowerCase } from '../letter-case.ts';
+import { memoize } from '../memoize.ts';
 import type { OptionValue, OrderedValue, ProductOption } from './option-schema.ts';
 
 /** Equal for `Base colour`, `base-color` and WooCommerce's `pa_base_color`. */
-export const nameKey = (name: string): string =>
+export const nameKey = memoize((name) =>
   lowerCase(name)
     .replace(/^(?:attribute_)?pa_/, '')
     .replace(/[\s_-]+/g, ' ')
     .replace(/colour/g, 'color')
-    .replace(/^ | ?[:?*]* ?$/g, '');
+    .replace(/^ | ?[:?*]* ?$/g, ''),
+);
 
 /** Punctuation counts, since 1.5 is not 15. */
-export const valueKey = (value: string): string => lowerCase(value).replace(/\s+/g, ' ').trim();
+export const valueKey = memoize((value) => lowerCase(value).replace(/\s+/g, ' ').trim());
 
 export const isCalled = (option: ProductOption, name: string): boolean =>
   [option.name, ...option.aliases].map(nameKey).includes(nameKey(name));

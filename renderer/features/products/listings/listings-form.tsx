@@ -6,6 +6,7 @@ import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { type Match, matchListings } from '#shared/transfer/listings/match.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
+import { useDebounced } from '../../../lib/use-debounced.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useTable } from '../../../store/replica/replica-store.ts';
@@ -17,6 +18,8 @@ import { ListingRow } from './listing-row.tsx';
 import { openListings } from './open-listings.ts';
 
 const ROWS_AT_ONCE = 25;
+/** Matching 2,000 variants takes a while, so it does not follow each of the changes that a drop of files or a save makes. */
+const DEBOUNCE_MS = 500;
 const SCHEMA = z.custom<Partial<Values>>();
 
 type Confirm = (values: Partial<Values>) => Confirmation;
@@ -24,8 +27,8 @@ type Confirm = (values: Partial<Values>) => Confirmation;
 /** The suggestions follow the shop, so files that are dropped meanwhile find their listings. */
 export function ListingsForm({ listings }: Readonly<{ listings: readonly Listing[] }>) {
   const { t } = useTranslator();
-  const { parts, files } = useLibrary();
-  const products = useTable('products');
+  const { parts, files } = useDebounced(useLibrary(), DEBOUNCE_MS);
+  const products = useDebounced(useTable('products'), DEBOUNCE_MS);
   const filaments = useTable('filaments');
   const settings = useTable('settings');
   const { matches, confirm } = useMemo(() => {
