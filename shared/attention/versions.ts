@@ -15,7 +15,7 @@ import {
   mainMaterial,
   platesOf,
 } from '../domain/parts/plates.ts';
-import { isCondemned, isSamePlate, type Part } from '../domain/parts/schema.ts';
+import { isScrappedVersion, isSamePlate, type Part } from '../domain/parts/schema.ts';
 import { isSameSetup, type Match, platesIfCurrent } from '../domain/parts/suggestions.ts';
 import { profilesOf } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
@@ -87,7 +87,7 @@ export function oldVersionItem(
   if (!summary || !print || !job || print.resolution !== null || print.attempt?.cancelRequested) return null;
   const part = partOnPlate(shop, print, job);
   // Other orders need the rest of a mixed plate.
-  if (part === undefined || print.members.length > 1 || !isCondemned(part)) return null;
+  if (part === undefined || print.members.length > 1 || !isScrappedVersion(part)) return null;
   return {
     ...about('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
     action: print.attempt === null ? 'cancel' : 'stop',

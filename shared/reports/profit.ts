@@ -4,7 +4,7 @@ import { totalOf } from '../domain/costing/costs.ts';
 import type { Entry } from '../domain/costing/entries.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Order, State } from '../domain/model.ts';
-import { isForeign } from '../domain/orders/charges.ts';
+import { hasForeignCurrency } from '../domain/orders/charges.ts';
 import { isPriced } from '../domain/orders/price.ts';
 import type { OrderLine } from '../domain/orders/schema.ts';
 import type { PrintCost } from '../domain/parts/lot-schema.ts';
@@ -129,7 +129,7 @@ export function* profitReport(
   for (const { order, entries } of ledger.charges()) {
     yield;
     if (entries.length === 0) continue;
-    if (order && isForeign(settings, order)) {
+    if (order && hasForeignCurrency(settings, order)) {
       const leftOut = getOrAdd(foreign, order.currency ?? '', () => new Earnings());
       for (const entry of entries) leftOut.add(entry);
       continue;

@@ -4,13 +4,13 @@ import { type Costs, dividedBy } from '../domain/costing/costs.ts';
 import { countOfLots } from '../domain/inventory/lots.ts';
 import type { Order, Part } from '../domain/model.ts';
 import { storeOf } from '../domain/orders/charges.ts';
-import { MAX_IN_ROW } from '../domain/orders/imported-ledger.ts';
+import { MAX_NESTED_LIST } from '../domain/orders/imported-ledger.ts';
 import type { Shipment, ShippedParts, UsedBoughtPart } from '../domain/orders/shipment-schema.ts';
 import type { Lots } from '../domain/parts/lot-schema.ts';
 
 /** An import takes 100 lots in a list, so of 150 the newest 51 become one, at their average cost. */
 function pricedLots(costs: Costs, lots: Lots): Lots {
-  const kept = lots.length > MAX_IN_ROW ? MAX_IN_ROW - 1 : lots.length;
+  const kept = lots.length > MAX_NESTED_LIST ? MAX_NESTED_LIST - 1 : lots.length;
   const priced = lots
     .slice(0, kept)
     .map((lot) => (lot.print === null ? lot : { ...lot, unitCost: costs.unitCostOf(lot) }));

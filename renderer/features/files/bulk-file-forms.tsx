@@ -1,7 +1,7 @@
 /** Dialogs that change several files with one command. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { checkDeletable, partsKeeping } from '#shared/domain/parts/files.ts';
+import { checkDeletable, partsKeeping } from '#shared/domain/parts/delete-file.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
 import { sameText, Tags } from '#shared/domain/text.ts';
 import { distinct } from '#shared/lib/arrays.ts';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
 import type { LibraryFile, Part } from '#shared/domain/model.ts';
-import { partsKeeping } from '#shared/domain/parts/files.ts';
+import { partsKeeping } from '#shared/domain/parts/delete-file.ts';
 import { PositiveMg } from '#shared/domain/quantities.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';

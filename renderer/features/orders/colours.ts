@@ -7,7 +7,7 @@ import { distinct } from '#shared/lib/arrays.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { usableBy, wantedBy } from '#shared/domain/catalogue/colours.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
-import { canBeSame } from '#shared/domain/parts/plates.ts';
+import { canBeSameMaterial } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, withEntries } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
@@ -31,7 +31,7 @@ export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>
 
 /** Leaves out a material that is the required one, and so goes without saying. */
 export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>
-  canBeSame(required.material, made.material) ? { ...made, material: null } : made;
+  canBeSameMaterial(required.material, made.material) ? { ...made, material: null } : made;
 
 /** What the customer gets: the colours that were asked for, except for the parts that really have others. */
 export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
@@ -39,7 +39,7 @@ export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
   const required = requiredBy(shop, ordered);
   const suits = suitsChoice(shop, ordered);
   const usual = requiredBy(shop, { ...ordered, fileId: null, plateIndex: null, material: null });
-  const isUsual = usual.material !== null && canBeSame(usual.material, item.material);
+  const isUsual = usual.material !== null && canBeSameMaterial(usual.material, item.material);
   const isAsAsked = (made: MadeOf) =>
     suits(made) && (required.colours.length > 0 || made.colours.length === 0);
   const others = withEntries(item.allocated, item.shipped).filter((entry) => !isAsAsked(entry));

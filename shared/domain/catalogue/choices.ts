@@ -8,7 +8,7 @@ import { isComplete, materialsOf } from '../jobs/plates.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
   awaitsSlicing,
-  canBeSame,
+  canBeSameMaterial,
   defaultPlate,
   entryOf,
   getPart,
@@ -55,7 +55,7 @@ export function jobInputsOf(draft: Draft, choice: PartChoice) {
   const { part, material } = choice;
   const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
   const stated = materialsOf(filaments).filter(isComplete);
-  const isStated = stated.length > 1 && canBeSame(material, mainMaterial(stated));
+  const isStated = stated.length > 1 && canBeSameMaterial(material, mainMaterial(stated));
   return { part, fileId, plateIndex, material: isStated ? null : material };
 }
 

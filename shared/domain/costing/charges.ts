@@ -4,7 +4,7 @@
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Order, Shop } from '../model.ts';
-import { feeCentsOf, isForeign, labourCentsOf, storeOf, usualFeeOf } from '../orders/charges.ts';
+import { feeCentsOf, hasForeignCurrency, labourCentsOf, storeOf, usualFeeOf } from '../orders/charges.ts';
 import { chargesOf, isPriced, priceOfUnits } from '../orders/price.ts';
 import type { Shipment, ShippedLine, UsedBoughtPart } from '../orders/shipment-schema.ts';
 import { amountOfCharge } from '../prints/corrected-prices.ts';
@@ -68,7 +68,7 @@ function firstFeeOf(shop: Prices, store: string) {
 export function feeOf(shop: Prices, order: Order): number | null {
   const settings = settingsOf(shop);
   if (order.feeCents !== null)
-    return isForeign(settings, order) && order.feeCents > 0 ? null : order.feeCents;
+    return hasForeignCurrency(settings, order) && order.feeCents > 0 ? null : order.feeCents;
   const [shipment] = order.shipments;
   const store = storeOf(order);
   if (shipment === undefined || store === undefined) return usualFeeOf(settings, order);
@@ -78,7 +78,7 @@ export function feeOf(shop: Prices, order: Order): number | null {
     stored: shipment.feeCents,
     first() {
       const fee = firstFeeOf(shop, store);
-      const isKnown = fee !== undefined && !isForeign(settings, order) && isPriced(order);
+      const isKnown = fee !== undefined && !hasForeignCurrency(settings, order) && isPriced(order);
       return isKnown ? feeCentsOf(fee, paidAtShipping(order, shipment)) : null;
     },
     amountAt: (term, { fee }) =>

@@ -13,7 +13,7 @@ import { estimateOf } from '../prints/duration.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
 import { allParts, liveOrArchived } from '../state/archives.ts';
 import type { Id } from '../text.ts';
-import { split } from '../orders/price.ts';
+import { splitCents } from '../orders/price.ts';
 
 export const NO_COST: PrintCost = { filament: 0, machine: 0, energy: 0, printMs: 0, isComplete: true };
 const UNKNOWN_COST: PrintCost = { ...NO_COST, isComplete: false };
@@ -65,7 +65,7 @@ function costOfShare(shop: State, share: Share): PrintCost {
   const { member, members } = share;
   if (member === undefined) return cost;
   const weights = members.map(({ share: weight }) => weight);
-  const own = (amount: number) => split(amount, weights)[member] ?? 0;
+  const own = (amount: number) => splitCents(amount, weights)[member] ?? 0;
   const { filament, machine, energy, printMs } = cost;
   return {
     ...cost,

@@ -5,7 +5,7 @@
 import { addTo } from '../../lib/maps.ts';
 import type { Order, Print } from '../model.ts';
 import { MILLICENTS_PER_CENT } from '../prints/prices.ts';
-import { chargesOf, listPriceOf, priceOfUnits, split } from '../orders/price.ts';
+import { chargesOf, listPriceOf, priceOfUnits, splitCents } from '../orders/price.ts';
 import type { Shipment, ShippedParts, UsedBoughtPart } from '../orders/shipment-schema.ts';
 import type { Adjustment, ChargedTo, PrintCost } from '../parts/lot-schema.ts';
 import { boughtPriceOf, feeOf, labourOf, postageOf } from './charges.ts';
@@ -98,7 +98,7 @@ export const inMillicents = (cents: number | null) => (cents === null ? null : c
 function spread({ id, lines }: Order, entry: Entry): Entry[] {
   if (entry.millicents === 0 && entry.isComplete) return [];
   const step = entry.millicents % MILLICENTS_PER_CENT === 0 ? MILLICENTS_PER_CENT : 1;
-  const shares = split(entry.millicents / step, lines.map(listPriceOf));
+  const shares = splitCents(entry.millicents / step, lines.map(listPriceOf));
   return lines.map((line, position) => ({
     ...entry,
     millicents: (shares[position] ?? 0) * step,

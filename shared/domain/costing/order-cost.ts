@@ -6,7 +6,7 @@ import { type OrderLine, shippedUnits } from '../orders/schema.ts';
 import { countOf } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import { liveOrArchived } from '../state/archives.ts';
-import { isSubmitters } from '../orders/lookup.ts';
+import { isFromSubmitter } from '../orders/lookup.ts';
 import { usualPackaging } from '../orders/shipping.ts';
 import { Draft } from '../state/draft.ts';
 import { byLoss } from '../state/keys.ts';
@@ -49,7 +49,7 @@ function* comingFor({ shop }: Costs, order: Order, line: OrderLine): Generator<E
 /** The usual packaging and postage of one more parcel. A submitter's order is handed over. */
 function* comingParcel({ shop }: Costs, order: Order): Generator<Entry> {
   const draft = new Draft(shop);
-  if (order.state === 'delivered' || isSubmitters(draft, order)) return;
+  if (order.state === 'delivered' || isFromSubmitter(draft, order)) return;
   for (const { part, quantity } of usualPackaging(draft)) {
     const unit = unitMillicentsOf(shop.parts.get(part));
     yield entryOf(0, 'packaging', null, unit === null ? null : unit * quantity);

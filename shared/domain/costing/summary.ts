@@ -4,7 +4,7 @@ import { wantedBy } from '../catalogue/colours.ts';
 import { viewJob } from '../jobs/figures.ts';
 import { isComplete, materialsOf } from '../jobs/plates.ts';
 import type { Shop, State } from '../model.ts';
-import { isForeign } from '../orders/charges.ts';
+import { hasForeignCurrency } from '../orders/charges.ts';
 import {
   type Amount,
   type LineProgress,
@@ -132,7 +132,7 @@ export function summariseOrder(shop: State, order: Order, costs = new Costs(shop
   const { price } = progress;
   const isSold = order.state !== 'cancelled' || order.shipments.length > 0;
   const hasMargin =
-    price.complete && expectedCost.cents !== null && isSold && !isForeign(settingsOf(shop), order);
+    price.complete && expectedCost.cents !== null && isSold && !hasForeignCurrency(settingsOf(shop), order);
   return {
     ...progress,
     lines,

@@ -1,4 +1,4 @@
-/** Queues the job of an order or of a minimum stock, in the colours that were asked for. It keeps them on any plate. */
+/** Queues the job of an order or of a minimum stock. The job keeps the colours that were asked for, on any plate. */
 import { edit, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
 import { withMaterials } from '../jobs/materials.ts';
@@ -37,7 +37,7 @@ export function addJob(
 
 /** The fields that make a job print in the colours of a choice. */
 export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
-  const apart = keptApart(choice.part, draft.find('products', byPart(choice.part)));
+  const withOtherColours = keptApart(choice.part, draft.find('products', byPart(choice.part)));
   const wanted = wantedBy(libraryOf(draft), choice, draft.settings.anyColour);
   const visible = visibleFilaments(job.materials);
   return withMaterials(
@@ -45,15 +45,18 @@ export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
       const position = visible.indexOf(entry);
       const { colour, colourRequired } = wanted[position] ?? entry;
       if (position < 0) return entry;
-      return apart({ ...entry, colour, colourRequired, ...(visible.length > 1 && { position }) });
+      return withOtherColours({ ...entry, colour, colourRequired, ...(visible.length > 1 && { position }) });
     }),
   );
 }
 
-/** Call it when the colours in which a part is sold may have changed. */
-export function keepApart(draft: Draft, part: Id): void {
-  const apart = keptApart(part, draft.find('products', byPart(part)));
+/**
+ * Tells a part's open jobs which other colours the part is sold in, so that a similar shade is not taken for theirs.
+ * Call it when those colours may have changed.
+ */
+export function updateOtherColours(draft: Draft, part: Id): void {
+  const withOtherColours = keptApart(part, draft.find('products', byPart(part)));
   for (const job of draft.find('jobs', byPart(part)))
     if (isOwned(job) && job.completedAt === null)
-      edit(draft, 'jobs', job.id, { materials: job.materials.map(apart) });
+      edit(draft, 'jobs', job.id, { materials: job.materials.map(withOtherColours) });
 }

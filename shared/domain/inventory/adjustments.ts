@@ -9,7 +9,7 @@ import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { countOfLots, joinLots, negatedLots, originOf, takeLots } from './lots.ts';
 
-/** Why parts have gone or turned up. `print` is the one whose good parts were corrected. */
+/** Why parts were lost or found. `print` is the one whose good parts were corrected. */
 export type Reason = Readonly<{ cause: string; chargedTo: ChargedTo; print?: Id | null; member?: number }>;
 
 export const setLots = (draft: Draft, { id }: Part, lots: Lots) =>
@@ -17,14 +17,19 @@ export const setLots = (draft: Draft, { id }: Part, lots: Lots) =>
 
 /** The adjustments that a cause has made so far, as signed lots. Its part may have been merged or split since. */
 export function adjustedBy(draft: Draft, part: Part, cause: string): Lots {
-  const isAffected = (other: Part) =>
+  const hasCause = (other: Part) =>
     other.id !== part.id && other.adjustments.some((adjustment) => adjustment.cause === cause);
-  return [part, ...draft.all('parts').filter(isAffected).toArray().sort(inIdOrder)]
+  return [part, ...draft.all('parts').filter(hasCause).toArray().sort(inIdOrder)]
     .flatMap(({ adjustments }) => adjustments)
     .flatMap((adjustment) => (adjustment.cause === cause ? adjustment.lots : []));
 }
 
-function record(draft: Draft, { id, adjustments }: Part, { cause, chargedTo }: Reason, lots: Lots): void {
+function addAdjustment(
+  draft: Draft,
+  { id, adjustments }: Part,
+  { cause, chargedTo }: Reason,
+  lots: Lots,
+): void {
   if (lots.length > 0)
     edit(draft, 'parts', id, { adjustments: [...adjustments, { at: draft.at, cause, chargedTo, lots }] });
 }
@@ -37,10 +42,10 @@ export function writeOff(draft: Draft, id: Id | null, count: number, reason: Rea
   const part = draft.get('parts', id);
   if (part === undefined || count <= 0) return;
   const added = joinLots(adjustedBy(draft, part, reason.cause));
-  const own = reason.print ? [{ ...originOf(reason.print, reason.member), quantity: count }] : [];
-  const { taken, rest } = takeLots(part.lots, count, [...added, ...own]);
+  const ofPrint = reason.print ? [{ ...originOf(reason.print, reason.member), quantity: count }] : [];
+  const { taken, rest } = takeLots(part.lots, count, [...added, ...ofPrint]);
   setLots(draft, part, rest);
-  record(draft, part, reason, negatedLots(taken));
+  addAdjustment(draft, part, reason, negatedLots(taken));
 }
 
 /** Adds lots today: those that the same cause has written off, and then a new one. Parts that were only counted cost nothing. */
@@ -52,7 +57,7 @@ export function writeBack(draft: Draft, id: Id | null, count: number, reason: Re
     { ...originOf(reason.print ?? null, reason.member), quantity: count - countOfLots(taken) },
   ]);
   setLots(draft, part, joinLots(taken, part.lots, fresh));
-  record(draft, part, reason, joinLots(taken, fresh));
+  addAdjustment(draft, part, reason, joinLots(taken, fresh));
 }
 
 /** For each part that the command has changed, how many more are on hand than its lots hold. */
@@ -91,8 +96,8 @@ const printedAs = (draft: Draft, lots: Lots, { id }: Part): Lots =>
   );
 
 /**
- * The last step of `settle`. Lots that one part has lost go to another that has gained, as in a merge. Whatever is left
- * over is written off, or written back.
+ * Makes each part's lots add up to what it has on hand, at the end of `settle`. If one part has lost 5 and another has
+ * gained 3, as in a merge, 3 move over with their cost and 2 are written off. An unexplained gain is written back.
  */
 export function matchLots(draft: Draft): void {
   const gains = unexplainedGains(draft);

@@ -1,14 +1,14 @@
-/** Decides where the parts that are lacking of one kind come from: the shelf, a plate that has started, or a new plate. */
+/** Decides where the missing copies of one part come from: the shelf, a plate that has started, or a new plate. */
 import { addTo } from '../../lib/maps.ts';
 import type { MadeOf } from '../parts/schema.ts';
 import { countOf, covering, type Filter, type Stock, take, withEntries } from '../parts/stock.ts';
 import type { Id } from '../text.ts';
 
-/** The parts that an order's item or a minimum stock is after. */
+/** The parts that an order's item or a minimum stock needs. */
 export type Claim = Readonly<{
   lacks: number;
   suits: Filter;
-  /** It takes any colour, so an entry or a plate must cover all of it. */
+  /** It takes any colour, but only one, so a single stock entry or plate must cover all of it. */
   isUndecided?: boolean;
   /** Where its parts may come from, besides its own plates. A `minimum` leaves them on the shelf. */
   takes: 'nothing' | 'shelf' | 'anything' | 'minimum';
@@ -51,7 +51,8 @@ export function allocate(claims: readonly Claim[], shelf: Stock, plates: readonl
   for (const { owner, parts } of plates) addTo(started, owner, parts);
 
   let stock = shelf;
-  // The shelf saves plates first. What is left then makes an order ready before its own plate does.
+  // In the first pass, the shelf covers only what would otherwise need a new plate. In the second, what is left goes to
+  // orders whose own plate has started, so that they are ready sooner.
   for (const savesPlate of [true, false])
     for (const [claim, cover] of covers) {
       if (claim.takes === 'nothing' || claim.takes === 'minimum' || !stock.some(claim.suits)) continue;

@@ -42,13 +42,13 @@ export function bookPrint(draft: Draft, print: Print): void {
   if (!isSameValue(outputs, print.outputs)) storePrint(draft, { ...print, outputs });
 }
 
-function madeBy({ print, job, part: current }: Yield, output: Output | undefined): Made {
-  const earlier = print.member === undefined ? undefined : output?.job;
-  // A substitute is not what the job asked for.
-  const owner = print.substitute ? null : (earlier ?? job?.id ?? null);
-  // After a split, the stock stays with the old part.
+function madeBy({ print, job, part: currentPart }: Yield, output: Output | undefined): Made {
+  const bookedJob = print.member === undefined ? undefined : output?.job;
+  // A substitute is not what the job asked for, so its parts go to stock.
+  const owner = print.substitute ? null : (bookedJob ?? job?.id ?? null);
+  // Parts that are booked already stay with their part, even if their plate has moved to another since.
   const isFirstGood = output?.booked.quantity === 0 && goodPartsOn(print) > 0;
-  const part = output?.job === owner && !isFirstGood ? output.part : current;
+  const part = output?.job === owner && !isFirstGood ? output.part : currentPart;
   return {
     part,
     job: owner,
@@ -60,14 +60,14 @@ function madeBy({ print, job, part: current }: Yield, output: Output | undefined
  * How many of a plate's good parts are kept. Spares that nobody can use are discarded, like its bad parts: a plate of 4
  * name tags keeps the 1 that its order lacks.
  */
-export const keptOf = (part: Part | undefined, good: number, lacked: number): number =>
+export const keptCount = (part: Part | undefined, good: number, lacked: number): number =>
   part && canBeStocked(part) ? good : Math.min(good, lacked);
 
-/** A plate that is cleared becomes a lot. */
+/** Books a cleared plate for the first time. Its good parts go to its order or to stock, and become a lot. */
 function receive(draft: Draft, print: Share, made: Made): Output {
   const part = getPart(draft, made.part);
-  const quantity = keptOf(part, made.booked.quantity, lackedBy(draft, made.job));
-  give(draft, made, { ...made.booked, quantity });
+  const quantity = keptCount(part, made.booked.quantity, lackedBy(draft, made.job));
+  distribute(draft, made, { ...made.booked, quantity });
   if (part && quantity > 0)
     setLots(draft, part, joinLots(part.lots, [{ ...originOf(print.id, print.member), quantity }]));
   const at = print.collectedAt ?? draft.at;
@@ -88,26 +88,30 @@ function discardedOf(draft: Draft, { part: id, booked, received }: Output, cause
 }
 
 /**
- * If a plate of 12 black clips is corrected to 9, 3 are written off. If it is corrected to red after 5 have been shipped,
- * 7 black ones become red.
+ * Corrects what a print has booked. If a plate of 12 black clips is corrected to 9, 3 are written off. If it is
+ * corrected to red after 5 have been shipped, the other 7 become red.
  * @param made null if the print is no longer cleared, or no longer for an order or for stock
  */
 function correct(draft: Draft, print: Print, output: Output, made: Made | null): Output | null {
   const { booked } = output;
   const isSameKind = made !== null && made.job === output.job && sameAs(booked)(made.booked);
-  const kept = isSameKind ? Math.min(booked.quantity, made.booked.quantity) : 0;
+  const unchanged = isSameKind ? Math.min(booked.quantity, made.booked.quantity) : 0;
   const isOtherKind = !isSameKind && Boolean(made?.booked.quantity);
   const cause = ['print', print.id, ...(output.member === undefined ? [] : [output.member])].join('/');
   const discarded =
-    kept < booked.quantity ? Math.min(booked.quantity - kept, discardedOf(draft, output, cause)) : 0;
-  const count = booked.quantity - kept - discarded;
+    unchanged < booked.quantity
+      ? Math.min(booked.quantity - unchanged, discardedOf(draft, output, cause))
+      : 0;
+  const count = booked.quantity - unchanged - discarded;
   const scrapped =
     count > 0 ? countOf(takeScrappedOf(draft, output.part, print.id, count, sameAs(booked))) : 0;
-  const { lost, missing } = lose(draft, output, count - scrapped, sameAs(booked), isOtherKind);
-  const added = (made?.booked.quantity ?? 0) - kept;
-  const gone = output.gone + missing + discarded;
-  const given = Math.max(0, added - gone);
-  if (made) give(draft, made, { ...made.booked, quantity: given });
+  const { lost, missing } = takeBack(draft, output, count - scrapped, sameAs(booked), isOtherKind);
+  const added = (made?.booked.quantity ?? 0) - unchanged;
+  // Parts that were shipped or discarded could not be taken back. So that they are not counted twice, they are not
+  // given again.
+  const notTakenBack = output.gone + missing + discarded;
+  const givenCount = Math.max(0, added - notTakenBack);
+  if (made) distribute(draft, made, { ...made.booked, quantity: givenCount });
 
   const reason = {
     cause,
@@ -117,11 +121,11 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
   const next = {
     ...output,
     ...(made ?? { booked: { ...booked, quantity: 0 } }),
-    gone: Math.max(0, gone - added),
+    gone: Math.max(0, notTakenBack - added),
   };
-  if (made === null) return unreceive(draft, next, lost, reason);
-  writeOff(draft, getPart(draft, output.part)?.id ?? null, lost - given, reason);
-  writeBack(draft, getPart(draft, made.part)?.id ?? null, given - lost, reason);
+  if (made === null) return undoReceipt(draft, next, lost, reason);
+  writeOff(draft, getPart(draft, output.part)?.id ?? null, lost - givenCount, reason);
+  writeBack(draft, getPart(draft, made.part)?.id ?? null, givenCount - lost, reason);
   return next;
 }
 
@@ -129,7 +133,7 @@ function correct(draft: Draft, print: Print, output: Output, made: Made | null):
  * Takes back the lot of a print whose clearing was undone. If none of it has been used, it was never received.
  * @param lost how many parts have been taken back
  */
-function unreceive(
+function undoReceipt(
   draft: Draft,
   output: Output,
   lost: number,
@@ -137,12 +141,12 @@ function unreceive(
 ): Output | null {
   const part = getPart(draft, output.part);
   if (part === undefined) return output.received.quantity === 0 ? null : output;
-  const own = commonLots(part.lots, [
+  const ownLot = commonLots(part.lots, [
     { ...originOf(reason.print, reason.member), quantity: Math.min(lost, output.received.quantity) },
   ]);
-  if (own.length > 0) setLots(draft, part, joinLots(part.lots, negatedLots(own)));
-  writeOff(draft, part.id, lost - countOfLots(own), reason);
-  const quantity = output.received.quantity - countOfLots(own);
+  if (ownLot.length > 0) setLots(draft, part, joinLots(part.lots, negatedLots(ownLot)));
+  writeOff(draft, part.id, lost - countOfLots(ownLot), reason);
+  const quantity = output.received.quantity - countOfLots(ownLot);
   const adjusted = adjustedBy(draft, getPart(draft, part.id) ?? part, reason.cause);
   // A rejection and its undo cancel each other out.
   const isUnused =
@@ -160,12 +164,15 @@ export function bookArchivedRejects(draft: Draft, job: Job, rejected: number): v
   if (rejected > 0) {
     const isAlike: Filter = (entry) => sameAs(made)(entry) || suiting(job.materials)(entry);
     const count = rejected - countOf(takeScrapped(draft, part, rejected, isAlike));
-    return writeOff(draft, part, lose(draft, place, count, isAlike, false).lost, reason);
+    return writeOff(draft, part, takeBack(draft, place, count, isAlike, false).lost, reason);
   }
   // Parts that the rejection did not find, because they had been shipped, do not come back.
-  const record = draft.get('parts', part);
-  const quantity = Math.min(-rejected, record ? -countOfLots(adjustedBy(draft, record, reason.cause)) : 0);
-  give(draft, place, { ...made, quantity });
+  const storedPart = draft.get('parts', part);
+  const quantity = Math.min(
+    -rejected,
+    storedPart ? -countOfLots(adjustedBy(draft, storedPart, reason.cause)) : 0,
+  );
+  distribute(draft, place, { ...made, quantity });
   writeBack(draft, part, quantity, reason);
 }
 
@@ -191,7 +198,8 @@ const setAllocated = (draft: Draft, order: Order, item: OrderItem, allocated: Or
     items: order.items.with(order.items.indexOf(item), { ...item, allocated }),
   });
 
-function give(draft: Draft, { part, job }: Place, parts: StockEntry): void {
+/** Gives the job's order as many of the parts as it lacks, and puts the rest in stock. */
+function distribute(draft: Draft, { part, job }: Place, parts: StockEntry): void {
   const quantity = Math.min(parts.quantity, lackedBy(draft, job));
   addStock(draft, part, [{ ...parts, quantity: parts.quantity - quantity }]);
   const { order, item } = itemOf(draft, job) ?? {};
@@ -200,11 +208,12 @@ function give(draft: Draft, { part, job }: Place, parts: StockEntry): void {
 
 /**
  * Takes back parts from the shelf, then from the order that they were printed for, and then from other orders. Shipped
- * parts are never reached.
- * @param isOtherKind they are something else than that order thought, so it comes first
- * @returns how many were on hand, and how many could not be found
+ * parts are never taken.
+ * @param isOtherKind whether they have turned out to be in another colour, or for another job. Their own order then
+ * loses them first.
+ * @returns how many were taken back, and how many could not be found
  */
-function lose(draft: Draft, { part, job }: Place, count: number, filter: Filter, isOtherKind: boolean) {
+function takeBack(draft: Draft, { part, job }: Place, count: number, filter: Filter, isOtherKind: boolean) {
   if (count === 0) return { lost: 0, missing: 0 };
   let left = isOtherKind ? count : count - countOf(takeStock(draft, part, count, filter));
   const { order, item } = itemOf(draft, job) ?? {};

@@ -4,9 +4,9 @@ import { ChoiceInput } from '../catalogue/choices.ts';
 import { inColours, wantedBy } from '../catalogue/colours.ts';
 import { isHex } from '../filaments/matching.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
-import { notShared } from '../parts/handlers.ts';
+import { checkShareable } from '../parts/handlers.ts';
 import { getPart, libraryOf } from '../parts/plates.ts';
-import { coloursOf, isCondemned, type MadeOf, type Part, type PartChoice } from '../parts/schema.ts';
+import { coloursOf, isScrappedVersion, type MadeOf, type Part, type PartChoice } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
 import { StockCount } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
@@ -31,10 +31,15 @@ const allocatedOf = (draft: Draft, { id }: Part): Stock =>
   allocatedParts(draft.find('orders', byPart(id))).get(id) ?? [];
 
 /**
- * Returns which parts are counted, and what any further ones are made of.
- * @param known the parts that the count is compared with
+ * Returns a filter for the parts that the count covers, and the material and colour that any additional ones get.
+ * @param recorded the parts that the count is compared with
  */
-function countedIn(draft: Draft, part: Part, known: Stock, body: z.output<typeof Count>): [Filter, MadeOf] {
+function countedIn(
+  draft: Draft,
+  part: Part,
+  recorded: Stock,
+  body: z.output<typeof Count>,
+): [Filter, MadeOf] {
   if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
   const plain = {
     part: part.id,
@@ -46,9 +51,9 @@ function countedIn(draft: Draft, part: Part, known: Stock, body: z.output<typeof
   const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(body));
   const made = madeOf(wantedBy(libraryOf(draft), choice, false));
   const filter = usableIn(draft, choice, false);
-  // A name says more than a plate's value does.
-  const similar = made.colours.some((colour) => isHex(colour.colour)) ? known.find(filter) : undefined;
-  return [filter, known.find(sameAs(made)) ?? similar ?? made];
+  // If the plate knows its colour only as #000000, additional parts join the stock that is called Black.
+  const similar = made.colours.some((colour) => isHex(colour.colour)) ? recorded.find(filter) : undefined;
+  return [filter, recorded.find(sameAs(made)) ?? similar ?? made];
 }
 
 export const countPart = command(
@@ -62,15 +67,15 @@ export const countPart = command(
   (draft, body, meta) => {
     const part = getPart(draft, body.id);
     if (part === undefined) return notFound('parts', body.id);
-    const refusal = isCondemned(part)
+    const refusal = isScrappedVersion(part)
       ? refuse({ code: 'notForStock', params: { name: part.name } })
-      : notShared(part);
+      : checkShareable(part);
     if (refusal !== null) return refusal;
     if (part.bought) return edit(draft, 'parts', part.id, { bought: { ...part.bought, stock: body.stock } });
     const allocated = body.includesAllocated ? allocatedOf(draft, part) : [];
-    const known = withEntries(part.stock, allocated);
-    const [filter, made] = countedIn(draft, part, known, body);
-    const quantity = body.stock - countOf(known, filter);
+    const recorded = withEntries(part.stock, allocated);
+    const [filter, made] = countedIn(draft, part, recorded, body);
+    const quantity = body.stock - countOf(recorded, filter);
     if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);
     else withdrawStock(draft, part.id, -quantity, filter);
     const lost = withEntries(allocated, negated(allocatedOf(draft, part)));

@@ -9,7 +9,7 @@ import { inQueueOrder } from '../jobs/queue.ts';
 import { releaseWaiting } from '../jobs/reservations.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
-import { entryOf, getPart, isInDoubt, libraryOf } from '../parts/plates.ts';
+import { entryOf, getPart, awaitsVersionAnswer, libraryOf } from '../parts/plates.ts';
 import type { MadeOf } from '../parts/schema.ts';
 import {
   countOf,
@@ -53,7 +53,10 @@ export function startedPlates(draft: Draft): ReadonlyMap<Id | null, Started[]> {
   return Map.groupBy(started, ({ part }) => part);
 }
 
-/** A best seller has many items, but few colours, so each verdict is reached only once. */
+/**
+ * Returns a function that gives an item's filter. A best seller has many items in few colours, so the filters and their
+ * answers are cached.
+ */
 function filtersIn(draft: Draft) {
   const filters = new Map<string, Required<Pick<Claim, 'suits' | 'isUndecided'>>>();
   return (item: OrderItem) => {
@@ -75,7 +78,7 @@ function filtersIn(draft: Draft) {
   };
 }
 
-/** From this many items on, an order is indexed, since each of its parts asks for an item. */
+/** An order with this many items gets an index by job, since each of its parts looks an item up. */
 const MANY_ITEMS = 20;
 const itemsByJob = weakMemo(
   ({ items }: Order) => new Map(items.flatMap((item) => item.jobs.map((job) => [job, item] as const))),
@@ -99,11 +102,13 @@ function itemClaims(
   function claimOf(order: Order, item: OrderItem, job: Job | undefined, takes: Claim['takes']): ItemClaim {
     return getOrAdd(claims, item, () => {
       const asked = filterFor(item);
-      // A first copy has decided the colours of the rest.
-      const kept = job?.askedColours.length ? suiting(job.materials) : undefined;
-      const suits = kept ? (made: MadeOf) => asked.suits(made) && kept(made) : asked.suits;
+      // A job in any colour keeps the colours of its first plate.
+      const suitsFirstPlate = job?.askedColours.length ? suiting(job.materials) : undefined;
+      const suits = suitsFirstPlate
+        ? (made: MadeOf) => asked.suits(made) && suitsFirstPlate(made)
+        : asked.suits;
       const lacks = Math.max(0, neededParts(order, item));
-      return { order, item, job, takes, suits, isUndecided: !kept && asked.isUndecided, lacks };
+      return { order, item, job, takes, suits, isUndecided: !suitsFirstPlate && asked.isUndecided, lacks };
     });
   }
   const byJob = new Map<Id, ItemClaim>();
@@ -111,10 +116,10 @@ function itemClaims(
     const order = draft.get('orders', job.order);
     const item = order && itemOf(order, job.id);
     if (order === undefined || item === undefined) return;
-    // If an undo has brought back an item's earlier job, that one goes on.
-    const main = isOpen && item.jobs.length === 1 ? job : liveJobs(draft, item.jobs)[0];
+    // If an undo has brought back an item's earlier job, the item has two open jobs, and the earlier one continues.
+    const mainJob = isOpen && item.jobs.length === 1 ? job : liveJobs(draft, item.jobs)[0];
     const takes = item.toSlice === undefined ? 'anything' : 'shelf';
-    byJob.set(job.id, claimOf(order, item, main, main && !awaitsApproval(main) ? takes : 'nothing'));
+    byJob.set(job.id, claimOf(order, item, mainJob, mainJob && !awaitsApproval(mainJob) ? takes : 'nothing'));
   }
   for (const job of jobs) add(job, true);
   for (const order of awaiting)
@@ -150,22 +155,23 @@ function doubtfulStock(draft: Draft, part: Id): Stock {
     .touched()
     .flatMap(({ table, id }) => (table === 'prints' ? (draft.get(table, id) ?? []) : []))
     .filter((print) => findOwnedJob(draft, print.job)?.part === part);
-  const isNew = prints.length > 0 && prints.every((print) => isCorrected(draft, part, print));
-  return isNew ? withEntries(stock, negated(withEntries(stock, negated(before)))) : stock;
+  const areAllCorrected = prints.length > 0 && prints.every((print) => isCorrected(draft, part, print));
+  return areAllCorrected ? withEntries(stock, negated(withEntries(stock, negated(before)))) : stock;
 }
 
 /** What the command has done to a part. */
 export type PartChange = Readonly<{
-  /** Whether it has taken some of the part's stock already. */
+  /** Whether the command has already taken some of the part's stock. */
   hasFallen: boolean;
   /** The jobs of its new orders, if those are all that has changed. */
   added: readonly Job[] | null;
 }>;
 
 /**
- * The jobs and claims whose cover may change. New orders can only take spares from the jobs that have some, so the
- * thousandth order for a part costs as much as the first. That does not hold if one of those takes any colour: it takes
- * all its parts from a plate or none, and so may leave some to others.
+ * The jobs and claims whose cover may change. If the command only added orders, just those and the jobs that share
+ * plates are allocated again, so that the 1,000th order for a part takes no longer than the first. That shortcut fails
+ * if a sharing job takes any colour: it takes all its parts from one plate or none, and so may free some for any other
+ * job.
  */
 function claimsToCover(draft: Draft, part: Id, started: readonly Started[], added: PartChange['added']) {
   const live = (jobs: readonly Job[]) =>
@@ -173,13 +179,17 @@ function claimsToCover(draft: Draft, part: Id, started: readonly Started[], adde
   if (added !== null) {
     const sharers = draft.find('jobs', bySharer(part));
     const jobs = live(distinct([...sharers, ...added]));
-    const few = itemClaims(draft, part, jobs, started, []);
-    if (!sharers.some(({ id }) => few.byJob.get(id)?.isUndecided)) return { jobs, ...few };
+    const shortlist = itemClaims(draft, part, jobs, started, []);
+    if (!sharers.some(({ id }) => shortlist.byJob.get(id)?.isUndecided)) return { jobs, ...shortlist };
   }
   const jobs = live(draft.find('jobs', byPart(part)));
   return { jobs, ...itemClaims(draft, part, jobs, started, draft.find('orders', byAwaitedPart(part))) };
 }
 
+/**
+ * Allocates one part: gives orders their parts from the shelf, withdraws uploads that nobody needs, and resizes or ends
+ * each job.
+ */
 export function coverPart(
   draft: Draft,
   part: Id,
@@ -190,12 +200,12 @@ export function coverPart(
 ): void {
   const { jobs, claims, byJob } = claimsToCover(draft, part, started, added);
   const minimums = new Map<string | null, Claim>();
-  const hasDoubt = isInDoubt(getPart(draft, part));
-  const kept = hasDoubt ? doubtfulStock(draft, part) : [];
-  const shelf = hasDoubt ? withEntries(stockOf(draft, part), negated(kept)) : stockOf(draft, part);
+  const hasDoubt = awaitsVersionAnswer(getPart(draft, part));
+  const heldBack = hasDoubt ? doubtfulStock(draft, part) : [];
+  const shelf = hasDoubt ? withEntries(stockOf(draft, part), negated(heldBack)) : stockOf(draft, part);
   for (const [key, { choice, quantity }] of minimumsIn(draft, part)) {
     const suits = usableIn(draft, choice);
-    minimums.set(key, { lacks: quantity - countOf(kept, suits), suits, takes: 'minimum' });
+    minimums.set(key, { lacks: quantity - countOf(heldBack, suits), suits, takes: 'minimum' });
   }
   // A plate for stock has no owner, since orders come first.
   const plates = started.map((print) => ({
@@ -205,12 +215,12 @@ export function coverPart(
   const { covers, stock } = allocate([...claims, ...minimums.values()], shelf, plates);
 
   const isTaken = stock !== shelf;
-  if (isTaken) edit(draft, 'parts', part, { stock: hasDoubt ? withEntries(stock, kept) : stock });
+  if (isTaken) edit(draft, 'parts', part, { stock: hasDoubt ? withEntries(stock, heldBack) : stock });
   if ((isTaken || hasFallen) && minimums.size > 0) {
     restock(draft, part, meta);
-    const known = new Set(jobs.map(({ id }) => id));
+    const knownIds = new Set(jobs.map(({ id }) => id));
     jobs.push(
-      ...draft.find('jobs', bySharer(part)).filter((job) => !known.has(job.id) && isLive(draft, job)),
+      ...draft.find('jobs', bySharer(part)).filter((job) => !knownIds.has(job.id) && isLive(draft, job)),
     );
   }
   for (const claim of claims) editItem(edits, claim, covers.get(claim));
@@ -223,35 +233,40 @@ export function coverPart(
   for (const { id, stockKey } of jobs) {
     const job = draft.get('jobs', id) as Job;
     const claim = byJob.get(id);
-    const main =
+    const mainJob =
       stockKey === null ? claim?.job : stockJobs.find((candidate) => candidate.stockKey === stockKey);
     const owner = claim ?? minimums.get(stockKey);
-    const cover = owner && main?.id === id ? covers.get(owner) : undefined;
+    const cover = owner && mainJob?.id === id ? covers.get(owner) : undefined;
     if (cover === undefined || (cover.lacks > 0 && claim?.item.toSlice !== undefined)) endJob(draft, job, 0);
     else if (cover.lacks === 0) endJob(draft, job, filledBy(job, claim));
-    else sizeJob(draft, job, taskOf(job, cover, started));
+    else sizeJob(draft, job, remainingWorkOf(job, cover, started));
   }
 }
 
-/** A job for stock whose parts were only counted into it has done nothing. */
+/**
+ * How many parts a job counts as having supplied once nothing is lacking. 0 if its order was cancelled, or if a count
+ * alone has filled its minimum stock.
+ */
 function filledBy({ parts, goodParts, coveredParts }: Job, claim: ItemClaim | undefined): number {
   if (claim === undefined)
     return goodParts + coveredParts > 0 ? Math.min(parts ?? 0, goodParts + coveredParts) : 0;
   return isOrdered(claim.order) ? claim.item.wanted + claim.item.replacements : 0;
 }
 
-function taskOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {
-  const own =
+function remainingWorkOf(job: Job, { lacks, toPrint, prints }: Cover, started: readonly Started[]) {
+  const ownPrints =
     job.running + job.done > 0
       ? started.flatMap(({ print, isStarter }) => (isStarter && print.job === job.id ? print : []))
       : [];
   // The rest of a large minimum is queued as the stock arrives.
-  const later = job.stockKey === null ? 0 : Math.max(0, toPrint - MAX_STOCK_JOB_PARTS);
+  const deferred = job.stockKey === null ? 0 : Math.max(0, toPrint - MAX_STOCK_JOB_PARTS);
   return {
-    lacks: lacks - later,
-    toPrint: toPrint - later,
-    uncollected: sumBy(own, jobPartsOn),
-    coveredBy: prints.filter((id) => !own.some((print) => print.id === id && print.outcome === 'running')),
+    lacks: lacks - deferred,
+    toPrint: toPrint - deferred,
+    uncollected: sumBy(ownPrints, jobPartsOn),
+    coveredBy: prints.filter(
+      (id) => !ownPrints.some((print) => print.id === id && print.outcome === 'running'),
+    ),
   };
 }
 
@@ -268,10 +283,10 @@ function editItem(edits: ItemEdits, { order, item, job }: ItemClaim, cover: Cove
 }
 
 /** What a job has left to do. Its own finished parts that are still on a printer are `uncollected`. */
-type Task = Readonly<{ lacks: number; uncollected: number; toPrint: number; coveredBy: Id[] }>;
+type RemainingWork = Readonly<{ lacks: number; uncollected: number; toPrint: number; coveredBy: Id[] }>;
 
-/** Makes the job wait with `toPrint` parts. */
-function sizeJob(draft: Draft, job: Job, { lacks, uncollected, toPrint, coveredBy }: Task): void {
+/** Resizes the job so that `toPrint` parts are waiting. */
+function sizeJob(draft: Draft, job: Job, { lacks, uncollected, toPrint, coveredBy }: RemainingWork): void {
   const planned = job.goodParts + job.runningParts + toPrint;
   const parts = Math.max(job.goodParts - uncollected + lacks, toPrint > 0 ? planned : 1);
   resize(draft, job, { parts, coveredParts: Math.max(0, parts - planned), coveredBy });
@@ -285,7 +300,7 @@ function resize(draft: Draft, job: Job, size: Pick<Job, 'parts' | 'coveredParts'
 
 /**
  * Ends a job that has nothing left to do. A running print keeps it open.
- * @param filled how many parts it was for, at most, if they have all arrived. 0 if they are no longer wanted.
+ * @param filled the most parts that it counts as having supplied, or 0 if they are no longer wanted
  */
 function endJob(draft: Draft, job: Job, filled: number): void {
   const started = job.goodParts + job.runningParts;

@@ -3,13 +3,13 @@ import { addTo } from '../../lib/maps.ts';
 import { goodPartsOn, partsOn, type Share, sharesOf } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { awaitsApproval, isOwned } from '../jobs/schema.ts';
-import { entryOf, findPart, isInDoubt } from '../parts/plates.ts';
+import { entryOf, findPart, awaitsVersionAnswer } from '../parts/plates.ts';
 import type { Job, Part, Print, Product, Shop } from '../model.ts';
 import { countOf, type Filter, madeOf, suiting } from '../parts/stock.ts';
 import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
-import { keptOf } from './booking.ts';
+import { keptCount } from './booking.ts';
 import { isUndecided, usableBy } from '../catalogue/colours.ts';
 import { neededParts, type Order } from '../orders/schema.ts';
 import { sumBy } from '../../lib/arrays.ts';
@@ -17,7 +17,7 @@ import { sumBy } from '../../lib/arrays.ts';
 export type Destinations = Readonly<{
   orders: readonly Readonly<{ order: Id; customer: string; parts: number }>[];
   toStock: number;
-  /** Good parts that nobody can use: those of a condemned version, and personalised spares. */
+  /** Good parts that nobody can use: those of a scrapped version, and personalised spares. */
   toDiscard: number;
 }>;
 
@@ -32,21 +32,23 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
   const takes = job.completedAt !== null || awaitsApproval(job) ? 'nothing' : 'anything';
   const { anyColour } = settingsOf(shop);
   let usable: Filter | undefined;
-  // A first copy has decided the colours of the rest.
-  const kept = job.askedColours.length > 0 ? suiting(job.materials) : undefined;
+  // A job in any colour keeps the colours of its first plate.
+  const suitsFirstPlate = job.askedColours.length > 0 ? suiting(job.materials) : undefined;
   const suits: Filter = (made) =>
-    (usable ??= usableBy(shop, item, anyColour, products))(made) && (kept?.(made) ?? true);
-  return [{ order, job, lacks, takes, suits, isUndecided: !kept && isUndecided(shop, item, anyColour) }];
+    (usable ??= usableBy(shop, item, anyColour, products))(made) && (suitsFirstPlate?.(made) ?? true);
+  return [
+    { order, job, lacks, takes, suits, isUndecided: !suitsFirstPlate && isUndecided(shop, item, anyColour) },
+  ];
 }
 
-/** The part whose plate a print is. That is its job's, unless the plate is another part's. */
+/** The part that a print makes. That is its job's part, unless the plate belongs to another. */
 export function partOnPlate(shop: Pick<Shop, 'parts'>, print: Share, job: Job): Part | undefined {
   if (print.part !== undefined) return findPart(shop, print.part);
-  const own = findPart(shop, job.part);
-  if (print.fileId === null || entryOf(own, print) || (isOwned(job) && !print.substitute)) return own;
+  const ownPart = findPart(shop, job.part);
+  if (print.fileId === null || entryOf(ownPart, print) || (isOwned(job) && !print.substitute)) return ownPart;
   const holders = [...shop.parts.values()].filter((part) => entryOf(part, print));
-  const holder = holders.find(({ submittedBy }) => submittedBy === own?.submittedBy) ?? holders[0];
-  return findPart(shop, holder?.id) ?? own;
+  const holder = holders.find(({ submittedBy }) => submittedBy === ownPart?.submittedBy) ?? holders[0];
+  return findPart(shop, holder?.id) ?? ownPart;
 }
 
 const openJobs = ({ jobs }: Records, part: Part | undefined) =>
@@ -63,8 +65,9 @@ function otherPlates({ prints }: Records, print: Print, claims: readonly JobClai
 }
 
 /**
- * The plate's own order is served first, and the spares are shared out as the shelf is. Null for a plate that has no parts
- * for orders or stock.
+ * Where a finished plate's parts will go. Its own order is served first, and the spares are allocated like stock: of 12
+ * clips, an order that lacks 10 gets 10, and the next order or the stock gets 2. Null for a plate that has no parts for
+ * orders or stock.
  * @param badParts how many of its good parts are about to be rejected. For a mixed plate, reject its objects instead.
  */
 export function destinationsOf(shop: Records, print: Print, badParts = 0): Destinations | null {
@@ -88,27 +91,27 @@ export function destinationsOf(shop: Records, print: Print, badParts = 0): Desti
 }
 
 function destinationsOfShare(shop: Records, print: Share, badParts: number): Destinations | null {
-  const own = shop.jobs.get(print.job);
+  const ownJob = shop.jobs.get(print.job);
   const good = goodPartsOn(print) - badParts;
-  if (own === undefined || !isOwned(own) || print.collectedAt !== null || good <= 0) return null;
-  const part = partOnPlate(shop, print, own);
+  if (ownJob === undefined || !isOwned(ownJob) || print.collectedAt !== null || good <= 0) return null;
+  const part = partOnPlate(shop, print, ownJob);
   const products = [...shop.products.values()].filter(({ parts }) =>
     parts.some((choice) => choice.part === part?.id),
   );
-  const [first] = print.substitute ? [] : claimOf(shop, own, products);
-  const kept = keptOf(part, good, first?.lacks ?? 0);
-  const forOwn = Math.min(kept, first?.lacks ?? 0);
-  const mayBeOldDesign = isInDoubt(part) && entryOf(part, print)?.mayBeNewVersion !== true;
+  const [ownClaim] = print.substitute ? [] : claimOf(shop, ownJob, products);
+  const kept = keptCount(part, good, ownClaim?.lacks ?? 0);
+  const forOwnOrder = Math.min(kept, ownClaim?.lacks ?? 0);
+  const mayBeOldDesign = awaitsVersionAnswer(part) && entryOf(part, print)?.mayBeNewVersion !== true;
   const claims =
-    forOwn === kept || mayBeOldDesign
+    forOwnOrder === kept || mayBeOldDesign
       ? []
-      : openJobs(shop, part).flatMap((job) => (job === first?.job ? [] : claimOf(shop, job, products)));
-  const spares = { ...(print.madeOf ?? madeOf(own.materials)), quantity: kept - forOwn };
+      : openJobs(shop, part).flatMap((job) => (job === ownClaim?.job ? [] : claimOf(shop, job, products)));
+  const spares = { ...(print.madeOf ?? madeOf(ownJob.materials)), quantity: kept - forOwnOrder };
   const { covers, stock } = allocate(claims, [spares], otherPlates(shop, print, claims));
-  const given = new Map<Order, number>(first ? [[first.order, forOwn]] : []);
-  for (const claim of claims) addTo(given, claim.order, countOf(covers.get(claim)?.taken ?? []));
+  const partsByOrder = new Map<Order, number>(ownClaim ? [[ownClaim.order, forOwnOrder]] : []);
+  for (const claim of claims) addTo(partsByOrder, claim.order, countOf(covers.get(claim)?.taken ?? []));
   return {
-    orders: [...given].flatMap(([{ id, customer }, parts]) =>
+    orders: [...partsByOrder].flatMap(([{ id, customer }, parts]) =>
       parts > 0 ? { order: id, customer, parts } : [],
     ),
     toStock: countOf(stock),

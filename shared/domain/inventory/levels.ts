@@ -81,7 +81,10 @@ export const allocatedParts = (orders: Iterable<Order>): ReadonlyMap<Id, Stock> 
 export const onHandOf = ({ id, stock }: Part, allocated: ReadonlyMap<Id, Stock>): Stock =>
   withEntries(stock, allocated.get(id) ?? []);
 
-/** With 20 magnets on hand and orders for 24, all 20 are set aside. Shipping uncounted ones leaves 0, and not fewer. */
+/**
+ * A bought part's level. With 20 magnets on hand and orders for 24, all 20 are set aside. If more were shipped than
+ * were ever counted, 0 are on hand, and not fewer.
+ */
 export function boughtLevel({ stock, reorderBelow, onOrder, retired }: Bought, needed: number): StockLevel {
   const onHand = Math.max(0, stock);
   const allocated = Math.min(onHand, needed);
@@ -116,7 +119,7 @@ type Sources = Readonly<{
 
 function printedLevels(shop: StockRecords, part: Part, sources: Sources): StockLevel[] {
   const levels = new Map<string, { -readonly [K in keyof StockLevel]: StockLevel[K] }>();
-  // A plate asks for #000000, and the parts that will do for it are called Black.
+  // A level is also found by `suits`, so that a job for #000000 counts in the row of the parts that are called Black.
   function levelOf({ material, colours }: MadeOf, suits: Filter = () => false) {
     const key = stockKey({ material, colours });
     const known = levels.get(key) ?? levels.values().find(suits);
@@ -142,7 +145,10 @@ function printedLevels(shop: StockRecords, part: Part, sources: Sources): StockL
   return [...levels.values()];
 }
 
-/** Records are immutable, so a part's levels last as long as it and its sources do. Metering one print changes one part's. */
+/**
+ * Caches each part's levels. Records are immutable, so the levels hold while the part and its sources are the same
+ * objects, and metering one print recomputes only that print's part.
+ */
 const knownLevels = new WeakMap<Part, Readonly<{ sources: readonly unknown[]; levels: StockLevel[] }>>();
 
 /**

@@ -28,7 +28,7 @@ export function joinLots(...lists: readonly Lots[]): Lots {
   return [...joined.values()].filter(({ quantity }) => quantity > 0).sort(byAge);
 }
 
-/** As many of `wanted` as `lots` has. */
+/** The parts that are in both lists: if `lots` has 3 of a print and `wanted` has 5, that is 3. */
 export function commonLots(lots: Lots, wanted: Lots): Lots {
   const quantities = new Map(lots.map((lot) => [keyOf(lot), lot.quantity]));
   return joinLots(wanted)

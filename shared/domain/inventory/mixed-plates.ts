@@ -9,17 +9,17 @@ import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import { type MemberOfPlate, membersOf, putMember } from '../parts/members.ts';
 import { objectNameIn } from '../parts/object-names.ts';
-import { canBeSame, findPlate, libraryOf, mainMaterial, materialOf } from '../parts/plates.ts';
+import { canBeSameMaterial, findPlate, libraryOf, mainMaterial, materialOf } from '../parts/plates.ts';
 import { isOutdated, isSamePlate, type Member, type PlateRef } from '../parts/schema.ts';
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byPart, ON_PRINTERS } from '../state/keys.ts';
 import { isLive } from './owned-jobs.ts';
 
-type Standing = Pick<Member, 'state' | 'jobs' | 'heldBy'>;
-type Judge = (member: MemberOfPlate) => Standing;
+type MemberStatus = Pick<Member, 'state' | 'jobs' | 'heldBy'>;
+type StatusOf = (member: MemberOfPlate) => MemberStatus;
 
-const withdrawn: Judge = ({ member }) => ({ state: 'withdrawn', jobs: member.jobs, heldBy: null });
+const withdrawn: StatusOf = ({ member }) => ({ state: 'withdrawn', jobs: member.jobs, heldBy: null });
 
 function platesAffectedBy(draft: Draft, { table, id }: Touched): readonly PlateRef[] {
   if (table === 'prints') return [draft.get(table, id) ?? []].flat().filter(({ members }) => members.length);
@@ -36,12 +36,15 @@ function jobsWaitingFor(draft: Draft, { part, entry }: MemberOfPlate): Job[] {
   return draft
     .find('jobs', byPart(part.id))
     .filter((job) => job.order !== null && isLive(draft, job) && waitingParts(viewIn(draft, job)) > 0)
-    .filter((job) => canBeSame(material, mainMaterial(job.materials)))
+    .filter((job) => canBeSameMaterial(material, mainMaterial(job.materials)))
     .sort(inQueueOrder);
 }
 
-/** Slicing again costs nobody any work, so any member's change withdraws it. */
-function judgeAutomatic(draft: Draft, members: readonly MemberOfPlate[]): Judge {
+/**
+ * A plate that PrintRaft sliced is withdrawn as soon as one of its jobs is held, asks for something else or wants fewer
+ * parts, since slicing again costs nobody any work.
+ */
+function reviewAutomatic(draft: Draft, members: readonly MemberOfPlate[]): StatusOf {
   const jobs = members.flatMap((listed) =>
     jobsWaitingFor(draft, listed).filter(
       (job) => job.id === listed.member.jobs[0] && waitingParts(viewIn(draft, job)) >= listed.entry.quantity,
@@ -52,22 +55,25 @@ function judgeAutomatic(draft: Draft, members: readonly MemberOfPlate[]): Judge 
   return isWanted ? ({ member }) => ({ state: 'open', jobs: member.jobs, heldBy: null }) : withdrawn;
 }
 
-/** A person's plate stays while over half of it is wanted in one filament: with 7 of 12, but not with 6. */
-function judgeByHand(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[]): Judge {
+/**
+ * A plate that a person sliced stays while over half of its objects are wanted in one filament: 7 of 12 will do, but
+ * not 6.
+ */
+function reviewHandSliced(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[]): StatusOf {
   const waiting = new Map(members.map((listed) => [listed, jobsWaitingFor(draft, listed)]));
   function servedIn(filament: string) {
     let wanted = 0;
     const served = new Map<MemberOfPlate, Job[]>();
     for (const [listed, jobs] of waiting) {
       let left = listed.entry.quantity;
-      const own: Job[] = [];
+      const servedJobs: Job[] = [];
       for (const job of jobs) {
         if (left === 0 || filamentKey(job) !== filament) continue;
         left -= Math.min(left, waitingParts(viewIn(draft, job)));
-        own.push(job);
+        servedJobs.push(job);
       }
       wanted += listed.entry.quantity - left;
-      served.set(listed, own);
+      served.set(listed, servedJobs);
     }
     return { wanted, served };
   }
@@ -75,9 +81,9 @@ function judgeByHand(draft: Draft, plate: PlateRef, members: readonly MemberOfPl
   const [best] = lowestBy(filaments.map(servedIn), ({ wanted }) => -wanted);
   const file = draft.get('files', plate.fileId);
   const labelled = (file && findPlate(file, plate.plateIndex)?.labelled) ?? [];
-  const named = distinct(labelled.flatMap(({ name }) => objectNameIn(name) ?? [])).length;
+  const namedCount = distinct(labelled.flatMap(({ name }) => objectNameIn(name) ?? [])).length;
   const total = Math.max(
-    named,
+    namedCount,
     sumBy(members, ({ entry }) => entry.quantity),
   );
   if (best === undefined || 2 * best.wanted <= total) return withdrawn;
@@ -85,13 +91,23 @@ function judgeByHand(draft: Draft, plate: PlateRef, members: readonly MemberOfPl
   return (listed) => ({ state: 'open', jobs: best.served.get(listed)?.map(({ id }) => id) ?? [], heldBy });
 }
 
-function judge(draft: Draft, plate: PlateRef, members: readonly MemberOfPlate[], isStarted: boolean): Judge {
+function reviewPlate(
+  draft: Draft,
+  plate: PlateRef,
+  members: readonly MemberOfPlate[],
+  isStarted: boolean,
+): StatusOf {
   if (isStarted) return ({ member }) => ({ state: 'started', jobs: member.jobs, heldBy: null });
   if (members.some(({ member }) => member.state === 'withdrawn')) return withdrawn;
-  return members[0]?.member.isAutomatic ? judgeAutomatic(draft, members) : judgeByHand(draft, plate, members);
+  return members[0]?.member.isAutomatic
+    ? reviewAutomatic(draft, members)
+    : reviewHandSliced(draft, plate, members);
 }
 
-/** Whether a print that is still being sent has parts that must wait, or none that anybody waits for. */
+/**
+ * Whether a print that is still being uploaded must be withdrawn: one of its jobs is held or awaits approval, or no
+ * open order needs it.
+ */
 function mustNotStart(draft: Draft, print: Print): boolean {
   const jobs = print.members.flatMap(({ part }) => draft.find('jobs', byPart(part)));
   const served = jobs.filter(
@@ -116,9 +132,9 @@ export function reviewMixedPlates(draft: Draft): (() => void)[] {
       .filter((print) => isSamePlate(print, plate) && print.members.length > 0 && partsOn(print) > 0);
     const unwanted = prints.filter(isUploading).filter((print) => mustNotStart(draft, print));
     if (unwanted.length > 0) return unwanted.map((print) => () => withdrawUpload(draft, print));
-    const standingOf = judge(draft, plate, members, prints.length > 0);
+    const statusOf = reviewPlate(draft, plate, members, prints.length > 0);
     return members.flatMap((listed) => {
-      const member = { ...listed.member, ...standingOf(listed) };
+      const member = { ...listed.member, ...statusOf(listed) };
       if (isSameValue(member, listed.member)) return [];
       return () => putMember(draft, listed.part.id, listed.entry, member);
     });

@@ -12,7 +12,7 @@ import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
 import { jobPlateWithFile } from '../jobs/plates.ts';
 import { type Content, contentOf, type SpoolWithFilament } from '../machines/slot-states.ts';
 import type { Job, JobView, Print, Printer, PrintMaterial } from '../model.ts';
-import { canBeSame, entryOf, libraryOf } from '../parts/plates.ts';
+import { canBeSameMaterial, entryOf, libraryOf } from '../parts/plates.ts';
 import { isSamePlate, type MadeOf, type PartChoice } from '../parts/schema.ts';
 import { madeOf, sameAs, suiting } from '../parts/stock.ts';
 import { viewIn } from '../jobs/figures.ts';
@@ -37,16 +37,21 @@ const choiceFor = (draft: Draft, job: Job): PartChoice | undefined =>
 /** Whether such parts will do for the job's order or minimum stock. An operator may have allowed any colour. */
 function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
   const choice = choiceFor(draft, job);
-  const isWaived = job.anyColour && job.ownColourRule;
-  if (choice && !isWaived) return usableIn(draft, choice, job.anyColour)(made);
+  const allowsAnyColour = job.anyColour && job.ownColourRule;
+  if (choice && !allowsAnyColour) return usableIn(draft, choice, job.anyColour)(made);
   const wanted = choice ? wantedBy(libraryOf(draft), choice, job.anyColour) : job.materials;
-  return suiting(wanted.map((entry) => (isWaived ? { ...entry, colourRequired: false } : entry)))(made);
+  return suiting(wanted.map((entry) => (allowsAnyColour ? { ...entry, colourRequired: false } : entry)))(
+    made,
+  );
 }
 
 const filamentOf = (draft: Draft, spool: Id | null) =>
   draft.get('filaments', draft.get('spools', spool)?.filament);
 
-/** What a material is sure to be printed in, with a filament that may be only partly known. */
+/**
+ * A job's material as it will certainly be printed: in the filament's colour if that is known, or else in the required
+ * colour, or else in an unknown one.
+ */
 function printedIn(entry: JobMaterial, content?: Content | null) {
   const { material, colour, colourRequired } = entry;
   const colours = content?.colour ? content : { colour: colourRequired ? colour : null, hex: null };
@@ -70,8 +75,12 @@ function madeBy(draft: Draft, print: Print, job: Job, isLoaded: boolean): MadeOf
         .map((found) => (isOnlyByTray(entry, found, printer) ? null : contentOf(found.filament)));
       if (contents.length === 0) return printedIn(entry, slots[(used?.slot ?? 0) - 1]?.content);
       // A part that was finished in another material is not what was asked for.
-      const others = contents.filter((content) => !canBeSame(content?.material ?? null, entry.material));
-      return (others.length > 0 ? others : contents).map((content) => printedIn(entry, content));
+      const otherMaterials = contents.filter(
+        (content) => !canBeSameMaterial(content?.material ?? null, entry.material),
+      );
+      return (otherMaterials.length > 0 ? otherMaterials : contents).map((content) =>
+        printedIn(entry, content),
+      );
     }),
   );
 }
@@ -85,19 +94,22 @@ const filamentsIn = (draft: Draft, { materials }: Print) =>
 
 /** Judges the print's material and colours again if it is new, or has another job or other filaments. */
 function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Print {
-  const known = before.job === job.id ? before.madeOf : null;
+  const earlierMadeOf = before.job === job.id ? before.madeOf : null;
   const filaments = filamentsIn(draft, print);
   // Charging no spool does not change what the parts are.
   const isUncharged = print.outcome !== 'running' && filaments.flat().length === 0;
-  if (known && (isUncharged || isSameValue(filaments, filamentsIn(draft, before)))) return print;
+  if (earlierMadeOf && (isUncharged || isSameValue(filaments, filamentsIn(draft, before)))) return print;
   const made = madeBy(draft, print, job, before.outcome === 'running');
-  if (known && sameAs(known)(made)) return print;
+  if (earlierMadeOf && sameAs(earlierMadeOf)(made)) return print;
   // A start that preflight passes is never a substitute, or automatic dispatch would repeat it for ever.
   const canBeSubstitute = before === print ? print.substitute : !isShipped(draft, before);
   return { ...print, madeOf: made, substitute: canBeSubstitute && !isWanted(draft, job, made) };
 }
 
-/** An outside print may learn its plate late, and a plate may move to another part while it prints, or counts as failed. */
+/**
+ * Updates a print's number of parts, and whether it is a substitute, from its plate. A print that was started outside
+ * PrintRaft may be matched to its plate late, and a plate may move to another part while it prints or counts as failed.
+ */
 function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
   const isFoundGood = goodPartsOn(before) === 0 && goodPartsOn(print) > 0;
@@ -105,9 +117,13 @@ function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   if (print.members.length > 0) return print;
   const mixed = isIdentified && print.collectedAt === null && mixedContents(draft, job, print);
   if (mixed) return { ...print, ...mixed };
-  const other = otherPartOf(draft, print, job);
-  const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part), print) : undefined;
-  return { ...print, parts: entry?.quantity ?? print.parts, substitute: print.substitute || Boolean(other) };
+  const otherPart = otherPartOf(draft, print, job);
+  const entry = isIdentified ? entryOf(otherPart ?? draft.get('parts', job.part), print) : undefined;
+  return {
+    ...print,
+    parts: entry?.quantity ?? print.parts,
+    substitute: print.substitute || Boolean(otherPart),
+  };
 }
 
 /** Call after each command. It sets `madeOf` and `substitute` when a print's job, spools or plate have changed. */
@@ -116,7 +132,7 @@ export function reviewOutput(draft: Draft): void {
     const print = touched.table === 'prints' && draft.getLiveOrArchived('prints', touched.id);
     if (!print) continue;
     const { before = print } = touched;
-    // An undo puts both fields back by itself.
+    // An undo restores `madeOf` and `substitute` itself.
     if (print.madeOf !== before.madeOf) continue;
     const job = findOwnedJob(draft, print.job);
     const next = job
@@ -124,7 +140,8 @@ export function reviewOutput(draft: Draft): void {
       : { ...print, madeOf: null, substitute: false };
     if (isSameValue(next, print)) continue;
     recountJobs(draft, print, next);
-    // A printer that feeds from another slot than it was told to would do so again and again.
+    // The job is put on hold, because a printer that feeds from the wrong slot would otherwise make substitutes all
+    // night.
     const isUnattended = print.decision !== null && before.outcome === 'running' && print.outcome === 'done';
     if (job && isUnattended && next.substitute) edit(draft, 'jobs', job.id, { held: true });
   }

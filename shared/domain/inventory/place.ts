@@ -10,7 +10,10 @@ import type { OrderItem } from '../orders/schema.ts';
 
 type Place = NonNullable<OrderItem['place']> & Partial<Pick<Job, 'priority' | 'orderDueAt'>>;
 
-/** The item with the hold and the printer of its job, if it waits for a plate. */
+/**
+ * Makes an item that waits for a plate remember its job's rank, hold and printer, if the job was on hold or had a
+ * printer.
+ */
 export function withPlaceOf(given: OrderItem, job: Job | undefined): OrderItem {
   if (job === undefined || given.toSlice === undefined) return given;
   const { place: old, ...item } = given;

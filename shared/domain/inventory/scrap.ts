@@ -1,13 +1,14 @@
 /**
- * Scraps the parts that no order can use: those of a condemned version, and personalised ones that their line no longer
- * wants. The part remembers them, since undoing the version or reinstating the order brings them back.
+ * Scraps the parts that no order can use: those of a version whose old parts are no longer good, and personalised ones
+ * that their line no longer wants. The part remembers them, since undoing the revision or reinstating the order brings
+ * them back.
  */
 import { edit } from '../handler.ts';
 import type { Order } from '../model.ts';
 import type { OrderItem } from '../orders/schema.ts';
 import type { ChargedTo, Lots } from '../parts/lot-schema.ts';
 import { getPart } from '../parts/plates.ts';
-import { canBeStocked, isCondemned } from '../parts/schema.ts';
+import { canBeStocked, isScrappedVersion } from '../parts/schema.ts';
 import { countOf, type Filter, type Stock, take, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -26,7 +27,7 @@ function touchedLines(draft: Draft): Map<Id, ChargedTo> {
   );
 }
 
-/** Scraps what the command has left on the shelf of such parts. A personalised one is charged to its order. */
+/** Scraps any such parts that the command has left on the shelf. A personalised one is charged to its order. */
 export function scrapUnusable(draft: Draft): void {
   let lines: Map<Id, ChargedTo> | undefined;
   for (const { table, id } of [...draft.touched()]) {
@@ -38,11 +39,14 @@ export function scrapUnusable(draft: Draft): void {
   }
 }
 
-/** An undo returns a version's parts to stock. If a person goes back to that version instead, they stay scrapped. */
+/**
+ * Undoing a revision returns the old version's scrapped parts to stock. If a person goes back to that version with
+ * another revision instead, they stay scrapped.
+ */
 export function reviveScrapped(draft: Draft, isUndo: boolean): void {
   for (const { table, id, before } of [...draft.touched()]) {
-    const part = table === 'parts' && before && isCondemned(before) ? draft.get(table, id) : undefined;
-    if (part === undefined || isCondemned(part)) continue;
+    const part = table === 'parts' && before && isScrappedVersion(before) ? draft.get(table, id) : undefined;
+    if (part === undefined || isScrappedVersion(part)) continue;
     const revived = isUndo ? part.scrapped : [];
     edit(draft, 'parts', id, { stock: withEntries(part.stock, revived), scrapped: [] });
     writeBack(draft, id, countOf(revived), reasonFor(id, null));
@@ -57,13 +61,16 @@ export function takeScrapped(draft: Draft, id: Id | null, count: number, filter?
   return taken;
 }
 
-/** Like `takeScrapped`, for parts of one print. Those that it has on hand are not swapped for another print's scrap. */
+/**
+ * Like `takeScrapped`, for parts of one print. It takes that print's own scrap first. Another print's scrap is taken
+ * only for parts that this print no longer has on hand.
+ */
 export function takeScrappedOf(draft: Draft, id: Id | null, print: Id, count: number, filter: Filter): Stock {
   const part = getPart(draft, id);
   if (part === undefined || part.scrapped.length === 0) return [];
   const countIn = (lots: Lots) => countOfLots(lots.filter((lot) => lot.print === print));
-  const own = -countIn(adjustedBy(draft, part, reasonFor(part.id, null).cause));
-  return takeScrapped(draft, id, Math.max(Math.min(count, own), count - countIn(part.lots)), filter);
+  const ownScrap = -countIn(adjustedBy(draft, part, reasonFor(part.id, null).cause));
+  return takeScrapped(draft, id, Math.max(Math.min(count, ownScrap), count - countIn(part.lots)), filter);
 }
 
 /** Gives an item back up to `count` of its personalised parts, now that it wants them again. */

@@ -25,7 +25,10 @@ export const MAX_STOCK_JOB_PARTS = 10_000;
 
 type Minimum = Readonly<{ choice: PartChoice; made: MadeOf; quantity: number }>;
 
-/** How many of a part the live ones among `products` want in stock, by the `stockKey` of each material and colour. */
+/**
+ * How many of a part the products want in stock, by the `stockKey` of each material and colour. Retired products want
+ * none.
+ */
 export function minimumsOf(library: Library, part: Id, products: Iterable<Product>): Map<string, Minimum> {
   const minimums = new Map<string, Minimum>();
   for (const product of products) {
@@ -58,13 +61,13 @@ export function restock(draft: Draft, part: Id, meta: Meta): void {
   for (const [key, minimum] of minimumsIn(draft, part)) {
     if (awaitsSlicing(libraryOf(draft), minimum.choice)) continue;
     const parts = shortfallOf(draft, minimum);
-    const isIts = (job: Job) => job.stockKey === key && isLive(draft, job);
-    if (parts > 0 && !draft.find('jobs', byPart(part)).some(isIts))
+    const isForMinimum = (job: Job) => job.stockKey === key && isLive(draft, job);
+    if (parts > 0 && !draft.find('jobs', byPart(part)).some(isForMinimum))
       addJob(draft, minimum.choice, { priority: STOCK_PRIORITY, parts }, { stockKey: key }, asShop(meta));
   }
 }
 
-/** `scrapUnusable` later removes the parts that no order can use. */
+/** Adds parts to the shelf. `scrapUnusable` later removes those that no order can use. */
 export function addStock(draft: Draft, id: Id | null, added: Stock): void {
   const part = getPart(draft, id);
   if (part !== undefined) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });

@@ -45,8 +45,9 @@ export function rememberMerges(draft: Draft): void {
 }
 
 /**
- * Call it once the orders have followed their parts. If hooks were merged into clips by mistake, and an order for hooks
- * took 3 clips from the shelf, the undo puts those back, and the hooks are printed after all.
+ * Sorts out the stock after a merge is undone. Call it once the orders have followed their parts. If hooks were merged
+ * into clips by mistake, and an order for hooks took 3 clips from the shelf, the clips go back and the hooks are
+ * printed after all.
  */
 export function separateParts(draft: Draft, isUndo: boolean): void {
   for (const { table, id, before } of [...draft.touched()]) {
@@ -59,7 +60,7 @@ export function separateParts(draft: Draft, isUndo: boolean): void {
     const printed = printedFor(draft, part, merged);
     const surplus = withEntries(onHand, negated(part.onHandAtMerge));
     move(draft, part, merged, take(surplus, printed.since).rest);
-    // Others may have been shipped since, so only those that still have their lot are fetched.
+    // Some of the part's own pieces may have been shipped since, so only those that still have their lot come back.
     const lacking = withEntries(part.onHandAtMerge, negated(onHand));
     move(draft, merged, part, take(lacking, printed.before - countOf(onHand)).taken);
   }

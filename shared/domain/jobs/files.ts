@@ -5,7 +5,7 @@ import { omitUndefined } from '../fields.ts';
 import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
-  canBeSame,
+  canBeSameMaterial,
   colourCount,
   defaultPlate,
   entryOf,
@@ -275,7 +275,7 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
 /** A material that a person chose instead of the plate's outlives a change of plate. */
 function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): LibraryPlate {
   const slicedFor = job.fileId === null ? mainMaterial(plate.filaments) : materialOf(library, job);
-  if (plate.filaments.length > 1 || canBeSame(slicedFor, mainMaterial(job.materials))) return plate;
+  if (plate.filaments.length > 1 || canBeSameMaterial(slicedFor, mainMaterial(job.materials))) return plate;
   return {
     ...plate,
     filaments: plate.filaments.map((filament) => ({ ...filament, material: job.material })),

@@ -5,7 +5,7 @@ import type { PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { filePenalty } from '../machines/sliced-for.ts';
 import {
-  canBeSame,
+  canBeSameMaterial,
   entryOf,
   filamentsOf,
   findPart,
@@ -203,14 +203,14 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
     asked.findIndex(({ position }) => position !== undefined && position === filament.position),
   );
   if (!byPosition.includes(-1)) return byPosition.map((found) => job.materials[found]);
-  if (body >= 0 && jobBody >= 0 && canBeSame(mainMaterial(filaments), mainMaterial(asked)))
+  if (body >= 0 && jobBody >= 0 && canBeSameMaterial(mainMaterial(filaments), mainMaterial(asked)))
     pairs[body] = jobBody;
   for (const accepts of tests)
     filaments.forEach((filament, position) => {
       const found = asked.findIndex(
         ({ material, colour }, index) =>
           !pairs.includes(index) &&
-          canBeSame(filament.material, material) &&
+          canBeSameMaterial(filament.material, material) &&
           accepts(colour, statedColour(filament)),
       );
       if (found >= 0) pairs[position] ??= found;

@@ -10,12 +10,12 @@ import type { Draft } from '../state/draft.ts';
 import { byAttachment } from '../state/keys.ts';
 import { inIdOrder } from '../text.ts';
 
-/** How long contents are kept without an order, for an undo or an unsaved form. A form's draft lasts 7 days. */
+/** How long an upload that no order lists is kept, for an undo or an unsaved form. A form's draft lasts 7 days. */
 const LOOSE_MS = 8 * DAY_MS;
-/** Bounds what one command changes. */
+/** The most uploads that one command removes. */
 const MAX_SWEPT = 200;
 
-/** Registers contents that `holder` has on disk, so that an order can name them. */
+/** Registers an upload that the workstation `holder` has on disk, so that an order can attach it. */
 export const addAttachment = command(
   { permission: 'files.upload' },
   NewFile.pick({ id: true, name: true, sizeBytes: true, holder: true }),
@@ -33,12 +33,12 @@ export const addAttachment = command(
   },
 );
 
-/** Removes the records that no order has taken in time, after which each workstation deletes its copy. */
+/** Removes the uploads that no order has listed for 8 days. Each workstation then deletes its copy. */
 export function sweepLooseFiles(draft: Draft): void {
-  const due = [...draft.all('attachedFiles')].filter(
+  const expired = [...draft.all('attachedFiles')].filter(
     ({ looseAt }) => looseAt !== null && looseAt + LOOSE_MS < draft.at,
   );
-  for (const file of due.sort(inIdOrder).slice(0, MAX_SWEPT)) {
+  for (const file of expired.sort(inIdOrder).slice(0, MAX_SWEPT)) {
     if (draft.find('orders', byAttachment(file.id)).length === 0) draft.remove('attachedFiles', file.id);
     else draft.put('attachedFiles', { ...file, looseAt: null });
   }
@@ -47,7 +47,10 @@ export function sweepLooseFiles(draft: Draft): void {
 const without = (attachments: readonly Attachment[], others: readonly Attachment[]) =>
   attachments.filter(({ id }) => !others.some((other) => other.id === id));
 
-/** Lists each file once. A submitter gets the same refusal for someone else's contents as for unknown ones. */
+/**
+ * Checks that each new attachment has been uploaded, and drops repeats. A submitter who names someone else's upload
+ * gets the same refusal as for an unknown one.
+ */
 export function resolveAttachments(
   draft: Draft,
   given: readonly Attachment[],
@@ -63,7 +66,9 @@ export function resolveAttachments(
     : distinctBy(given, ({ id }) => id);
 }
 
-/** Call when an order's attachments may have changed. */
+/**
+ * Starts the 8 days of each attachment that an order has lost. Call it when an order's attachments may have changed.
+ */
 export function releaseAttachments(
   draft: Draft,
   before: readonly Attachment[],

@@ -1,6 +1,6 @@
 /**
- * The bought parts of orders. They are no items: they have no jobs, an order is ready without them, and they stay in
- * stock until their units are shipped.
+ * The bought parts of orders. Unlike printed parts, they have no items and no jobs. An order is ready without them, and
+ * they stay in stock until their units are shipped.
  */
 import { edit } from '../handler.ts';
 import type { Part, Shop } from '../model.ts';

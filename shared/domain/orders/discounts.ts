@@ -10,12 +10,13 @@ const excessOfOrder = (order?: Order) =>
   order && isPriced(order) ? Math.max(0, order.discountCents - discountableOf(order)) : 0;
 
 /**
- * Refuses 25.00 off an order or a line of 20.00.
- * @param before the order before an edit. What it had too much already does not stand in the way.
+ * Refuses a discount above its price, such as 25.00 off an order or a line of 20.00.
+ * @param before the order before an edit. A discount that was already too high is refused only if the edit makes the
+ * excess larger.
  */
 export function checkDiscounts(order: Order, before?: Order): Refusal | null {
-  const old = new Map(before?.lines.map((line) => [line.id, line]));
-  const line = order.lines.find((edited) => excessOfLine(edited) > excessOfLine(old.get(edited.id)));
+  const oldLines = new Map(before?.lines.map((line) => [line.id, line]));
+  const line = order.lines.find((edited) => excessOfLine(edited) > excessOfLine(oldLines.get(edited.id)));
   if (line) {
     const params = { askedCents: line.discountCents, mostCents: listPriceOf(line), name: line.name };
     return { code: 'discountTooHigh', params };

@@ -5,7 +5,7 @@ import { isShared } from '../access/ownership.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, refuse } from '../handler.ts';
 import { withoutSlice } from '../parts/handlers.ts';
-import { canBeSame, libraryOf, lookUpPart, materialOf } from '../parts/plates.ts';
+import { canBeSameMaterial, libraryOf, lookUpPart, materialOf } from '../parts/plates.ts';
 import { awaitsFile, choiceOf, fileIdsIn, type Part, type PartPlate, refOf } from '../parts/schema.ts';
 import { Count, PlateIndex, PositiveMg } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -33,14 +33,14 @@ const Fill = ById.extend({
 });
 type Fill = z.output<typeof Fill>;
 
-/** An upload's part, and its plate unless it is a model. */
+/** The library part that an uploaded file belongs to, and its plate unless the file is a model. */
 type Upload = Readonly<{ part: Part; entry: PartPlate | undefined }>;
 
 /**
- * Deletes the part that an upload has got in the library, unless something has used it. Its file gets another name, since
- * that often has the buyer's text and would take it to printers and into notifications.
+ * Deletes the library part that was created for an upload, unless something has used it. The file is renamed to `stem`,
+ * since its name often has the buyer's text, which must not reach printers and notifications.
  */
-function unlist(draft: Draft, { part }: Upload, stem: string): void {
+function removeFromLibrary(draft: Draft, { part }: Upload, stem: string): void {
   const isUsed = isShared(draft, part, null) || draft.find('jobs', byPart(part.id)).length > 0;
   const isUpload = part.plates.length + Number(part.model !== null) === 1 && !part.hasHistory;
   const isProfile = fileIdsIn(part).some((id) => draft.get('files', id)?.profile);
@@ -53,12 +53,15 @@ function unlist(draft: Draft, { part }: Upload, stem: string): void {
   }
 }
 
-/** Unless the file says otherwise, the plate for one part is that part. */
+/**
+ * The uploaded plate, for the item's part. If the item wants 1 part and the file does not say how many it makes, it
+ * makes 1.
+ */
 function plateFor({ wanted }: OrderItem, entry: PartPlate, { weightMg }: Fill): PartPlate {
-  const isWhole = wanted === 1 && entry.quantityFrom === 'guess';
+  const makesOne = wanted === 1 && entry.quantityFrom === 'guess';
   return {
     ...withoutSlice(entry),
-    ...(isWhole && { quantity: 1, quantityFrom: 'person' }),
+    ...(makesOne && { quantity: 1, quantityFrom: 'person' }),
     weightMg: weightMg ?? entry.weightMg,
     replacedBy: null,
   };
@@ -66,10 +69,10 @@ function plateFor({ wanted }: OrderItem, entry: PartPlate, { weightMg }: Fill): 
 
 /** Returns the order with a new item that has an empty part. What was printed from an earlier file no longer counts. */
 function withNewItem(draft: Draft, order: Order, line: OrderLine, old: OwnItem | undefined): Order {
-  const plain = { ...choiceOf({ ...line, part: '' }), name: line.name, line: line.id, perUnit: 1 };
+  const plainItem = { ...choiceOf({ ...line, part: '' }), name: line.name, line: line.id, perUnit: 1 };
   const item = withOwnPart(
     draft,
-    { ...(old?.item ?? plain), ...NO_PROGRESS },
+    { ...(old?.item ?? plainItem), ...NO_PROGRESS },
     old?.part.personal ?? { of: null, position: 0 },
   );
   // No line has the id 0.
@@ -88,52 +91,53 @@ function findUpload(draft: Draft, { fileId, plateIndex }: Fill): Upload | Comman
   return 'code' in found ? refuse(found) : found;
 }
 
-/** @param isPending whether its job needs approval, whoever sent the command */
+/** @param isPending whether the line's job needs approval, whoever sent the command */
 export function fillLine(draft: Draft, body: Fill, meta: Meta, isPending = false): CommandResult {
-  const given = activeOrder(draft, body.id);
-  if (isResult(given)) return given;
-  const line = given.lines.find(({ id }) => id === body.line);
+  const stored = activeOrder(draft, body.id);
+  if (isResult(stored)) return stored;
+  const line = stored.lines.find(({ id }) => id === body.line);
   if (line === undefined) return refuse({ code: 'noSuchLine', params: { line: body.line } });
-  const own = ownItems(libraryOf(draft), given.items, line).filter(
+  const personalised = ownItems(libraryOf(draft), stored.items, line).filter(
     ({ part }) => part.id === (body.part ?? part.id),
   );
-  const old = own.find(({ part }) => awaitsFile(part)) ?? own[0];
+  const old = personalised.find(({ part }) => awaitsFile(part)) ?? personalised[0];
   if (old === undefined && !(hasUnknownSku(line) && body.fileId !== null))
     return refuse({ code: 'notPersonalised', params: { name: line.name } });
-  if (shippedUnits(given, line) > 0 && !awaitsFile(old?.part))
+  if (shippedUnits(stored, line) > 0 && !awaitsFile(old?.part))
     return refuse({ code: 'lineShipped', params: { name: line.name } });
   const upload = findUpload(draft, body);
   if (upload && isResult(upload)) return upload;
-  const isSame = old && body.fileId !== null && fileIdsIn(old.part).includes(body.fileId);
+  const isSameFile = old && body.fileId !== null && fileIdsIn(old.part).includes(body.fileId);
   const jobs = old?.item.jobs.flatMap((id) => draft.getLiveOrArchived('jobs', id) ?? []) ?? [];
-  if (!isSame && isStarted(jobs) && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
-  const ordered = old?.item.material ?? null;
-  const stated = upload?.entry ? materialOf(libraryOf(draft), upload.entry) : null;
-  if (ordered !== null && !canBeSame(stated, ordered))
-    return refuse({ code: 'orderedIn', params: { name: line.name, material: ordered } });
-  const material = ordered ?? stated ?? body.material ?? null;
+  if (!isSameFile && isStarted(jobs) && !actorCan(draft, meta, 'jobs.manage'))
+    return forbidden('jobs.manage');
+  const orderedMaterial = old?.item.material ?? null;
+  const fileMaterial = upload?.entry ? materialOf(libraryOf(draft), upload.entry) : null;
+  if (orderedMaterial !== null && !canBeSameMaterial(fileMaterial, orderedMaterial))
+    return refuse({ code: 'orderedIn', params: { name: line.name, material: orderedMaterial } });
+  const material = orderedMaterial ?? fileMaterial ?? body.material ?? null;
   const choice = upload?.entry && { ...refOf(upload.entry), part: upload.part.id, material, colour: null };
   const refusal = choice && checkChoice(draft, choice, body.weightMg);
   if (refusal) return refuse(refusal);
 
-  // A watched folder goes on after a refusal, so nothing is changed before here.
-  if (upload) unlist(draft, upload, `${given.id}-${line.id}`);
-  if (isSame) return accept(given.id);
-  // A person may have sliced the line's model.
+  // A watched folder carries on after a refusal without discarding the draft, so nothing may change before this point.
+  if (upload) removeFromLibrary(draft, upload, `${stored.id}-${line.id}`);
+  if (isSameFile) return accept(stored.id);
+  // A first plate is taken to be a slice of the line's model, so the item keeps its part.
   const { plates = [] } = old?.part ?? {};
-  // What a mixed plate has made of that model still counts.
+  // The same goes for a part whose only plates were mixed and have been withdrawn. What those made still counts.
   const isUnsliced =
     plates.length > 0 ? plates.every(({ member }) => member?.state === 'withdrawn') : jobs.length === 0;
   const isSlice = old && upload?.entry && isUnsliced;
-  const keeps = old !== undefined && (awaitsFile(old.part) || Boolean(isSlice));
-  const order = keeps ? given : withNewItem(draft, given, line, old);
-  const position = keeps ? order.items.indexOf(old.item) : order.items.length - 1;
+  const keepsItem = old !== undefined && (awaitsFile(old.part) || Boolean(isSlice));
+  const order = keepsItem ? stored : withNewItem(draft, stored, line, old);
+  const position = keepsItem ? order.items.indexOf(old.item) : order.items.length - 1;
   const { toSlice: _, ...item } = order.items[position] as OrderItem;
   if (draft.get('slicings', item.part)) draft.remove('slicings', item.part);
 
   if (upload?.entry)
     edit(draft, 'parts', item.part, {
-      plates: [...(keeps ? plates : []), plateFor(item, upload.entry, body)],
+      plates: [...(keepsItem ? plates : []), plateFor(item, upload.entry, body)],
     });
   else if (upload) edit(draft, 'parts', item.part, { model: upload.part.model });
   if (isPending) edit(draft, 'parts', item.part, { unreviewed: true });

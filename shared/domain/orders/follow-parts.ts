@@ -5,7 +5,7 @@ import { edit } from '../handler.ts';
 import { materialsOf } from '../jobs/plates.ts';
 import {
   awaitsSlicing,
-  canBeSame,
+  canBeSameMaterial,
   colourCount,
   defaultPlate,
   isInMaterial,
@@ -34,8 +34,9 @@ import type { OrderItem, OrderLine } from './schema.ts';
 import type { Product } from '../catalogue/schema.ts';
 
 /**
- * Like `withCurrentPart`. A merge makes the choice name its plate, so that it returns with that plate. So does a split
- * that would leave it without a plate in its material, or with as many colours.
+ * Like `withCurrentPart`, but the choice also remembers its plate where it needs to. After a merge, the plate leads it
+ * back to its own part if the merge is undone. After a split, it follows the plate if its part has no other one in the
+ * same material and with as many colours.
  */
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice, before);
@@ -52,8 +53,8 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
     : next;
 }
 
-/** The colours of what a choice asked for, on the filaments of its plate now. */
-function carriedOver(draft: Draft, asked: readonly Wanted[], choice: PartChoice): Colours {
+/** The colours that a choice asked for, matched to the filaments of the plate that it has now. */
+function coloursOnNewPlate(draft: Draft, asked: readonly Wanted[], choice: PartChoice): Colours {
   const materials = asked.map((material, tool) => ({
     ...material,
     tool,
@@ -67,23 +68,33 @@ function carriedOver(draft: Draft, asked: readonly Wanted[], choice: PartChoice)
   );
 }
 
-/** Like `followPlate`. A material or colour that a product left to the plate is written down if the plate now has another. */
-function followSold(draft: Draft, before: Library, choice: Product['parts'][number], isOpen: boolean) {
+/**
+ * Like `followPlate`, for a product's part. A product that names no material or colour takes its plate's. If that plate
+ * was red PLA and the new one is black PETG, red PLA is written into the product.
+ * @param isColourOpen whether each order line chooses the colour, so that none is written
+ */
+function followProductPart(
+  draft: Draft,
+  before: Library,
+  choice: Product['parts'][number],
+  isColourOpen: boolean,
+) {
   const library = libraryOf(draft);
   const asked = wantedBy(before, choice, draft.settings.anyColour);
   const material = asked[0]?.material ?? null;
   const moved = inLatestVersion(draft, followPlate(draft, before, choice));
   // The material decides the plate, and so which colour that has.
   const keepsMaterial =
-    canBeSame(material, mainMaterial(wantedBy(library, moved, false))) && !awaitsSlicing(library, moved);
+    canBeSameMaterial(material, mainMaterial(wantedBy(library, moved, false))) &&
+    !awaitsSlicing(library, moved);
   const next = keepsMaterial ? moved : { ...moved, material };
-  const colours = carriedOver(draft, asked, next);
-  const isSame = !colours[0] || colours[0] === wantedBy(library, next, false)[0]?.colour;
-  return isOpen || isSame ? next : withColours(next, colours);
+  const colours = coloursOnNewPlate(draft, asked, next);
+  const keepsColour = !colours[0] || colours[0] === wantedBy(library, next, false)[0]?.colour;
+  return isColourOpen || keepsColour ? next : withColours(next, colours);
 }
 
-/** Like `followPlate`. It also takes the part's new name, unless it has its own. */
-function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
+/** Like `followPlate`, for an order's line or item. It also takes the part's new name, unless it was given another. */
+function followLineOrItem<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
   if (record.part === null) return record;
   const next = followPlate(draft, before, { ...record, part: record.part });
   const hasOwnName = record.name !== before.parts.get(record.part)?.name;
@@ -92,8 +103,10 @@ function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Li
 }
 
 /**
- * An item keeps its colours on another plate. Only a filament that this adds, or a first plate, adds to them.
- * @param before the library in which `given` was
+ * Gives an item that has moved to another plate the colours that it had: a red clip stays red on a plate that was
+ * sliced in black. The plate decides only the colour of an additional filament, or all colours if the item had no
+ * plate.
+ * @param before the library before the move
  */
 export function withSameColours(
   draft: Draft,
@@ -103,13 +116,13 @@ export function withSameColours(
 ): OrderItem {
   const { anyColour } = draft.settings;
   if (defaultPlate(before, given) === undefined) return withFixedColours(libraryOf(draft), moved, anyColour);
-  const colours = carriedOver(draft, wantedBy(before, withoutParts(given), anyColour), moved);
+  const colours = coloursOnNewPlate(draft, wantedBy(before, withoutParts(given), anyColour), moved);
   return { ...moved, colour: colours[0] ?? null, colours };
 }
 
 function followItem(draft: Draft, before: Library, item: OrderItem): OrderItem {
   const fixed = withFixedColours(before, item, draft.settings.anyColour);
-  return withSameColours(draft, before, item, followOrdered(draft, before, fixed));
+  return withSameColours(draft, before, item, followLineOrItem(draft, before, fixed));
 }
 
 /** @param parts those that the command has changed */
@@ -122,7 +135,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   // A product that is sold in several colours leaves its parts' colours open, so that each line can choose.
   for (const { id, parts, colours } of findAll('products'))
     edit(draft, 'products', id, {
-      parts: parts.map((part) => followSold(draft, before, part, colours.length > 0)),
+      parts: parts.map((part) => followProductPart(draft, before, part, colours.length > 0)),
     });
   // A closed order's job may be printing still, or be reopened.
   const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);
@@ -131,7 +144,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
     if (isSameValue(items, order.items)) continue;
     edit(draft, 'orders', order.id, {
       items,
-      lines: order.lines.map((line) => followOrdered(draft, before, line)),
+      lines: order.lines.map((line) => followLineOrItem(draft, before, line)),
     });
     for (const { jobs, part } of items) for (const job of jobs) edit(draft, 'jobs', job, { part });
   }

@@ -2,7 +2,7 @@
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
-import { keepApart } from '../inventory/add-job.ts';
+import { updateOtherColours } from '../inventory/add-job.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { skusOf } from '../catalogue/schema.ts';
 import { restock } from '../inventory/stock.ts';
@@ -11,7 +11,7 @@ export function followProducts(draft: Draft, meta: Meta): void {
   for (const { table, id, before } of [...draft.touched()]) {
     const product = table === 'products' ? draft.get(table, id) : undefined;
     if (table !== 'products' || product === undefined) continue;
-    for (const { part } of [...(before?.parts ?? []), ...product.parts]) keepApart(draft, part);
+    for (const { part } of [...(before?.parts ?? []), ...product.parts]) updateOtherColours(draft, part);
     if (product.retired) continue;
     for (const sku of skusOf(product))
       for (const order of draft.find('orders', bySku(sku))) resolveSkusOf(draft, order, meta);

@@ -15,17 +15,14 @@ import {
   refuse,
   steppedCommand,
 } from '../handler.ts';
-import { cancelWithPrints } from '../prints/handlers.ts';
-import { runningPrints } from '../prints/lookup.ts';
 import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { drain, type Steps } from '../steps.ts';
-import { type Id, Note } from '../text.ts';
+import type { Id } from '../text.ts';
 import { withCurrentPart } from '../catalogue/choices.ts';
 import { supplyItem, trySupplyItem } from './supply.ts';
-import { byPart } from '../state/keys.ts';
 import { findByExternalId } from './lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
@@ -51,18 +48,18 @@ import { quotedFieldsOf } from './quote.ts';
 import { storeOf } from './charges.ts';
 import { checkDiscounts } from './discounts.ts';
 import { withDiscountOnLines, withSamePayment } from './price.ts';
-import { asCancelled, setRefunded, unlessBelowRefunded } from './refunds.ts';
-import { othersWaitingFor } from './shared-plates.ts';
+import { setRefunded, unlessBelowRefunded } from './refunds.ts';
 import { withLatestVersions } from './versions.ts';
 
 export const wrongState = ({ id, state }: Order) =>
   refuse({ code: 'orderState', params: { order: id, state } });
 
-const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => liveJobs(draft, jobs));
+export const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => liveJobs(draft, jobs));
 
 /**
- * Stores an order, and finds the parts that it lacks.
- * @param before its items before an edit. Parts that were missing from an item stay so, unless more are wanted now.
+ * Stores an order, and takes the parts that it lacks from stock or queues them.
+ * @param before its items before an edit. Only an item that wants more than before is supplied, so changing the due
+ * date does not queue a cancelled job again.
  */
 export function* supplyOrder(
   draft: Draft,
@@ -74,14 +71,16 @@ export function* supplyOrder(
   const order = withLatestVersions(draft, reopenedIfOwed(given), meta);
   const items: OrderItem[] = [];
   for (const [position, item] of order.items.entries()) {
-    const raised = isActive(order) ? item.wanted - (before[position]?.wanted ?? 0) : 0;
-    const revived = () => withScrapped(draft, order, item, Math.min(raised, neededParts(order, item)));
-    const supplied = raised > 0 ? supplyItem(draft, order, revived(), meta) : item;
+    const addedParts = isActive(order) ? item.wanted - (before[position]?.wanted ?? 0) : 0;
+    const withScrapBack = () =>
+      withScrapped(draft, order, item, Math.min(addedParts, neededParts(order, item)));
+    const supplied = addedParts > 0 ? supplyItem(draft, order, withScrapBack(), meta) : item;
     if (isResult(supplied)) return supplied;
     items.push(supplied);
     yield;
   }
-  // A closed order's parts may have been merged meanwhile. Left to `settle`, that would not be logged, and block the undo.
+  // A closed order's parts may have been merged meanwhile. If `settle` moved its lines, the change would not be logged,
+  // and would block an undo.
   const lines = order.lines.map((line) => withCurrentPart(draft, line));
   draft.put('orders', { ...order, lines, items });
   return accept(order.id);
@@ -91,6 +90,7 @@ const RefundedCents = Price.optional().meta({
   description: 'All that was paid back so far. The difference is recorded as a refund today.',
 });
 
+/** After an accepted command, makes the order's refunds add up to `cents`, if that is given. */
 function withRefunded(draft: Draft, result: CommandResult, cents: number | undefined): CommandResult {
   const order = result.ok ? draft.get('orders', result.id) : undefined;
   return order && cents !== undefined ? setRefunded(draft, order, cents) : result;
@@ -115,7 +115,7 @@ export const createOrder = steppedCommand(
   function* (draft, { id: requestedId, lines, quote, refundedCents, ...fields }, meta) {
     const { externalId, currency, setupCents, shippingCents, discountCents, feeCents, taxPercent } = fields;
     const prices = lines.map((line) => line.priceCents ?? (line.discountCents || null));
-    const isShops =
+    const needsManager =
       Boolean(
         quote ||
         fields.work?.length ||
@@ -125,7 +125,7 @@ export const createOrder = steppedCommand(
         refundedCents ||
         fields.needsCheck,
       ) || [externalId, currency, feeCents, taxPercent, ...prices].some((value) => value !== null);
-    if (isShops && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+    if (needsManager && !actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
     const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);
     if (requestedId !== undefined && draft.isTaken('orders', requestedId))
@@ -182,9 +182,9 @@ export const editOrder = steppedCommand(
     const [before, edited] = isResized
       ? [withDiscountOnLines(order, order), withDiscountOnLines(order, given)]
       : [order, given];
-    const isPaid =
+    const isPaidInStore =
       lines !== undefined && order.state !== 'quote' && (order.source !== null || storeOf(order));
-    const next = isPaid ? withSamePayment(before, edited) : edited;
+    const next = isPaidInStore ? withSamePayment(before, edited) : edited;
     const result = yield* updateOrder(draft, order, next, meta);
     const tooHigh = result.ok && checkDiscounts(next, before);
     if (tooHigh) return refuse(tooHigh);
@@ -244,68 +244,6 @@ export function activeOrder(draft: Draft, id: Id): Order | CommandResult {
 /** Whether any of an order is printed or printing, so that its submitter can no longer cancel it. */
 export const isStarted = (jobs: readonly Job[]): boolean =>
   jobs.some(({ running, done }) => running + done > 0);
-
-/** The prints that other orders count on. */
-function sharedPrints(draft: Draft, job: Job, order: Id): Id[] {
-  return runningPrints(draft, job).flatMap(({ id, members }) => {
-    const parts = [job.part ?? '', ...members.map(({ part }) => part)];
-    const jobs = parts.flatMap((part) => draft.find('jobs', byPart(part)));
-    return othersWaitingFor(jobs, id, order).length > 0 ? id : [];
-  });
-}
-
-/** The running prints that an order counts on, and whose own order has been cancelled. */
-const inheritedPrints = (draft: Draft, order: Order) =>
-  jobsOf(draft, order)
-    .flatMap(({ coveredBy }) => coveredBy.flatMap((id) => draft.get('prints', id) ?? []))
-    .filter(({ outcome, job }) => {
-      const owner = draft.get('orders', draft.get('jobs', job)?.order);
-      return outcome === 'running' && owner?.state === 'cancelled';
-    });
-
-export const cancelOrder = command(
-  {
-    permission: 'jobs.submit',
-    summary:
-      'Cancel what is still due of an order. The parts set aside for it go to stock. A submitter can cancel their own until it is printed.',
-    sets: ['orders.state'],
-  },
-  ById.extend({
-    stopPrints: z
-      .boolean()
-      .default(false)
-      .meta({ description: 'Otherwise, running prints finish. One that another order needs always does.' }),
-    declineReason: Note.optional().meta({ description: "Declines a submitter's order. It may be empty." }),
-  }),
-  (draft, { id, stopPrints, declineReason = null }, meta) => {
-    const order = draft.get('orders', id);
-    if (order === undefined) return notFound('orders', id);
-    if (isClosed(order)) return wrongState(order);
-    const jobs = order.items.flatMap((item) =>
-      item.jobs.flatMap((job) => draft.getLiveOrArchived('jobs', job) ?? []),
-    );
-    if ((isStarted(jobs) || order.shipments.length > 0) && !actorCan(draft, meta, 'jobs.manage'))
-      return forbidden('jobs.manage');
-    if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
-    const inherited = stopPrints && actorCan(draft, meta, 'jobs.manage') ? inheritedPrints(draft, order) : [];
-    edit(draft, 'orders', id, { ...asCancelled(order, meta.at), declineReason });
-    for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
-      const result = cancelWithPrints(draft, job, [], meta, sharedPrints(draft, job, id));
-      if (!result.ok) return result;
-    }
-    for (const [starter, prints] of Map.groupBy(inherited, ({ job }) => job)) {
-      const job = draft.get('jobs', starter);
-      if (job === undefined) continue;
-      const unrelated = runningPrints(draft, job).filter(
-        (own) => !prints.some((print) => print.id === own.id),
-      );
-      const kept = [...sharedPrints(draft, job, id), ...unrelated.map((print) => print.id)];
-      const result = cancelWithPrints(draft, job, [], meta, kept);
-      if (!result.ok) return result;
-    }
-    return accept(id);
-  },
-);
 
 export const acceptQuote = command(
   {

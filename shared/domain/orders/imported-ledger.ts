@@ -1,6 +1,6 @@
 /**
  * What an imported order has set aside, shipped, taken back and refunded. Its items' totals are worked out from these
- * records, and lots are fitted to the parts, so that an edited file cannot set them apart.
+ * records, and lots are fitted to the parts, so that even an edited file cannot make them disagree.
  */
 import { z } from 'zod';
 import { distinctBy, sumBy } from '../../lib/arrays.ts';
@@ -23,31 +23,34 @@ import {
 } from './schema.ts';
 import type { Return, Shipment, ShippedParts } from './shipment-schema.ts';
 
-/** The longest list that a command can have within another. Longer ones are given as rows with their record's number. */
-export const MAX_IN_ROW = 100;
-/** These are far enough below the largest exact integer for sums to stay exact. */
+/**
+ * The longest list that a command can have inside another list. Longer ones come as top-level rows that name their
+ * record.
+ */
+export const MAX_NESTED_LIST = 100;
+/** This limit and `MAX_MILLICENTS` are low enough for sums to stay exact integers. */
 export const Amount = Count.max(1e9);
-const MAX_WORTH = 1e13;
-const Worth = Count.max(MAX_WORTH);
+const MAX_MILLICENTS = 1e13;
+const Millicents = Count.max(MAX_MILLICENTS);
 
-export const Entry = MadeOfInput.extend({ quantity: Amount.min(1) });
+export const ImportedStockEntry = MadeOfInput.extend({ quantity: Amount.min(1) });
 
 const UnitCost = z.object({
-  filament: Worth,
-  machine: Worth,
-  energy: Worth,
-  printMs: Worth,
+  filament: Millicents,
+  machine: Millicents,
+  energy: Millicents,
+  printMs: Millicents,
   isComplete: z.boolean(),
 });
 
 export const ImportedLots = z
   .array(z.object({ quantity: Amount.min(1), unitCost: UnitCost.optional() }))
-  .max(MAX_IN_ROW)
+  .max(MAX_NESTED_LIST)
   .refine(
     (lots) =>
       sumBy(lots, ({ quantity, unitCost: cost }) =>
         cost ? quantity * (cost.filament + cost.machine + cost.energy) : 0,
-      ) <= MAX_WORTH,
+      ) <= MAX_MILLICENTS,
     'cost too much',
   )
   .default([])
@@ -55,7 +58,7 @@ export const ImportedLots = z
 
 const withoutPrints = (lots: z.output<typeof ImportedLots>) => lots.map((lot) => ({ ...lot, print: null }));
 
-/** Exactly `count` parts. If the lots have 3 of 5, the other 2 were only counted. */
+/** Lots for exactly `count` parts. If the imported lots cover 3 of 5 parts, the other 2 cost nothing. */
 export function lotsFor(count: number, lots: z.output<typeof ImportedLots>): Lots {
   const { taken } = takeLots(withoutPrints(lots), count);
   return joinLots(taken, [{ print: null, quantity: count - countOfLots(taken) }]);
@@ -64,11 +67,11 @@ export function lotsFor(count: number, lots: z.output<typeof ImportedLots>): Lot
 const listOf = <S extends z.ZodObject>(row: S) => z.array(row).max(MAX_ORDER_LINES).default([]);
 const number = Amount.meta({ description: "Counts the order's shipments and returns together, from 1." });
 const Bought = z
-  .array(z.object({ part: Id, quantity: Amount, unitMillicents: Worth.nullable() }))
-  .max(MAX_IN_ROW);
+  .array(z.object({ part: Id, quantity: Amount, unitMillicents: Millicents.nullable() }))
+  .max(MAX_NESTED_LIST);
 const ItemParts = z.object({
   item: Amount.meta({ description: 'A position in `items`.' }),
-  parts: z.array(Entry).max(MAX_IN_ROW),
+  parts: z.array(ImportedStockEntry).max(MAX_NESTED_LIST),
   lots: ImportedLots,
 });
 
@@ -104,9 +107,9 @@ export const ImportedLedger = z.object({
   refunds: listOf(z.object({ at: Timestamp, line: Amount.nullable(), units: Amount, cents: Discount })),
 });
 type ImportedLedger = z.output<typeof ImportedLedger>;
-type Moved = ImportedLedger['movedParts'][number];
+type MovedParts = ImportedLedger['movedParts'][number];
 
-function withShipment(order: Order, shipment: Omit<Shipment, 'items'>, rows: readonly Moved[]): Order {
+function withShipment(order: Order, shipment: Omit<Shipment, 'items'>, rows: readonly MovedParts[]): Order {
   const items = rows.map(({ item, part, parts, lots }) => ({
     item,
     part,
@@ -116,20 +119,24 @@ function withShipment(order: Order, shipment: Omit<Shipment, 'items'>, rows: rea
   return { ...order, shipments: [...order.shipments, { ...shipment, items }] };
 }
 
-/** Null if the customer did not have those parts. */
-function withReturn(order: Order, head: Omit<Return, 'items'>, rows: readonly Moved[]): Order | null {
+/** Adds a return to the order. Null if the customer did not have those parts. */
+function withReturn(
+  order: Order,
+  returned: Omit<Return, 'items'>,
+  rows: readonly MovedParts[],
+): Order | null {
   const items: ShippedParts[] = [];
-  const next = { ...order, returns: [...order.returns, { ...head, items }] };
+  const next = { ...order, returns: [...order.returns, { ...returned, items }] };
   for (const { item, part, parts, lots } of rows) {
-    const kept = keptByCustomer(next, item).find((row) => row.part === part);
-    if (kept === undefined || withEntries(negated(kept.parts), parts).length > 0) return null;
-    const { taken } = takeLots(kept.lots, countOf(parts), withoutPrints(lots));
+    const withCustomer = keptByCustomer(next, item).find((row) => row.part === part);
+    if (withCustomer === undefined || withEntries(negated(withCustomer.parts), parts).length > 0) return null;
+    const { taken } = takeLots(withCustomer.lots, countOf(parts), withoutPrints(lots));
     items.push({ item, part, parts: withEntries([], parts), lots: taken });
   }
-  return { ...next, items: withReplacements(next, { ...head, items }, 1) };
+  return { ...next, items: withReplacements(next, { ...returned, items }, 1) };
 }
 
-/** Null unless the records are numbered without a gap, and each row belongs to one of them. */
+/** Adds the shipments and returns in order. Null if their numbers have a gap, or a row belongs to none of them. */
 function withRecords(empty: Order, { shipments, returns, shippedLines, movedParts }: ImportedLedger) {
   const lines = Map.groupBy(shippedLines, (row) => row.number);
   const moved = Map.groupBy(movedParts, (row) => row.number);
@@ -164,8 +171,8 @@ function addsUp(order: Order, { allocated, movedParts, shippedLines }: ImportedL
 }
 
 /**
- * Gives an order without any progress its records. Null if they contradict it, as when it has shipped 5 of the 4 that were
- * ordered.
+ * Adds the imported records to an order that has no progress yet. Null if they contradict it, as when 5 of the 4
+ * ordered units were shipped.
  */
 export function withLedger(empty: Order, ledger: ImportedLedger): Order | null {
   const recorded = withRecords(empty, ledger);

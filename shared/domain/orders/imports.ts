@@ -19,7 +19,7 @@ import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, libraryOf, partsWith, partsWithModel } from '../parts/plates.ts';
 import {
   canBeStocked,
-  isCondemned,
+  isScrappedVersion,
   isSamePlate,
   Name,
   type Part,
@@ -36,7 +36,7 @@ import { BoughtParts } from '../catalogue/bought-parts.ts';
 import { ChoiceInput, withCurrentPart } from '../catalogue/choices.ts';
 import { withFixedColours } from '../catalogue/colours.ts';
 import { resolveSkusOf } from './handlers.ts';
-import { keepApart } from '../inventory/add-job.ts';
+import { updateOtherColours } from '../inventory/add-job.ts';
 import { findByExternalId } from './lookup.ts';
 import { checkImportedRefunds } from './refunds.ts';
 import { withLines } from './lines.ts';
@@ -62,11 +62,11 @@ import { setLots } from '../inventory/adjustments.ts';
 import { joinLots } from '../inventory/lots.ts';
 import {
   Amount,
-  Entry,
+  ImportedStockEntry,
   ImportedLedger,
   ImportedLots,
   lotsFor,
-  MAX_IN_ROW,
+  MAX_NESTED_LIST,
   withLedger,
 } from './imported-ledger.ts';
 
@@ -110,7 +110,10 @@ const Plates = z
   .refine((plates) => distinctBy(plates, formatPlateRef).length === plates.length, 'must not repeat a plate')
   .refine((plates) => plates.every(leadsToCurrent), 'must have the latest revision of each plate');
 
-/** What this shop's people have said about a plate comes first, then the export, unless that only repeats the file. */
+/**
+ * Combines an imported plate with the shop's record of it. The quantity that a person gave in this shop comes first,
+ * then one that a person gave in the exporting shop, and then this shop's reading of the file.
+ */
 function reconcile(owner: Part | undefined, imported: PartPlate): PartPlate {
   const own = entryOf(owner, imported);
   if (owner === undefined || own === undefined) return imported;
@@ -140,9 +143,9 @@ export const importPart = command(
     templateZip: TemplateZip.default(null),
     templateColours: TemplateColours.nullable().default(null),
     personal: Personal.extend({ of: Id.nullable() }).nullable().default(null),
-    stock: z.array(Entry).max(MAX_ITEMS),
+    stock: z.array(ImportedStockEntry).max(MAX_ITEMS),
     lots: ImportedLots,
-    scrapped: z.array(Entry).max(MAX_ITEMS).default([]),
+    scrapped: z.array(ImportedStockEntry).max(MAX_ITEMS).default([]),
     hasHistory: z.boolean().default(false),
     bought: NewBought.extend({ stock: z.int().min(-1e9).max(1e9) })
       .nullable()
@@ -219,13 +222,13 @@ const Line = Choice.extend({
     .array(ValueInput.extend({ isText: LineValue.shape.isText }))
     .max(MAX_OPTIONS)
     .default([]),
-  contains: z.array(Sku).max(MAX_IN_ROW).optional(),
+  contains: z.array(Sku).max(MAX_NESTED_LIST).optional(),
   byHand: z.literal(true).optional(),
   sameOnAll: z.literal(true).optional(),
   part: Id.nullable(),
   boughtParts: z
     .array(z.object({ part: Id, quantity: Amount }))
-    .max(MAX_IN_ROW)
+    .max(MAX_NESTED_LIST)
     .optional(),
 });
 
@@ -240,7 +243,10 @@ const Item = Choice.extend({
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });
 
-/** Makes the item the owner of its imported jobs, which arrive as ordinary ones. One without its file has no part yet. */
+/**
+ * Gives the order an item's imported jobs, which arrive as ordinary ones, and returns those that it could take. A job
+ * whose file is not in the library has no part yet.
+ */
 function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'jobs' | 'part'>): Id[] {
   return jobs.filter((id) => {
     const job = draft.get('jobs', id);
@@ -289,10 +295,11 @@ export const importOrder = command(
       .map((item) => withFixedColours(libraryOf(draft), item, draft.settings.anyColour));
     const lines = body.lines.map((line) => withCurrentPart(draft, line));
     const partOf = (item: number) => draft.get('parts', items[item]?.part);
-    // A condemned version's parts are scrap, which an import does not write off again.
+    // The parts of a scrapped version were written off before the export, so they are not imported and written off
+    // again.
     const allocated = given.filter(({ item }) => {
       const owner = partOf(item);
-      return owner === undefined || !isCondemned(owner);
+      return owner === undefined || !isScrappedVersion(owner);
     });
     const ledger = { allocated, shipments, returns, shippedLines, movedParts, refunds };
     const order = withLedger(newRecord(orderFields, { ...body, ...withLines(items, lines) }), ledger);
@@ -310,7 +317,7 @@ export const importOrder = command(
       const owner = partOf(item);
       if (owner) setLots(draft, owner, joinLots(owner.lots, lotsFor(countOf(parts), lots)));
     }
-    for (const item of items) if (item.jobs.length > 0) keepApart(draft, item.part);
+    for (const item of items) if (item.jobs.length > 0) updateOtherColours(draft, item.part);
     if (isActive(order)) resolveSkusOf(draft, order, meta);
     return accept(id);
   },

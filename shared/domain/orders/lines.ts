@@ -28,7 +28,7 @@ import { isSpelt } from '../catalogue/option-names.ts';
 import { factorOf, termsOf } from '../catalogue/variants.ts';
 import { buyersTexts, type Choice, ValuesInput, withAdded } from '../catalogue/option-schema.ts';
 import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
-import { isIgnored } from './lookup.ts';
+import { isIgnoredSku } from './lookup.ts';
 import { shareOf } from './price.ts';
 import { personalise, withOwnPart } from './own-parts.ts';
 import { bySku } from '../state/keys.ts';
@@ -102,10 +102,10 @@ const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line
   ...fields,
 });
 
-/** The parts of a bundle that its order's other lines make. Null until all of those are understood. */
+/** The parts of a bundle that the order also lists on lines of their own. Null while one of those SKUs is unknown. */
 function bundledParts(draft: Draft, { contains = [] }: OrderLine): ReadonlySet<Id> | null {
   const products = contains
-    .filter((sku) => !isIgnored(draft, sku))
+    .filter((sku) => !isIgnoredSku(draft, sku))
     .map((sku) => draft.find('products', bySku(sku))[0]);
   const parts = products.flatMap((product) =>
     product ? [...product.parts, ...product.boughtParts].map(({ part }) => part) : [],
@@ -127,18 +127,18 @@ function handMadeItem(
   return withOwnPart(draft, item, { of: null, position: 0 });
 }
 
-/** Gives a line that waits its product and its items, once its SKU and its values are understood. */
+/** Gives a waiting line its product and its items, once its SKU and all its values are known. */
 export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
   const { unknown, parts, values, colours, choices } = configure(optionContextIn(draft), product, line);
-  const elsewhere = bundledParts(draft, line);
-  if (unknown.length > 0 || elsewhere === null) return { line: { ...line, values }, items: [] };
+  const onOtherLines = bundledParts(draft, line);
+  if (unknown.length > 0 || onOtherLines === null) return { line: { ...line, values }, items: [] };
   const name = line.name === line.sku ? product.name : line.name;
   const terms = termsOf(product, choices);
   const priceCents = line.priceCents ?? terms.priceCents;
-  const boughtParts = terms.boughtParts.filter(({ part }) => !elsewhere.has(part));
+  const boughtParts = terms.boughtParts.filter(({ part }) => !onOtherLines.has(part));
   // A product of bought parts alone is only picked, unless it carries the buyer's text.
   const isByHand =
     product.parts.length === 0 && (terms.boughtParts.length === 0 || buyersTexts({ values }).length > 0);
@@ -155,7 +155,7 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
     items: isByHand
       ? [handMadeItem(draft, line.id, product.name, colours, choices)]
       : parts
-          .filter(({ part }) => !elsewhere.has(part))
+          .filter(({ part }) => !onOtherLines.has(part))
           .map((choice) => {
             const name = findPart(library, choice.part)?.name ?? product.name;
             const item = newItem(draft, choice, { line: line.id, name, perUnit: choice.quantity });
@@ -164,14 +164,17 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   };
 }
 
-/** Blue/Red for a part that shows one filament is a mistake, unless the shop or the product has such a filament. */
+/**
+ * Refuses two colours, such as Blue/Red, for a part with one visible filament. It is allowed if the product offers
+ * Blue/Red or the shop has a two-tone filament of that name.
+ */
 function checkTwoTone(draft: Draft, given: LineInput, { line, items }: Expanded): Refusal | null {
   const [typed] = coloursOf(given);
   if (!typed || parseColours(typed).length < 2) return null;
   const product = draft.get('products', line.product);
-  const isSold =
+  const isOffered =
     product && optionsOf(product).some(({ values }) => values.some((value) => isSpelt(value, typed)));
-  if (isSold || optionContextIn(draft).colourNamed(typed) !== undefined) return null;
+  if (isOffered || optionContextIn(draft).colourNamed(typed) !== undefined) return null;
   // A file that is yet to be made may have several filaments.
   const item = items.find(({ part, colour }) => colour === typed && !awaitsFile(draft.get('parts', part)));
   if (item === undefined) return null;
@@ -184,7 +187,7 @@ function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal
   return 'code' in expanded ? expanded : (checkTwoTone(draft, given, expanded) ?? expanded);
 }
 
-const textMark = ({ texts }: LineInput) => (texts === 'sameOnAll' ? { sameOnAll: true as const } : {});
+const sameOnAllField = ({ texts }: LineInput) => (texts === 'sameOnAll' ? { sameOnAll: true as const } : {});
 
 function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
   const { sku = null, quantity, priceCents = null, discountCents = 0, values = [], contains } = given;
@@ -198,7 +201,7 @@ function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refu
     values,
     product: null,
     ...(contains && { contains }),
-    ...textMark(given),
+    ...sameOnAllField(given),
   };
   if (sku !== null)
     return expandSku(draft, {
@@ -216,7 +219,11 @@ function expandLine(draft: Draft, id: number, given: LineInput): Expanded | Refu
   };
 }
 
-const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineInput & keyof OrderLine)[]) =>
+const changesAny = (
+  old: OrderLine,
+  given: LineInput,
+  fields: readonly (keyof LineInput & keyof OrderLine)[],
+) =>
   fields.some(
     (field) =>
       given[field] !== undefined &&
@@ -251,26 +258,27 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   );
   const keepsPart =
     'code' in found
-      ? !changes(old, given, ['part', 'fileId', 'plateIndex'])
+      ? !changesAny(old, given, ['part', 'fileId', 'plateIndex'])
       : isVersionOf(libraryOf(draft), found.part.id, old.part) &&
         old.part !== null &&
         !changesFilament(draft, { ...old, part: old.part }, found.entry);
-  const isSameThing = keepsPart && !changes(old, given, ['sku']);
+  const isSameArticle = keepsPart && !changesAny(old, given, ['sku']);
   const keepsColours =
     (given.colours === undefined && given.colour === undefined) ||
     sameText(colourText(given).replace(/ *\/ */g, '/'), colourText(old));
   const keepsValues = given.values === undefined || isSameValue(given.values, plainValues(old));
-  if (isSameThing && keepsColours && keepsValues && !changes(old, given, ['material'])) {
+  if (isSameArticle && keepsColours && keepsValues && !changesAny(old, given, ['material'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
     const cancelled = Math.min(old.cancelled, quantity);
-    const line = { ...old, quantity, name, priceCents, discountCents, cancelled, ...textMark(given) };
-    // Its text may have stopped being a question, by the answer or by the new quantity.
+    const line = { ...old, quantity, name, priceCents, discountCents, cancelled, ...sameOnAllField(given) };
+    // A line that waits because its text may be a list is tried again, since the answer or the new quantity may settle
+    // that.
     return given.texts || quantity !== old.quantity ? expandSku(draft, line) : { line, items: [] };
   }
-  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
+  const base = isSameArticle ? old : { fileId: given.plateIndex ? old.fileId : null };
   const values = keepsValues ? [...old.values] : given.values;
-  const own = keepsValues || !hasColoursFromValues(draft, old) ? old : {};
-  const colours = [...coloursOf(keepsColours ? own : given)];
+  const colourSource = keepsValues || !hasColoursFromValues(draft, old) ? old : {};
+  const colours = [...coloursOf(keepsColours ? colourSource : given)];
   return newLine(draft, nextId, {
     ...base,
     ...(keepsValues && old.sameOnAll && { texts: 'sameOnAll' }),
@@ -283,8 +291,8 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   });
 }
 
-/** The lines that take the place of one whose text lists an entry for each unit. */
-function unitsOf(
+/** Splits a line whose text lists an entry for each unit: 3 tags with "Emma, Liam, Noah" become 3 lines of 1 tag. */
+function splitByText(
   old: OrderLine | undefined,
   { texts, values: given }: LineInput,
 ): LineInput[] | Refusal | undefined {
@@ -292,10 +300,11 @@ function unitsOf(
   const entries = listingText(old)?.entries.length;
   if (entries === undefined) return undefined;
   if (entries !== old.quantity) return { code: 'textCount', params: { entries, quantity: old.quantity } };
-  // Another answer may have added a value that it lacked.
+  // The same edit may give the line a value that it lacked, which every new line then gets.
   const added =
     given?.filter(
-      ({ option, value }) => !old.values.some((own) => own.option === option && own.value === value),
+      ({ option, value }) =>
+        !old.values.some((existing) => existing.option === option && existing.value === value),
     ) ?? [];
   const { sku, name, priceCents, contains } = old;
   const colours = [...coloursOf(old)];
@@ -321,7 +330,7 @@ export function* resolveLines(
     const old = unclaimed.get(input.id ?? -1);
     if (input.id !== undefined && !unclaimed.delete(input.id))
       return { code: 'noSuchLine', params: { line: input.id } };
-    const units = unitsOf(old, input);
+    const units = splitByText(old, input);
     if (units && 'code' in units) return units;
     for (const unit of units ?? [input]) {
       const expanded = old && !units ? editLine(draft, old, nextId, unit) : newLine(draft, nextId, unit);

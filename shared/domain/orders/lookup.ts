@@ -9,33 +9,36 @@ export function findByExternalId(shop: Draft | State, externalId: string | null)
   return externalId === null ? undefined : draft.find('orders', byExternalId(externalId))[0];
 }
 
-/** A submitter who has been removed is known by the approval that their order needed. */
-export const isSubmittersBy = (role: string | undefined, { needsApproval }: Order): boolean =>
+/**
+ * Whether a sender with this role is a submitter. If the sender has been removed, an order that needed approval counts
+ * as a submitter's.
+ */
+export const isSubmitterRole = (role: string | undefined, { needsApproval }: Order): boolean =>
   role === undefined ? needsApproval : role === 'submitter';
 
-export function isSubmitters(draft: Draft, order: Order): boolean {
+export function isFromSubmitter(draft: Draft, order: Order): boolean {
   const { submittedBy } = order;
-  return isSubmittersBy(
+  return isSubmitterRole(
     draft.get('users', submittedBy)?.role ?? draft.get('tokens', submittedBy)?.scope,
     order,
   );
 }
 
 /**
- * The external id for an order from a store or a file. Earlier versions let submitters set one, and their orders must not
- * be taken for a buyer's.
+ * The external id for an order from a store or a file. Earlier releases let submitters set one, and their orders must
+ * not be taken for a buyer's: if a submitter's order has `etsy:42`, the buyer's gets `etsy:42+`.
  */
 export function shopsExternalId(shop: Draft | State, externalId: string): string {
   const draft = shop instanceof Draft ? shop : new Draft(shop);
   const order = findByExternalId(draft, externalId);
-  return order && isSubmitters(draft, order) ? shopsExternalId(draft, `${externalId}+`) : externalId;
+  return order && isFromSubmitter(draft, order) ? shopsExternalId(draft, `${externalId}+`) : externalId;
 }
 
 /**
  * The orders that came with one number from different stores, and the external id for the next. The first is
  * `shopify:#1001`, and the second `shopify:#1001@2`.
  */
-export function namesakesOf(draft: Draft, externalId: string) {
+export function ordersWithSameNumber(draft: Draft, externalId: string) {
   const orders: Order[] = [];
   for (;;) {
     const freeId = shopsExternalId(
@@ -48,7 +51,7 @@ export function namesakesOf(draft: Draft, externalId: string) {
   }
 }
 
-/** Whether the shop has said that it does not print this, and has not made a product of it since. */
-export const isIgnored = (draft: Draft, sku: string): boolean =>
+/** Whether the shop has said that it does not print this SKU, and has not made a product of it since. */
+export const isIgnoredSku = (draft: Draft, sku: string): boolean =>
   draft.settings.ignoredSkus.some((ignored) => sameText(ignored, sku)) &&
   draft.find('products', bySku(sku)).length === 0;

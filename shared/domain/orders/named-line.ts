@@ -9,33 +9,42 @@ import { hasUnknownSku, isActive, type Order, type OrderLine } from './schema.ts
 
 export type NamedLine = Readonly<{ order: Order; line: OrderLine }>;
 
-/** A slicer may replace punctuation. That between digits stays, so that `0.20mm` has no 20. */
+/**
+ * A text's words in lower case, between spaces. Punctuation is dropped, since a slicer may replace it. A decimal point
+ * stays, so that `0.20mm` does not name order 20.
+ */
 const wordsOf = (text: string) =>
   ` ${lowerCase(text)
     .replace(/(?<=\d)[.,](?=\d)/g, '·')
     .replace(/[\0-"$-/:-@[-`{-~]+/g, ' ')
     .replaceAll('#', ' # ')} `.replace(/ +/g, ' ');
 
-const has = (name: string, text: string) => wordsOf(text).trim() !== '' && name.includes(wordsOf(text));
+const hasWords = (name: string, text: string) => wordsOf(text).trim() !== '' && name.includes(wordsOf(text));
 
 const numbersOf = ({ id, source, externalId }: Order) =>
   [id, source?.number ?? externalId?.split(':').at(-1) ?? ''].map((number) =>
     number.replace(/^#|@\d+$/g, ''),
   );
 
-/** Names are full of short numbers, so one counts only after a word for it, or with the buyer's text. */
-function isNamed(name: string, order: Order, hasText: boolean): boolean {
+/**
+ * Whether a file's name has the order's number. Names are full of short numbers, so one of up to 3 characters counts
+ * only after `#`, `order` or `bestellung`, or if the name also has the buyer's text.
+ */
+function namesOrder(name: string, order: Order, hasText: boolean): boolean {
   return numbersOf(order).some((number) =>
     number.length > 3 || hasText
-      ? has(name, number)
-      : number !== '' && ['#', 'order', 'bestellung'].some((word) => has(name, `${word} ${number}`)),
+      ? hasWords(name, number)
+      : number !== '' && ['#', 'order', 'bestellung'].some((word) => hasWords(name, `${word} ${number}`)),
   );
 }
 
-/** How much of the buyer's text a name has. Anna-Lena's file also names Anna. */
-const textIn = (name: string, line: OrderLine) =>
+/**
+ * How many characters of the buyer's text a name has. `Anna-Lena.stl` matches both Anna and Anna-Lena, and the longer
+ * wins.
+ */
+const matchedTextLength = (name: string, line: OrderLine) =>
   buyersTexts(withLikelyTexts(line)).reduce(
-    (sum, { value }) => sum + (has(name, value) ? value.length : 0),
+    (sum, { value }) => sum + (hasWords(name, value) ? value.length : 0),
     0,
   );
 
@@ -45,14 +54,14 @@ const textIn = (name: string, line: OrderLine) =>
  */
 export function linesNamedIn(library: Library, orders: Iterable<Order>, fileName: string): NamedLine[] {
   const name = wordsOf(fileName);
-  const named = [...orders].filter((order) => isActive(order) && isNamed(name, order, true));
+  const named = [...orders].filter((order) => isActive(order) && namesOrder(name, order, true));
   const found = named.flatMap((order) =>
     order.lines.flatMap((line) => {
-      const own = ownItems(library, order.items, line);
+      const personalised = ownItems(library, order.items, line);
       const isWaiting =
-        own.some(({ part }) => awaitsFile(part)) || (hasUnknownSku(line) && line.values.length > 0);
-      const text = textIn(name, line);
-      const isMeant = (isWaiting || own.length > 0) && isNamed(name, order, text > 0);
+        personalised.some(({ part }) => awaitsFile(part)) || (hasUnknownSku(line) && line.values.length > 0);
+      const text = matchedTextLength(name, line);
+      const isMeant = (isWaiting || personalised.length > 0) && namesOrder(name, order, text > 0);
       return isMeant ? { order, line, text, isWaiting } : [];
     }),
   );

@@ -2,13 +2,18 @@
 import { FEE_STORES } from '../settings/schema.ts';
 import type { Order } from './schema.ts';
 
-/** What follows the number tells apart two stores that have both used it. */
+/**
+ * An imported order's external id, such as `shopify:#1001@2`. The `@2` tells apart two stores that have both used
+ * #1001.
+ */
 const IMPORTED = new RegExp(`^(?:${FEE_STORES.join('|')}):(.*?)\\+*(?:@.*)?$`);
 
 /** The order's number as its customer knows it, without what an import adds. */
 export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
   externalId?.replace(IMPORTED, '$1') ?? null;
 
-/** An order's one name on screens and on paper: 3100106 if Etsy calls it so, and otherwise O-0007. */
+/**
+ * What an order is called on screens and on paper: its store's number, such as 3100106, or else its id, such as O-0007.
+ */
 export const orderNumberOf = (order: Pick<Order, 'id' | 'externalId'>): string =>
   customerReferenceOf(order) ?? order.id;

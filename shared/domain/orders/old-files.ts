@@ -13,7 +13,7 @@ import type { StoredFile } from '../files/schema.ts';
 import { sweepLooseFiles } from './attachments.ts';
 import { isClosed } from './schema.ts';
 
-/** Bounds what one command changes. */
+/** The most parts, and the most orders, whose files one command deletes. */
 export const MAX_CLEARED_PARTS = 200;
 
 export const OrderFiles = z.object({
@@ -40,7 +40,7 @@ const oldParts = (draft: Draft, before: number) =>
     .values()
     .filter((part) => !isNeeded(draft, part));
 
-/** The file, unless it is a profile or some other part has it too, as when two buyers are both called Emma. */
+/** The file, if only these parts use it and it is not a profile. Two buyers who are both called Emma share one file. */
 function fileOnlyOf(draft: Draft, parts: ReadonlySet<Part>, id: Id) {
   const file = draft.get('files', id);
   const isOnlyTheirs = draft.find('parts', byFile(id)).every((part) => parts.has(part));
@@ -52,7 +52,10 @@ function* filesOnlyOf(draft: Draft, parts: readonly Part[]) {
   for (const id of new Set(parts.flatMap(fileIdsIn))) yield fileOnlyOf(draft, owners, id);
 }
 
-/** Each attachment, with the closed orders from before a time that have it. `isOnlyTheirs` if no other order does. */
+/**
+ * Each attachment, with the closed orders from before `before` that list it. `isOnlyTheirs` is true if no other order
+ * does.
+ */
 function* oldAttachments(draft: Draft, before: number) {
   for (const file of [...draft.all('attachedFiles')].sort(inIdOrder)) {
     const all = draft.find('orders', byAttachment(file.id));

@@ -10,8 +10,8 @@ import { SHAPES } from '../entities.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Order, Part, Print } from '../model.ts';
-import { findPart, isInDoubt, latestVersion } from '../parts/plates.ts';
-import { isCondemned, type MadeOf, type StockEntry } from '../parts/schema.ts';
+import { findPart, awaitsVersionAnswer, latestVersion } from '../parts/plates.ts';
+import { isScrappedVersion, type MadeOf, type StockEntry } from '../parts/schema.ts';
 import { countOf, covering, negated } from '../parts/stock.ts';
 import { orderLogs, orderLogShop, SIGN, signSpools } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
@@ -65,7 +65,8 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
     usableBy(shop, item, false, shop.products.values()),
   );
   const part = findPart(shop, item.part);
-  if (job.askedColours.length === 0 && !isInDoubt(part)) expect(part?.stock.filter(usable)).toEqual([]);
+  if (job.askedColours.length === 0 && !awaitsVersionAnswer(part))
+    expect(part?.stock.filter(usable)).toEqual([]);
 }
 
 function checkOrders(shop: OrderShop): void {
@@ -95,7 +96,7 @@ function checkPlates(shop: OrderShop): void {
     (candidate) => !candidate.substitute && candidate.outputs.length === 0,
   )) {
     const { part } = shop.job(print.job ?? '');
-    if (isInDoubt(findPart(shop, part))) continue;
+    if (awaitsVersionAnswer(findPart(shop, part))) continue;
     const suits = (item: OrderItem) =>
       item.part === part &&
       print.madeOf !== null &&
@@ -207,7 +208,7 @@ const isRecoloured = (shop: OrderShop, before: readonly Print[]) =>
 const isCondemnedPrintChanged = (shop: OrderShop, before: readonly Print[]) =>
   [...shop.prints.values()].some((print) => {
     const part = before.includes(print) ? undefined : findPart(shop, print.outputs[0]?.part);
-    return part !== undefined && isCondemned(part);
+    return part !== undefined && isScrappedVersion(part);
   });
 
 /** The command of an activity, or the one that it undoes. */
@@ -302,8 +303,8 @@ it('every part is in exactly one order or in the stock of its colour, and orders
         const action = command.type === 'activity.undo' ? actionOf(shop, String(command.id)) : command.type;
         const gone = goneOf(shop.prints.values()) - goneOf(prints);
         // The parts of a condemned version are discarded when their plate is cleared, and forgotten if it is used again.
-        const isScrapping = hasCondemned || [...shop.parts.values()].some(isCondemned);
-        hasCondemned = [...shop.parts.values()].some(isCondemned);
+        const isScrapping = hasCondemned || [...shop.parts.values()].some(isScrappedVersion);
+        hasCondemned = [...shop.parts.values()].some(isScrappedVersion);
         const mayDiscard = isScrapping && (action === 'part.revise' || isCondemnedPrintChanged(shop, prints));
         if (action !== 'part.count' && !mayDiscard) {
           expect(sum([...now.values()])).toBe(sum([...excess.values()]) + gone);

@@ -26,7 +26,10 @@ export function withOwnPart(draft: Draft, item: OrderItem, { of, position }: Ori
   return { ...item, part: id, fileId: null, plateIndex: null };
 }
 
-/** A text that names no parts is for the product's templates, or for all its parts if it has none. */
+/**
+ * Whether a part of a product carries a buyer's text. If the product has a template, the text's option must name the
+ * part. Otherwise, every text that the part was given counts.
+ */
 function carriesText(draft: Draft, { parts, options }: Product, { position, texts }: ChosenPart): boolean {
   const isNamed = (text: OrderedValue) =>
     options.some((option) => option.name === text.option && option.parts.includes(position));
@@ -34,7 +37,7 @@ function carriesText(draft: Draft, { parts, options }: Product, { position, text
   return texts.some((text) => !hasTemplate || isNamed(text));
 }
 
-/** Call for each new item. One that has a template or carries the buyer's text gets its own part, in the same material. */
+/** Gives a new item a part of its own, in the same material, if it has a template or carries the buyer's text. */
 export function personalise(
   draft: Draft,
   item: OrderItem,
@@ -68,7 +71,9 @@ export function textsFor({ lines, items }: Order, part: Id): string[] {
   return line ? buyersTexts(line).map(({ value }) => value) : [];
 }
 
-/** Without a product to say which values the buyer typed, their names have to. */
+/**
+ * Marks the values that a buyer probably typed, going by their options' names, on a line that has no product to say so.
+ */
 export const withLikelyTexts = (line: OrderLine): OrderLine =>
   hasUnknownSku(line)
     ? {

@@ -12,7 +12,7 @@ import {
   shippedUnits,
 } from './schema.ts';
 import type { Shipment } from './shipment-schema.ts';
-import { isUndecided } from './undecided.ts';
+import { isLineUndecided } from './undecided.ts';
 
 /** Whole units by line id, and single parts that replace returned ones by position in the order's items. */
 export type Parcel = Readonly<{
@@ -28,19 +28,19 @@ const itemsByLine = weakMemo(({ items }: Order) => Map.groupBy(items, ({ line })
 export const itemsOf = (order: Order, { id }: Pick<OrderLine, 'id'>): readonly OrderItem[] =>
   itemsByLine(order).get(id) ?? [];
 
-/** The parts that the customer is owed for returned ones. */
+/** How many replacements for returned parts have yet to be shipped. */
 const dueReplacements = (order: Order, item: OrderItem): number =>
   isActive(order) && item.replacements > 0
     ? item.replacements - (countOf(item.shipped) - item.perUnit * shippedUnits(order, { id: item.line }))
     : 0;
 
-/** Replacements are served first from what is set aside. */
+/** How many replacements can be shipped now. They have first call on the parts that are set aside. */
 const readyReplacements = (order: Order, item: OrderItem) =>
   Math.min(dueReplacements(order, item), countOf(item.allocated));
 
 /** How many of a line's units have all their parts. With 5 shades and 3 feet set aside, that is 3 lamps. */
 export function readyUnits(order: Order, line: OrderLine): number {
-  if (hasUnknownSku(line) || isUndecided(order, line)) return 0;
+  if (hasUnknownSku(line) || isLineUndecided(order, line)) return 0;
   // The parts of a bundle are on other lines.
   if (line.contains && order.state !== 'ready') return 0;
   const unitsOf = (item: OrderItem) =>

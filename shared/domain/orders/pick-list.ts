@@ -13,7 +13,7 @@ import type { Shipment } from './shipment-schema.ts';
 /** The most orders on one pick list. */
 export const MAX_PACKED_ORDERS = 200;
 
-/** Some units of a line, or with 0 units the replacements for it, and the parts that this takes. */
+/** Some units of a line and the parts for them. A row with 0 units holds the line's replacements. */
 export type ParcelRow = Readonly<{
   line: OrderLine;
   units: number;
@@ -50,27 +50,30 @@ export function rowsOf(order: Order, parcel: Parcel = readyParcel(order)): Parce
   });
 }
 
-/** The same for a parcel that has left. */
+/** Like `rowsOf`, for a parcel that has been shipped. */
 export function rowsOfShipment(order: Order, shipment: Shipment): ParcelRow[] {
   const sent = new Map(shipment.items.map(({ item, parts }) => [item, parts]));
   const items = order.items.map((item, position) => ({ ...item, allocated: sent.get(position) ?? [] }));
   return rowsOf({ ...order, items }, parcelOf(order, shipment));
 }
 
-/** Red clips are one row, whether a store's option or the form's colour has asked for them. */
+/**
+ * Equal for rows that are picked together. Red clips are one row, whether a store's option or the order form asked for
+ * red.
+ */
 function keyOf(order: Order, { line, units, items }: ParcelRow): string {
   const parts = items.map(({ item, parts: picked }) => [item.part, item.perUnit, picked.map(stockKey)]);
   const colours = items.flatMap(({ item }) => item.colours ?? [item.colour]);
   const values = line.values
     .map(({ value }) => value)
     .filter((value) => !colours.some((colour) => sameText(colour ?? '', value)));
-  // A replacement, and what carries a buyer's text, is for one order only.
-  const isOwn = units === 0 || buyersTexts(line).some(({ value }) => value !== '');
+  // Replacements and personalised parts get a row for each order.
+  const isForOneOrder = units === 0 || buyersTexts(line).some(({ value }) => value !== '');
   return JSON.stringify([
     line.product ?? line.sku,
     values.map(lowerCase),
     parts,
-    isOwn && [order.id, units === 0],
+    isForOneOrder && [order.id, units === 0],
   ]);
 }
 
@@ -90,9 +93,9 @@ export function pickList({ parts }: Pick<Shop, 'parts'>, orders: readonly Order[
   for (const order of orders)
     for (const row of rowsOf(order)) {
       const key = keyOf(order, row);
-      const same = rows.get(key);
-      const own = { ...row, orders: [order] };
-      rows.set(key, same ? addRows(same, own) : own);
+      const existing = rows.get(key);
+      const orderRow = { ...row, orders: [order] };
+      rows.set(key, existing ? addRows(existing, orderRow) : orderRow);
       for (const { part, quantity } of row.units > 0 ? (row.line.boughtParts ?? []) : [])
         addTo(needed, part, quantity * row.units);
     }

@@ -1,4 +1,4 @@
-/** Whose is whose on a mixed plate. */
+/** Says which order each object on a mixed plate is for. */
 import type { LabelledObject } from '../files/schema.ts';
 import { sharesOf } from '../jobs/parts.ts';
 import type { Print, Shop } from '../model.ts';
@@ -9,7 +9,7 @@ import { neededParts, type Order } from './schema.ts';
 
 export type PlateObject = LabelledObject &
   Readonly<{
-    /** The name of its part, or empty for a stray. */
+    /** The name of its part. Empty for a stray, which is an object that belongs to none of the plate's parts. */
     part: string;
     /** What its buyer typed. */
     texts: readonly string[];

@@ -3,12 +3,15 @@ import { sum, sumBy } from '../../lib/arrays.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import { type Order, type OrderLine, refundedCentsOf, shippedUnits } from './schema.ts';
 
-/** The share of `cents` that falls on units `from` to `to` of `total`. Rounding the running total makes the shares add up. */
+/**
+ * The share of `cents` that falls on the units after the first `from`, up to `to`, of `total`. Rounding the running
+ * total makes the shares add up: 1.00 over 3 units is 0.33, 0.34 and 0.33.
+ */
 export const shareOf = (cents: number, from: number, to: number, total: number): number =>
   Math.round((cents * to) / total) - Math.round((cents * from) / total);
 
 /** Splits an amount in proportion to the weights, or equally if none is above 0. 1.00 by 1:1:1 is 0.33, 0.34 and 0.33. */
-export function split(cents: number, given: readonly number[]): number[] {
+export function splitCents(cents: number, given: readonly number[]): number[] {
   const weights = given.some((weight) => weight > 0) ? given : given.map(() => 1);
   const total = sumBy(weights, (weight) => weight);
   let weighed = 0;
@@ -36,13 +39,13 @@ export const discountableOf = (order: Order): number => sumBy(order.lines, lineP
 export const netPricesOf = weakMemo((order: Order): ReadonlyMap<number, number> => {
   const { lines } = order;
   const discount = Math.min(order.discountCents, discountableOf(order));
-  const shares = split(discount, lines.map(listPriceOf));
+  const shares = splitCents(discount, lines.map(listPriceOf));
   return new Map(lines.map((line, position) => [line.id, linePriceOf(line) - (shares[position] ?? 0)]));
 });
 
 /**
- * Moves the discount of `before` onto the lines that it fell on, so that editing some does not change what the shipped ones
- * have earned. With 5.00 off lines of 10.00 and 40.00, the first keeps its 1.00 when the second is removed.
+ * Moves the order's discount onto its lines, so that editing one line does not change what a shipped one has earned.
+ * With 5.00 off lines of 10.00 and 40.00, the first keeps its 1.00 off when the second is removed.
  */
 export function withDiscountOnLines(before: Order, after: Order): Order {
   const shares = new Map(
@@ -61,7 +64,7 @@ export function withDiscountOnLines(before: Order, after: Order): Order {
   };
 }
 
-/** What a line's units from `from` to `to` bring in. */
+/** What a line's units bring in, after the first `from` and up to `to`. */
 export const priceOfUnits = (order: Order, line: OrderLine, from: number, to: number): number =>
   shareOf(netPricesOf(order).get(line.id) ?? 0, from, to, line.quantity);
 
@@ -92,7 +95,7 @@ export function priceOf(order: Order) {
   return { cents: complete || cents > 0 ? cents : null, complete };
 }
 
-/** What a quote adds to its price. */
+/** The tax that a quote adds to its price. */
 export const taxOf = (order: Order): number =>
   Math.round(((priceOf(order).cents ?? 0) * (order.taxPercent ?? 0)) / 100);
 
@@ -101,23 +104,23 @@ export const taxOf = (order: Order): number =>
  * a discount of 10.00. Only a discount that a person types, or a price that was missing, changes what it earns.
  */
 export function withSamePayment(before: Order, after: Order): Order {
-  const old = new Map(before.lines.map((line) => [line.id, line]));
-  const kept = new Set(after.lines.map(({ id }) => id));
-  const added = after.lines.filter(({ id }) => !old.has(id));
-  const gone = before.lines.filter(({ id }) => !kept.has(id));
-  // Three tags for 30.00 that get a line each still bring in 10.00 each.
+  const oldLines = new Map(before.lines.map((line) => [line.id, line]));
+  const keptIds = new Set(after.lines.map(({ id }) => id));
+  const added = after.lines.filter(({ id }) => !oldLines.has(id));
+  const dropped = before.lines.filter(({ id }) => !keptIds.has(id));
+  // A line that is split keeps its prices: 3 tags for 30.00 that get a line each still bring in 10.00 each.
   const priceOfSku = (lines: readonly OrderLine[], sku: string | null) =>
     sumBy(lines, (line) => (line.sku === sku ? linePriceOf(line) : 0));
-  const isSplit = ({ sku }: OrderLine) => sku !== null && priceOfSku(gone, sku) === priceOfSku(added, sku);
-  const removed = gone.filter((line) => !isSplit(line));
+  const isSplit = ({ sku }: OrderLine) => sku !== null && priceOfSku(dropped, sku) === priceOfSku(added, sku);
+  const removed = dropped.filter((line) => !isSplit(line));
   const lines = after.lines.map((line) => {
-    if (!old.has(line.id) && isSplit(line) && line.priceCents !== null) return line;
-    // A line in another colour is a new one, and takes over from the one that it replaces.
-    const earlier = old.get(line.id) ?? removed.shift();
-    const isTyped =
-      line.discountCents !== (old.get(line.id)?.discountCents ?? 0) &&
+    if (!oldLines.has(line.id) && isSplit(line) && line.priceCents !== null) return line;
+    // Changing a line's colour replaces the line, so an added line takes over the payment of a removed one.
+    const earlier = oldLines.get(line.id) ?? removed.shift();
+    const isDiscountTyped =
+      line.discountCents !== (oldLines.get(line.id)?.discountCents ?? 0) &&
       line.discountCents !== earlier?.discountCents;
-    if (isTyped || earlier?.priceCents === null) return line;
+    if (isDiscountTyped || earlier?.priceCents === null) return line;
     const priceCents = line.priceCents ?? earlier?.priceCents ?? 0;
     return {
       ...line,

@@ -17,7 +17,7 @@ import {
   type ValueSuggestion,
 } from '../catalogue/suggestions.ts';
 
-type Asked =
+type Subject =
   /** No product has this SKU. Answer with `product.create`, the `skus` of `product.answer`, or `store.ignore`. */
   | ({ type: 'product'; sku: string; name: string; values: OrderedValue[] } & Suggestion<Id>)
   /** The product has no such option. `values` are those that were ordered, and may be buyers' texts. */
@@ -47,41 +47,46 @@ type Asked =
   | ({ type: 'declined'; product: Id; option: string; value: string } & Suggestion<never>);
 
 /** `lines` are those that wait for the answer, oldest order first. */
-export type Question = Readonly<Asked & { id: string; lines: Readonly<{ order: Id; line: number }>[] }>;
+export type Question = Readonly<Subject & { id: string; lines: Readonly<{ order: Id; line: number }>[] }>;
 
 export type QuestionShop = Pick<Shop, 'orders' | 'products' | 'parts' | 'files' | 'filaments' | 'settings'>;
 
 const NO_SUGGESTION = { suggestion: null, certain: false };
 const keyOf = ({ option, value }: OrderedValue) => `${nameKey(option)}/${valueKey(value)}`;
 
-/** An answer can raise further questions, such as those about the values of a new option. */
+/**
+ * The questions about all waiting lines. An answer can raise further ones, such as those about the values of a new
+ * option.
+ */
 export function openQuestions(shop: QuestionShop): Question[] {
   const orders = [...shop.orders.values()]
     .filter((order) => isActive(order) && order.lines.some(hasUnknownSku))
     .sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
   if (orders.length === 0) return [];
-  const live = [...shop.products.values()].filter(({ retired }) => !retired);
-  const products = new Map(live.flatMap((product) => skusOf(product).map((sku) => [bySku(sku), product])));
-  const named = Map.groupBy(live, ({ name }) => valueKey(name));
+  const activeProducts = [...shop.products.values()].filter(({ retired }) => !retired);
+  const products = new Map(
+    activeProducts.flatMap((product) => skusOf(product).map((sku) => [bySku(sku), product])),
+  );
+  const productsByName = Map.groupBy(activeProducts, ({ name }) => valueKey(name));
   const context = optionContext(shop);
-  const suggestOption = optionSuggester(context, live);
+  const suggestOption = optionSuggester(context, activeProducts);
   const questions = new Map<string, Question>();
 
-  const isUnknownIn = ({ contains = [] }: OrderLine, { sku }: OrderLine) =>
+  const bundlesUnknownSku = ({ contains = [] }: OrderLine, { sku }: OrderLine) =>
     sku !== null && contains.includes(sku) && !products.has(bySku(sku));
 
-  function aboutSku({ name, values }: OrderLine, sku: string, known: Product | undefined): Question {
+  function askAboutSku({ name, values }: OrderLine, sku: string, known: Product | undefined): Question {
     const id = `product/${bySku(sku)}`;
-    const suggestion = (known ?? named.get(valueKey(name))?.[0])?.id ?? null;
+    const suggestion = (known ?? productsByName.get(valueKey(name))?.[0])?.id ?? null;
     const asked = { type: 'product', sku, name, suggestion, certain: known !== undefined } as const;
     const question = getOrAdd(questions, id, () => ({ ...asked, id, values: [], lines: [] }));
     if (question.type === 'product') question.values.push(...values);
     return question;
   }
 
-  function about(product: Product, order: Id, line: OrderLine, unknown: Unknown): Question {
+  function askAbout(product: Product, order: Id, line: OrderLine, unknown: Unknown): Question {
     const { values, quantity } = line;
-    const ask = (key: string, asked: () => Asked) => {
+    const ask = (key: string, asked: () => Subject) => {
       const id = `${unknown.type}/${product.id}/${key}`;
       return getOrAdd(questions, id, () => ({ ...asked(), id, lines: [] }));
     };
@@ -115,12 +120,16 @@ export function openQuestions(shop: QuestionShop): Question[] {
     for (const line of order.lines.filter(hasUnknownSku)) {
       const product = products.get(bySku(line.sku));
       const asked = product
-        ? configure(context, product, line).unknown.map((unknown) => about(product, order.id, line, unknown))
+        ? configure(context, product, line).unknown.map((unknown) =>
+            askAbout(product, order.id, line, unknown),
+          )
         : [];
       // A bundle waits for the answers about its contents.
-      if (product && asked.length === 0 && order.lines.some((other) => isUnknownIn(line, other))) continue;
-      // A line can become clear in other ways, as when its colour is bought. Confirming its product then queues it.
-      for (const question of asked.length > 0 ? distinct(asked) : [aboutSku(line, line.sku, product)])
+      if (product && asked.length === 0 && order.lines.some((other) => bundlesUnknownSku(line, other)))
+        continue;
+      // A line may have nothing left to ask, as when the shop has since bought its colour. It then asks to confirm its
+      // product, which queues it.
+      for (const question of asked.length > 0 ? distinct(asked) : [askAboutSku(line, line.sku, product)])
         question.lines.push({ order: order.id, line: line.id });
     }
 

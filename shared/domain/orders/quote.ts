@@ -12,8 +12,9 @@ export const quotedFieldsOf = (quote: Order) =>
   Object.fromEntries(FIELDS.map((name) => [name, quote[name]])) as NonNullable<Order['acceptedQuote']>;
 
 /**
- * The order as its quote showed it, or null if it never was one. If 4 brackets were accepted at 12.52, that stays when 6
- * are made and one is refunded. A quote that was declined, or accepted in an earlier release, has no copy.
+ * The order as its quote showed it, or null if it never was a quote. If 4 brackets were accepted at 12.52, the quote
+ * still says so after the order is raised to 6. A quote that was declined, or accepted in an earlier release, has no
+ * stored copy, so the order's own fields are used.
  */
 export function quoteOf(order: Order): Order | null {
   const { state, acceptedQuote, expiresAt, taxPercent } = order;

@@ -5,7 +5,7 @@ import { Count, Parts, Price } from '../quantities.ts';
 import type { CommandResult, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { withLines } from './lines.ts';
-import { isPriced, paidOf, refundableOf, split } from './price.ts';
+import { isPriced, paidOf, refundableOf, splitCents } from './price.ts';
 import { dueUnits, hasNothingLeft, type Order, refundedCentsOf } from './schema.ts';
 import type { Refund } from './shipment-schema.ts';
 
@@ -25,20 +25,20 @@ export function withRefunds(order: Order, refunds: readonly NewRefund[], at: num
     ...line,
     cancelled: line.cancelled + (cancelled.get(line.id) ?? 0),
   }));
-  const isWithdrawn = refunds.some(({ units }) => units > 0) && hasNothingLeft({ ...order, lines });
+  const cancelsOrder = refunds.some(({ units }) => units > 0) && hasNothingLeft({ ...order, lines });
   return {
     ...order,
-    ...(isWithdrawn && { state: 'cancelled', cancelledAt: at }),
+    ...(cancelsOrder && { state: 'cancelled', cancelledAt: at }),
     ...withLines(order.items, lines),
     refunds: [...order.refunds, ...refunds.map((refund) => ({ at, ...refund }))],
   };
 }
 
 /**
- * Lines of 10.00 with 4.00 for shipping can have 14.00 paid back. Their share of the order's discount is left in, since a
- * store may share it differently.
+ * Refuses to pay back more on some lines than was paid for them and for the order's charges: a line of 10.00 with 4.00
+ * for shipping allows 14.00. The order's discount is not deducted, since a store may share it out differently.
  */
-function checkLines(order: Order, refunds: readonly NewRefund[]): Refusal | null {
+function checkLineRefunds(order: Order, refunds: readonly NewRefund[]): Refusal | null {
   const ids = new Set(refunds.filter(({ cents }) => cents > 0).map(({ line }) => line));
   const lines = order.lines.filter(({ id }) => ids.has(id));
   const [first] = lines;
@@ -64,20 +64,21 @@ export function addRefunds(draft: Draft, order: Order, given: readonly NewRefund
   const isCancelling = hasNothingLeft(refunded) && sumBy(refunds, 'cents') <= 0;
   if (askedCents > Math.max(0, mostCents) && isPriced(order) && !isCancelling)
     return refuse({ code: 'refundTooHigh', params: { askedCents, mostCents } });
-  const tooHigh = checkLines({ ...refunded, refunds: order.refunds }, refunds);
+  const tooHigh = checkLineRefunds({ ...refunded, refunds: order.refunds }, refunds);
   return tooHigh ? refuse(tooHigh) : edit(draft, 'orders', order.id, refunded);
 }
 
 /**
- * The order with its rest cancelled. Refunds beyond the price of what has been shipped were for that rest, which leaves the
- * order now: ship 1 of 4 at 10.00, refund 30.00 and cancel, and the sale is 10.00, not -20.00.
+ * Cancels what the order has not shipped. If it had been refunded beyond the price of what was shipped, that refund was
+ * for the cancelled units, and is corrected: ship 1 of 4 at 10.00, refund 30.00 and cancel, and the sale is 10.00, not
+ * -20.00.
  */
 export function asCancelled(order: Order, at: number): Order {
   const cancelled: Order = { ...order, state: 'cancelled', cancelledAt: at };
   const cents = Math.min(refundedCentsOf(order), paidOf(order) - paidOf(cancelled));
   if (cents <= 0 || refundableOf(cancelled) >= 0 || !isPriced(order)) return cancelled;
   const byLine = [...Map.groupBy(order.refunds, ({ line }) => line)];
-  const shares = split(
+  const shares = splitCents(
     cents,
     byLine.map(([, refunds]) => Math.max(0, sumBy(refunds, 'cents'))),
   );

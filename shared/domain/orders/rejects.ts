@@ -33,8 +33,8 @@ export const rejectOrderParts = command(
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
     const allocated = order.items[item]?.allocated ?? [];
-    const held = countOf(allocated) + countKept(order, item);
-    if (parts > held) return refuse({ code: 'notHeld', params: { order: id, held } });
+    const rejectable = countOf(allocated) + countKept(order, item);
+    if (parts > rejectable) return refuse({ code: 'notHeld', params: { order: id, held: rejectable } });
     const { taken } = take(allocated, parts);
     if (taken.length > 0) addRejection(draft, order, { item, parts: taken, reason });
     const shipped = parts - countOf(taken);
@@ -44,7 +44,10 @@ export const rejectOrderParts = command(
   },
 );
 
-/** @param number of the rejection among the order's, from 1 */
+/**
+ * The cause of a rejection's write-off, and the line that pays for it.
+ * @param number counts the order's rejections, from 1
+ */
 const reasonFor = ({ id }: Order, { line }: OrderItem, number: number) => ({
   cause: `order/${id}/${number}`,
   chargedTo: { order: id, line },
@@ -91,7 +94,10 @@ function rejectedAfterClearing(draft: Draft, job: Id): number {
   });
 }
 
-/** Call after `job.reject`. Parts that the customer has come back as a return, which says what becomes of them. */
+/**
+ * Call after `job.reject`. It refuses to reject parts that have been shipped. Those come back as a return, which says
+ * whether they are restocked or replaced.
+ */
 export function checkUnshipped(draft: Draft, job: Id): CommandResult | null {
   const members = draft
     .touched()

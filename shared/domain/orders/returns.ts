@@ -18,7 +18,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { wrongState } from './handlers.ts';
 import type { Parcel } from './parcel.ts';
-import { listPriceOf, netPricesOf, paidFor, refundableOf, split } from './price.ts';
+import { listPriceOf, netPricesOf, paidFor, refundableOf, splitCents } from './price.ts';
 import { addRefunds } from './refunds.ts';
 import { nextNumberOf, type Order } from './schema.ts';
 import type { Return, ShippedParts } from './shipment-schema.ts';
@@ -56,13 +56,17 @@ function returnedRows(order: Order, item: number, count: number): ShippedParts[]
   });
 }
 
+/** The order's items with a return's replacements added, or with -1 taken away again. */
 export const withReplacements = ({ items }: Order, { items: rows, replace }: Return, sign: 1 | -1) =>
   items.map((item, position) => {
     const count = sumBy(rows, (row) => (replace && row.item === position ? countOf(row.parts) : 0));
     return count === 0 ? item : { ...item, replacements: item.replacements + sign * count };
   });
 
-/** Stores a return. Replace 1 of 8, and 1 is due. A scrapped part keeps its cost, and a restocked one takes it along. */
+/**
+ * Stores a return. If 1 of 8 shipped parts is to be replaced, 1 is due again. The cost of a scrapped part stays with
+ * the order, and that of a restocked one goes back to the stock.
+ */
 export function addReturn(draft: Draft, order: Order, returned: Return): CommandResult {
   if (returned.replace && order.state === 'cancelled') return wrongState(order);
   for (const { item, part: id, parts, lots } of returned.restock ? returned.items : []) {
@@ -76,7 +80,7 @@ export function addReturn(draft: Draft, order: Order, returned: Return): Command
   return edit(draft, 'orders', order.id, { items, returns: [...order.returns, returned] });
 }
 
-/** Removes an order's latest return. That is refused once its restocked parts have gone again. */
+/** Removes an order's latest return. That is refused once its restocked parts are no longer on hand. */
 export function removeReturn(draft: Draft, { id }: Order, returned: Return): CommandResult {
   for (const { part: partId, parts, lots } of returned.restock ? returned.items : []) {
     const missing = sumBy(parts, (entry) => withdrawStock(draft, partId, entry.quantity, sameAs(entry)));
@@ -107,7 +111,10 @@ export function returnParts(
   return addReturn(draft, order, { number: nextNumberOf(order), at: draft.at, items, ...choices });
 }
 
-/** What the returned parts were sold for, by line id, in fractional cents. A line's parts count alike. */
+/**
+ * What the returned parts were sold for, by line id, in fractional cents. A line's price is shared equally among its
+ * parts: the shade of a lamp for 30.00 that has a shade and a foot is worth 15.00.
+ */
 function priceOfParts(order: Order, quantities: Parcel['replacements']): Map<number, number> {
   const prices = new Map<number, number>();
   for (const { item, parts } of quantities) {
@@ -120,13 +127,14 @@ function priceOfParts(order: Order, quantities: Parcel['replacements']): Map<num
 }
 
 /**
- * What returned parts were sold for, less their share of earlier refunds, in cents. With 8.00 refunded on 4 lids at 10.00,
- * that is 8.00 for each. A refund for a lid that came back earlier leaves the others at 10.00.
+ * What returned parts were sold for, less their share of earlier refunds, in cents. If 4 lids were sold at 10.00 each
+ * and 8.00 has been refunded, a lid is worth 8.00. If 10.00 was refunded for a lid that came back, the other 3 are
+ * still worth 10.00 each.
  */
 export function suggestedRefund(order: Order, quantities: Parcel['replacements']): number {
   const refundsOn = (id: number | null) =>
     sumBy(order.refunds, ({ line, cents }) => (line === id ? cents : 0));
-  const shared = split(refundsOn(null), order.lines.map(listPriceOf));
+  const orderRefundShares = splitCents(refundsOn(null), order.lines.map(listPriceOf));
   const givenBack = order.returns
     .flatMap(({ replace, items }) => (replace ? [] : items))
     .map(({ item, parts }) => ({ item, parts: countOf(parts) }));
@@ -134,7 +142,7 @@ export function suggestedRefund(order: Order, quantities: Parcel['replacements']
   const pricesGivenBack = priceOfParts(order, givenBack);
   const cents = sumBy([...order.lines.entries()], ([position, line]) => {
     const keptCents = paidFor(order, line) - (pricesGivenBack.get(line.id) ?? 0);
-    const leftCents = paidFor(order, line) - refundsOn(line.id) - (shared[position] ?? 0);
+    const leftCents = paidFor(order, line) - refundsOn(line.id) - (orderRefundShares[position] ?? 0);
     return keptCents > 0 ? (prices.get(line.id) ?? 0) * clamp(leftCents / keptCents, 0, 1) : 0;
   });
   return Math.max(0, Math.min(Math.round(cents), refundableOf(order)));
@@ -143,7 +151,7 @@ export function suggestedRefund(order: Order, quantities: Parcel['replacements']
 function refundParts(draft: Draft, id: Id, quantities: Parcel['replacements'], cents: number): CommandResult {
   const order = draft.get('orders', id) as Order;
   const prices = priceOfParts(order, quantities);
-  const shares = split(cents, [...prices.values()]);
+  const shares = splitCents(cents, [...prices.values()]);
   const refunds = [...prices.keys()].map((line, position) => ({
     line,
     units: 0,

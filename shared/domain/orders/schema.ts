@@ -100,8 +100,8 @@ export const OrderItem = PartChoice.extend({
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
 /**
- * A line as its store last had it. `item` is a checksum of what was ordered, and `spelling` one of its values with their
- * capitals. `shipped` is left out of `quantity`.
+ * A line as its store last reported it. `item` is a checksum of what was ordered, and `spelling` is a checksum of its
+ * values that also tells capitals apart. `quantity` leaves out the `shipped` units.
  */
 const SeenLine = z.object({
   key: z.string(),
@@ -287,7 +287,7 @@ export const isActive = ({ state }: Pick<Order, 'state'>) => state === 'open' ||
 /** Whether it is delivered or cancelled. A quote is neither active nor closed. */
 export const isClosed = ({ state }: Pick<Order, 'state'>) => state === 'delivered' || state === 'cancelled';
 
-/** Whether the shop owes or owed its parts. */
+/** Whether the order is a real one, and so neither a quote nor cancelled. */
 export const isOrdered = ({ state }: Pick<Order, 'state'>) => state !== 'quote' && state !== 'cancelled';
 
 /** @param now epoch milliseconds */

@@ -41,14 +41,15 @@ import { withLatestVersions } from './versions.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 
 /**
- * Books what the command did to prints, and then shares out each part that this affects. If the plate of 12 clips for an
- * order of 10 is cleared, the order is ready, and the 2 spares go to the next order that waits for clips, or to stock.
- * @param changed the parts whose plates the command has changed
+ * Books the parts that the command has cleared or rejected, and then allocates each affected part again. If a plate of
+ * 12 clips for an order of 10 is cleared, the order is ready, and the 2 spares go to the next order that waits for
+ * clips, or to stock.
+ * @param changedParts the parts whose plates the command has changed
  * @param isUndo whether the command was an undo
  */
-export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): Steps {
-  const library = changed.size > 0 ? libraryBefore(draft) : undefined;
-  for (const part of changed)
+export function* settle(draft: Draft, changedParts: ReadonlySet<Id>, meta: Meta, isUndo: boolean): Steps {
+  const library = changedParts.size > 0 ? libraryBefore(draft) : undefined;
+  for (const part of changedParts)
     if (hasOtherPlates(library?.parts.get(part), draft.get('parts', part)))
       restock(draft, latestVersion(libraryOf(draft), part)?.id ?? part, meta);
   collectPrints(draft, isUndo);
@@ -58,16 +59,16 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
   bookPrints(draft);
 
   const orders = touchedOrders(draft);
-  for (const order of ordersToFollow(draft, changed)) getOrAdd(orders, order.id, () => order);
+  for (const order of ordersToFollow(draft, changedParts)) getOrAdd(orders, order.id, () => order);
   for (const [id, before] of orders) balanceOrder(draft, id, before, meta, isUndo);
   scrapUnusable(draft);
   yield;
 
   const parts = affectedParts(draft);
-  const started = parts.size > 0 ? startedPlates(draft) : undefined;
+  const platesByPart = parts.size > 0 ? startedPlates(draft) : undefined;
   const edits: ItemEdits = new Map();
   for (const [id, change] of parts) {
-    coverPart(draft, id, started?.get(id) ?? [], change, edits, meta);
+    coverPart(draft, id, platesByPart?.get(id) ?? [], change, edits, meta);
     yield;
   }
   for (const [id, edited] of edits) {
@@ -80,7 +81,7 @@ export function* settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUn
     updateState(draft, id, before);
   }
   matchLots(draft);
-  for (const [id, before] of isUndo ? [] : orders) followStore(draft, id, before);
+  for (const [id, before] of isUndo ? [] : orders) shipIfStoreHasShipped(draft, id, before);
   for (const id of orders.keys()) endShippedNotice(draft, draft.get('orders', id) as Order);
 }
 
@@ -132,7 +133,7 @@ function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Met
     if (needed < 0) return withoutSurplus(draft, item, -needed);
     const old = before?.items[position];
     const hasLost = before && old && neededParts(before, old) <= 0 && goodPartsOf(item) < goodPartsOf(old);
-    // An undo returns the item to how it was, which may be without a job.
+    // An undo returns the item to how it was. If its job had been cancelled, no new one is queued.
     const wasCancelled = isUndo && findOwnedJob(draft, item.jobs.at(-1) ?? null)?.status === 'Cancelled';
     return hasLost && needed > 0 && !wasCancelled ? replaceLoss(draft, order, item, meta) : item;
   });
@@ -146,8 +147,8 @@ function withoutSurplus(draft: Draft, item: OrderItem, surplus: number): OrderIt
   return { ...item, allocated: rest };
 }
 
-/** What `allocate` reads of a print. Metering changes none of it. */
-const plateOf = (print: Print | undefined) =>
+/** The fields of a print that `allocate` depends on. Metering changes none of them, so it causes no new allocation. */
+const allocationInputsOf = (print: Print | undefined) =>
   print && [
     [print.job, print.outcome, print.parts, goodPartsOn(print), print.madeOf, print.substitute],
     [print.collectedAt, print.attempt?.cancelRequested ?? false, print.attempt?.cancelsJob ?? false],
@@ -180,7 +181,7 @@ function affectedParts(draft: Draft): Map<Id, PartChange> {
     } else if (table === 'prints') {
       const print = draft.getLiveOrArchived(table, id);
       const job = findOwnedJob(draft, print?.job ?? null);
-      if (!print || !job || isSameValue(plateOf(before), plateOf(print))) continue;
+      if (!print || !job || isSameValue(allocationInputsOf(before), allocationInputsOf(print))) continue;
       add(job.part);
       for (const { part } of yieldsOf(draft, print)) add(part);
       for (const { part } of before?.members ?? []) add(part);
@@ -203,8 +204,8 @@ function updateState(draft: Draft, id: Id, before: Order | undefined): void {
   const shippedAt = order.shipments.at(-1)?.at ?? null;
   const isUnshipped = order.shipments.length < (before?.shipments.length ?? 0);
   // Undoing the parcel of a replacement leaves the earlier delivery.
-  const earlier = order.returns.length > 0 ? shippedAt : null;
-  const deliveredAt = isUnshipped && order.deliveredAt !== null ? earlier : order.deliveredAt;
+  const earlierDelivery = order.returns.length > 0 ? shippedAt : null;
+  const deliveredAt = isUnshipped && order.deliveredAt !== null ? earlierDelivery : order.deliveredAt;
   if (!isOrdered(order)) edit(draft, 'orders', id, { readyAt: null, deliveredAt });
   else if (lacksParts(order)) edit(draft, 'orders', id, { state: 'open', readyAt: null, deliveredAt });
   else if (shippedAt !== null && !isOwed(order))
@@ -220,14 +221,17 @@ function updateState(draft: Draft, id: Id, before: Order | undefined): void {
   }
 }
 
-/** An order that its store has shipped already leaves as soon as its last part arrives. Replacements wait to be packed. */
-function followStore(draft: Draft, id: Id, before: Order | undefined): void {
+/**
+ * If the store already calls an order shipped, it is shipped here as soon as its last part arrives. Replacements still
+ * wait for a person to pack them.
+ */
+function shipIfStoreHasShipped(draft: Draft, id: Id, before: Order | undefined): void {
   const order = draft.get('orders', id) as Order;
   if (order.source?.status !== 'shipped' || order.state !== 'ready' || before?.state !== 'open') return;
   if (ship(draft, order, { ...readyParcel(order), replacements: [] }).ok) updateState(draft, id, order);
 }
 
-/** Once no unit is due, none is missing from what the store has shipped. */
+/** Removes the notice that the store has shipped an unfinished order, once no unit of that order is due. */
 function endShippedNotice(draft: Draft, order: Order): void {
   const store = draft.get('stores', order.source?.store);
   if (store === undefined || order.lines.some((line) => dueUnits(order, line) > 0)) return;

@@ -17,7 +17,7 @@ import { line as textLine } from '../text.ts';
 import { labourCentsOf, usualFeeOf } from './charges.ts';
 import { unitMillicentsOf } from '../prints/prices.ts';
 import { activeOrder, wrongState } from './handlers.ts';
-import { isSubmitters } from './lookup.ts';
+import { isFromSubmitter } from './lookup.ts';
 import { isEmptyParcel, type Parcel, parcelOf, partsIn, readyParcel } from './parcel.ts';
 import { MAX_ORDER_LINES, nextNumberOf, type Order } from './schema.ts';
 import {
@@ -33,18 +33,18 @@ const Postage = z.object({
   trackingNumber: textLine(100).optional(),
 });
 
-const Sending = Postage.extend({
+const ShippingDetails = Postage.extend({
   handedOver: z.boolean().optional().meta({
     description:
       "The customer takes it in person, without packaging or postage. By default, a submitter's order is.",
   }),
   packaging: BoughtParts.optional().meta({ description: "By default, the shop's usual packaging." }),
 });
-type Sending = Readonly<
-  Omit<z.output<typeof Sending>, 'packaging'> & { packaging?: readonly BoughtQuantity[] }
+type ShippingDetails = Readonly<
+  Omit<z.output<typeof ShippingDetails>, 'packaging'> & { packaging?: readonly BoughtQuantity[] }
 >;
 
-const listOnce = <S extends z.ZodObject>(row: S, key: keyof z.output<S>) =>
+const uniqueList = <S extends z.ZodObject>(row: S, key: keyof z.output<S>) =>
   z
     .array(row)
     .max(MAX_ORDER_LINES, `must be at most ${MAX_ORDER_LINES}`)
@@ -54,7 +54,7 @@ const listOnce = <S extends z.ZodObject>(row: S, key: keyof z.output<S>) =>
     );
 
 /** Rows that each name one of an order's items. */
-export const ItemQuantities = listOnce(
+export const ItemQuantities = uniqueList(
   z.object({ item: Count.meta({ description: "A position in the order's `items`, from 0." }), parts: Parts }),
   'item',
 );
@@ -78,7 +78,7 @@ function checkParcel(order: Order, parcel: Parcel): Refusal | null {
   return isEmptyParcel(parcel) ? { code: 'nothingToShip', params: { order: order.id } } : null;
 }
 
-const priced = (draft: Draft, parts: readonly BoughtQuantity[], times = 1): UsedBoughtPart[] =>
+const withPrices = (draft: Draft, parts: readonly BoughtQuantity[], times = 1): UsedBoughtPart[] =>
   parts.map(({ part, quantity }) => ({
     part,
     quantity: quantity * times,
@@ -91,7 +91,7 @@ function shippedLines(draft: Draft, order: Order, parcel: Parcel): ShippedLine[]
     const { product, boughtParts = [] } = lines.get(line) ?? {};
     const labourMinutes = (draft.get('products', product)?.labourMinutes ?? 0) * units;
     const labourCents = labourCentsOf(labourMinutes, draft.settings.labourRateCents);
-    return { line, units, boughtParts: priced(draft, boughtParts, units), labourMinutes, labourCents };
+    return { line, units, boughtParts: withPrices(draft, boughtParts, units), labourMinutes, labourCents };
   });
 }
 
@@ -106,16 +106,16 @@ function takeBoughtParts(draft: Draft, shipment: Shipment, sign: 1 | -1): void {
 export const usualPackaging = (draft: Draft): BoughtQuantity[] =>
   draft.settings.packaging.filter(({ part }) => draft.get('parts', part)?.bought?.retired === false);
 
-/** Ships parts that are set aside for the order. They take their part's oldest lots. */
+/** Ships parts that are set aside for the order. They are costed first in, first out, from their part's oldest lots. */
 export function ship(
   draft: Draft,
   order: Order,
   parcel: Parcel,
-  given: Sending = {},
+  given: ShippingDetails = {},
   at = draft.at,
 ): CommandResult {
   const { settings } = draft;
-  const { handedOver = isSubmitters(draft, order), trackingNumber = '' } = given;
+  const { handedOver = isFromSubmitter(draft, order), trackingNumber = '' } = given;
   const usual = handedOver ? [] : usualPackaging(draft);
   const packaging = resolveBoughtParts(draft, given.packaging ?? usual);
   if ('code' in packaging) return refuse(packaging);
@@ -140,7 +140,7 @@ export function ship(
     lines: shippedLines(draft, order, parcel),
     items: shipped,
     handedOver,
-    packaging: priced(draft, packaging),
+    packaging: withPrices(draft, packaging),
     postageCents: given.postageCents ?? (handedOver ? 0 : settings.postageCents),
     trackingNumber,
     feeCents: order.shipments.length === 0 ? usualFeeOf(settings, order) : null,
@@ -168,7 +168,7 @@ export function unship(draft: Draft, order: Order, shipment: Shipment): CommandR
   return edit(draft, 'orders', order.id, { items, shipments: order.shipments.slice(0, -1) });
 }
 
-/** Sends a shipment again whose undo has been undone. */
+/** Stores a shipment again, with its original date, when its undo is undone. */
 export function reship(draft: Draft, order: Order, shipment: Shipment): CommandResult {
   return ship(draft, order, parcelOf(order, shipment), shipment, shipment.at);
 }
@@ -180,27 +180,30 @@ export const shipOrder = command(
     sets: ['orders.shipments'],
   },
   ById.extend({
-    lines: listOnce(z.object({ line: Count.meta({ description: "The line's `id`." }), units: Parts }), 'line')
+    lines: uniqueList(
+      z.object({ line: Count.meta({ description: "The line's `id`." }), units: Parts }),
+      'line',
+    )
       .optional()
       .meta({ description: 'Without this and `replacements`, everything that is ready is shipped.' }),
     replacements: ItemQuantities.optional().meta({ description: 'Parts that replace returned ones.' }),
-    ...Sending.shape,
+    ...ShippingDetails.shape,
   }),
-  (draft, { id, lines, replacements, ...sending }) => {
+  (draft, { id, lines, replacements, ...details }) => {
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
     const chosen = { lines: lines ?? [], replacements: replacements ?? [] };
-    return ship(draft, order, (lines ?? replacements) ? chosen : readyParcel(order), sending);
+    return ship(draft, order, (lines ?? replacements) ? chosen : readyParcel(order), details);
   },
 );
 
 export const deliverOrder = command(
   { permission: 'jobs.manage', summary: 'Ship the rest of a ready order.', sets: ['orders.state'] },
-  ById.extend(Sending.shape),
-  (draft, { id, ...sending }) => {
+  ById.extend(ShippingDetails.shape),
+  (draft, { id, ...details }) => {
     const order = draft.get('orders', id);
     if (order === undefined) return notFound('orders', id);
-    return order.state === 'ready' ? ship(draft, order, readyParcel(order), sending) : wrongState(order);
+    return order.state === 'ready' ? ship(draft, order, readyParcel(order), details) : wrongState(order);
   },
 );
 

@@ -2,7 +2,7 @@
 import { needsApproval } from '../access/actor.ts';
 import { isResult, refuse } from '../handler.ts';
 import { resolveCopies } from '../jobs/parts.ts';
-import { awaitsSlicing, getPart, isInDoubt, libraryOf } from '../parts/plates.ts';
+import { awaitsSlicing, getPart, awaitsVersionAnswer, libraryOf } from '../parts/plates.ts';
 import { covering, withEntries } from '../parts/stock.ts';
 import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -16,7 +16,8 @@ import { liveJobs } from '../inventory/owned-jobs.ts';
 import { takePlace } from '../inventory/place.ts';
 
 /**
- * Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced.
+ * Takes the parts that an item lacks from stock, and queues a job for the rest. A model without a plate waits to be
+ * sliced.
  * @param isPending whether a new job needs approval, because the order's sender does
  */
 export function supplyItem(
@@ -39,9 +40,12 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
   return isResult(supplied) ? item : supplied;
 }
 
-/** No job that is waiting could use these parts, or they would not be on the shelf. */
+/**
+ * Sets parts from the shelf aside for the item. This jumps no queue: if a waiting job could use them, they would not be
+ * on the shelf.
+ */
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
-  if (isInDoubt(getPart(draft, item.part))) return item;
+  if (awaitsVersionAnswer(getPart(draft, item.part))) return item;
   const count = neededParts(order, item);
   const atLeast = isUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
   const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));
@@ -77,17 +81,21 @@ function withJob(
 
 const PENDING = { approval: 'pending', orderDueAt: null } as const;
 
-/** Replaces the parts that a full item has lost. Its last job is reopened if it can be, and so keeps its place. */
+/**
+ * Replaces the parts that a complete item has lost, as when 2 of its 10 are rejected. Its last job is reopened if it
+ * can be, and so keeps its place in the queue.
+ */
 export function replaceLoss(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
   const job = draft.get('jobs', item.jobs.at(-1));
   const canReopen = liveJobs(draft, item.jobs).length === 0 && !awaitsSlicing(libraryOf(draft), item);
   if (job?.status !== 'Done' || !canReopen) return trySupplyItem(draft, order, item, meta, false);
   const { dueAt } = order;
   const parts = job.goodParts + neededParts(order, item);
-  const dates = dueAt !== job.dueAt && { dueAt, orderDueAt: dueAt };
-  // Parts from another job's plate may have decided its colours.
+  const dueDates = dueAt !== job.dueAt && { dueAt, orderDueAt: dueAt };
+  // If the job made nothing itself, the item's parts came from another job's plate, and the replacements must match
+  // their colours.
   const colours = job.goodParts === 0 && !job.ownColourRule && colouredAs(draft, job, item);
-  replan(draft, job, { ...job, ...dates, ...colours, parts, coveredParts: 0 }, meta.at);
+  replan(draft, job, { ...job, ...dueDates, ...colours, parts, coveredParts: 0 }, meta.at);
   return item;
 }
 

@@ -6,7 +6,7 @@ import { ENTITIES } from '../entities.ts';
 import { accept, edit, refuse } from '../handler.ts';
 import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { hasParts, mergeInto, unmerge } from '../parts/handlers.ts';
+import { hasPrintedParts, mergeInto, unmerge } from '../parts/handlers.ts';
 import { getPart, latestVersion, libraryOf } from '../parts/plates.ts';
 import type { Part } from '../parts/schema.ts';
 import { negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
@@ -14,7 +14,8 @@ import type { Draft } from '../state/draft.ts';
 import { drain } from '../steps.ts';
 import type { Id } from '../text.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
-import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
+import { cancelOrder } from './cancel.ts';
+import { resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { expandSku, withLines } from './lines.ts';
 import { saveProduct } from '../catalogue/handlers.ts';
 import {
@@ -53,29 +54,35 @@ export function undoOrderActivity(
   if (!isStillAsLeft(change, record)) return changedSince(change);
   if (table === 'orders') return revertOrder(draft, record as Order, before, meta);
   const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) });
-  for (const other of activity.changes) if (other.table === 'orders') forgetSkus(draft, other);
+  for (const other of activity.changes) if (other.table === 'orders') unmatchLines(draft, other);
   return result;
 }
 
-/** Makes the lines that the activity gave a product wait again, unless they are still understood. */
-function forgetSkus(draft: Draft, { id, before, after }: ActivityChange): void {
+/** Undoes the matching of lines to a product: they wait for their SKU again, unless they can still be matched. */
+function unmatchLines(draft: Draft, { id, before, after }: ActivityChange): void {
   const order = draft.get('orders', id);
   if (order === undefined || !isActive(order)) return;
-  const { lines: old = [] }: Partial<Order> = before ?? {};
-  const waiting = old.filter(
+  const { lines: linesBefore = [] }: Partial<Order> = before ?? {};
+  const waiting = linesBefore.filter(
     (line) =>
       hasUnknownSku(line) && shippedUnits(order, line) === 0 && hasUnknownSku(expandSku(draft, line).line),
   );
-  const { lines: given = [] }: Partial<Order> = after ?? {};
-  const givenPrices = new Map(given.map((line) => [line.id, line.priceCents]));
+  const { lines: linesAfter = [] }: Partial<Order> = after ?? {};
+  const givenPrices = new Map(linesAfter.map((line) => [line.id, line.priceCents]));
   const waitingLine = (lineId: number) => waiting.find((line) => line.id === lineId);
   const lines = order.lines.map((line) => {
     const { quantity, cancelled, discountCents } = line;
     const earlier = waitingLine(line.id);
     if (earlier === undefined) return line;
-    // Only a price that the line has taken from the product goes with it.
-    const isTaken = earlier.priceCents === null && line.priceCents === givenPrices.get(line.id);
-    return { ...earlier, quantity, cancelled, discountCents, priceCents: isTaken ? null : line.priceCents };
+    // The line loses its price only if it took that from the product.
+    const isProductPrice = earlier.priceCents === null && line.priceCents === givenPrices.get(line.id);
+    return {
+      ...earlier,
+      quantity,
+      cancelled,
+      discountCents,
+      priceCents: isProductPrice ? null : line.priceCents,
+    };
   });
   // No line has the id 0.
   const items = order.items.map((item) => (waitingLine(item.line) ? { ...item, line: 0 } : item));
@@ -90,24 +97,27 @@ function revertRecords(draft: Draft, order: Order, before: Partial<Order>): Comm
     number === nextNumberOf(order) - Number(isRemoved);
   const notLatest = refuse({ code: 'notLatestShipment', params: { order: order.id } });
   const results: CommandResult[] = [];
-  const [shipment, isUnshipped] = differenceOf(order.shipments, shipments);
+  const [shipment, removesShipment] = differenceOf(order.shipments, shipments);
   if (shipment)
     results.push(
-      isLatest(shipment, isUnshipped) ? (isUnshipped ? unship : reship)(draft, order, shipment) : notLatest,
-    );
-  const [returned, isUnreturned] = differenceOf(order.returns, returns);
-  if (returned)
-    results.push(
-      isLatest(returned, isUnreturned)
-        ? (isUnreturned ? removeReturn : addReturn)(draft, order, returned)
+      isLatest(shipment, removesShipment)
+        ? (removesShipment ? unship : reship)(draft, order, shipment)
         : notLatest,
     );
-  const [rejection, isUnrejected] = differenceOf(order.rejects, rejects);
-  if (rejection) results.push((isUnrejected ? removeRejection : addRejection)(draft, current(), rejection));
+  const [returned, removesReturn] = differenceOf(order.returns, returns);
+  if (returned)
+    results.push(
+      isLatest(returned, removesReturn)
+        ? (removesReturn ? removeReturn : addReturn)(draft, order, returned)
+        : notLatest,
+    );
+  const [rejection, removesRejection] = differenceOf(order.rejects, rejects);
+  if (rejection)
+    results.push((removesRejection ? removeRejection : addRejection)(draft, current(), rejection));
   return results.find(({ ok }) => !ok) ?? results[0] ?? null;
 }
 
-/** The record that only the longer list has, and whether that is `now`. */
+/** The record that only the longer list has, and whether the undo removes it, because that list is `now`. */
 const differenceOf = <T>(now: readonly T[], before: readonly T[]): [T | undefined, boolean] => [
   now.length === before.length ? undefined : (now[before.length] ?? before[now.length]),
   now.length > before.length,
@@ -138,8 +148,8 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
 }
 
 /**
- * What an activity did to a part's stock, as entries to add up. An undo is the opposite of what it undid: its own record
- * lacks the parts that it took back from orders.
+ * What an activity did to a part's stock, as signed entries. For an undo, this is the opposite of the activity that it
+ * undid, because its own changes leave out the parts that it took back from orders.
  */
 function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Stock {
   const undone = draft.getArchived('activity', undoes);
@@ -153,15 +163,24 @@ function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Sto
   return [...stockIn(change?.after), ...negated(stockIn(change?.before))];
 }
 
-/** Orders cannot return to a version whose parts were no good once they have parts of its successor, or are printing some. */
+/**
+ * Whether it is too late to undo a revision that scrapped the old parts. That is so once the new version has been on
+ * hand, is on a printer or has a newer version itself. If clip v2 replaced v1 and 4 of v2 are printing, the orders
+ * cannot go back to v1.
+ */
 function isNewVersionMade(draft: Draft, { id, before }: ActivityChange): boolean {
   const { supersededBy = null, mergedInto } = draft.get('parts', id) ?? {};
-  const isCancelled = before?.supersededBy !== undefined && supersededBy !== null && mergedInto === null;
-  const next = isCancelled ? getPart(draft, supersededBy) : undefined;
-  return next !== undefined && (next.supersededBy !== null || next.hasHistory || hasParts(draft, next));
+  const wasScrapped = before?.supersededBy !== undefined && supersededBy !== null && mergedInto === null;
+  const next = wasScrapped ? getPart(draft, supersededBy) : undefined;
+  return (
+    next !== undefined && (next.supersededBy !== null || next.hasHistory || hasPrintedParts(draft, next))
+  );
 }
 
-/** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been shipped. */
+/**
+ * Restores the parts' names and plates. Stock is changed by the difference: undoing a count from 10 to 14 takes 4 away,
+ * and is refused if fewer than 4 are still on hand.
+ */
 function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const changes = activity.changes.filter(({ table }) => table === 'parts');
   for (const change of changes) {
@@ -183,7 +202,8 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   }
   for (const { id, before } of changes)
     if (typeof before?.mergedInto === 'string') mergeInto(draft, id, before.mergedInto);
-  // What has come to a new part since goes to the one that its plates return to.
+  // If the activity created a part from another's plates, whatever the new part has gained since goes to that other
+  // part.
   const [first, source] = changes;
   if (first?.before === null && source !== undefined) mergeInto(draft, first.id, source.id);
   // Meanwhile the two parts may have become versions of each other the other way round.

@@ -1,4 +1,7 @@
-/** Moves an order to the new version of a part whose old parts are no good. With good ones, it follows as in a merge. */
+/**
+ * Moves an order to a part's new version when the old parts are scrapped. If they are still good, the two parts are
+ * merged instead, and `follow-parts.ts` moves the order.
+ */
 import { withCurrentPlate } from '../jobs/files.ts';
 import { changePlate } from '../prints/follow-plates.ts';
 import type { Meta } from '../results.ts';
@@ -18,35 +21,36 @@ import { trySupplyItem } from './supply.ts';
 const NO_LINE = 0;
 
 /**
- * Each item gives back the parts set aside for it, to be scrapped, and asks for the new version. Its jobs that have printed stay with the old part, in an
- * item that wants nothing, so that what they make or lose from now on stays with that part.
+ * Moves each item to the latest version. An item with 4 of its 10 old clips set aside gives those up, to be scrapped,
+ * and wants 10 new ones. Jobs that have not printed move with it. Those that have printed stay behind in an item that
+ * wants nothing, so that their parts and rejects still count for the old version.
  */
 export function withLatestVersions(draft: Draft, order: Order, meta: Meta): Order {
   const isOld = (item: OrderItem) => item.wanted > 0 && inLatestVersion(draft, item) !== item;
   if (isClosed(order) || !order.items.some(isOld)) return order;
-  const left: OrderItem[] = [];
+  const leftBehind: OrderItem[] = [];
   const items = order.items.map((item) => {
     if (!isOld(item)) return item;
     const live = liveJobs(draft, item.jobs);
-    const waiting = live.filter(({ id }) => draft.printsOf(id).next().done);
-    const jobs = item.jobs.filter((id) => !waiting.some((job) => job.id === id));
+    const unprinted = live.filter(({ id }) => draft.printsOf(id).next().done);
+    const jobs = item.jobs.filter((id) => !unprinted.some((job) => job.id === id));
     const { toSlice, ...rest } = item;
-    if (jobs.length > 0) left.push({ ...rest, ...NO_PROGRESS, line: NO_LINE, jobs });
+    if (jobs.length > 0) leftBehind.push({ ...rest, ...NO_PROGRESS, line: NO_LINE, jobs });
     addStock(draft, item.part, item.allocated);
     const moved = {
       ...withSameColours(draft, libraryBefore(draft), rest, inLatestVersion(draft, rest)),
-      jobs: waiting.map(({ id }) => id),
+      jobs: unprinted.map(({ id }) => id),
       allocated: [],
     };
-    for (const job of waiting)
+    for (const job of unprinted)
       changePlate(draft, job, withCurrentPlate(draft, { ...viewIn(draft, job), part: moved.part }));
     const wasCancelled = live.length === 0 && toSlice === undefined && neededParts(order, item) > 0;
     if (wasCancelled || !isActive(order)) return moved;
     const supplied = trySupplyItem(draft, order, moved, meta, order.needsApproval);
     const [job] = liveJobs(draft, supplied.jobs);
-    if (job && live[0] && waiting.length === 0) takePlace(draft, job, live[0]);
+    if (job && live[0] && unprinted.length === 0) takePlace(draft, job, live[0]);
     return withPlaceOf(supplied, live[0]);
   });
   const lines = order.lines.map((line) => inLatestVersion(draft, line));
-  return { ...order, lines, items: [...items, ...left] };
+  return { ...order, lines, items: [...items, ...leftBehind] };
 }

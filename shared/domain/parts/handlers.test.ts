@@ -7,7 +7,7 @@ import { order, product } from '../testing/orders.ts';
 import { partOfFiles, plateFile } from '../testing/parts.ts';
 import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { checkDeletable } from './files.ts';
+import { checkDeletable } from './delete-file.ts';
 import { countOf } from './stock.ts';
 
 const CLIP = fileId('clip');

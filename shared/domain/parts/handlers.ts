@@ -23,7 +23,7 @@ import { byPart, ON_PRINTERS } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { EditedBought, NewBought } from './bought-schema.ts';
 import {
-  canBeSame,
+  canBeSameMaterial,
   entryOf,
   getPart,
   holderOf,
@@ -66,13 +66,19 @@ export function requirePart(draft: Draft, id: Id): Part | CommandResult {
   return part.bought ? refuse({ code: 'boughtPart', params: { name: part.name } }) : part;
 }
 
-/** Refuses to mix a template or a personalised part with another part, or to use the latter for anything but its line. */
-export const notShared = (part: Part | undefined): CommandResult | null =>
+/**
+ * Returns a refusal for a template or a personalised part, which cannot be merged, revised, counted or share plates.
+ * Otherwise null.
+ */
+export const checkShareable = (part: Part | undefined): CommandResult | null =>
   part && (part.personal || part.template)
     ? refuse({ code: 'notShared', params: { name: part.name } })
     : null;
 
-/** Gives `target` the stock of `source`, whose id then means `target`. It gets its files too, unless they are of an earlier version. */
+/**
+ * Merges the source part into the target, which takes its stock and from then on answers to its id. The target also
+ * takes its plates and model, unless the source is an earlier version.
+ */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const source = getPart(draft, sourceId);
   const target = getPart(draft, targetId);
@@ -111,12 +117,12 @@ export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   const position = plates.findIndex((entry) => isSamePlate(entry, plate));
   edit(draft, 'parts', id, { plates: position < 0 ? [...plates, plate] : plates.with(position, plate) });
   if (source === undefined || source.id === id) return;
-  const left = source.plates.filter((entry) => !moved.includes(entry));
-  edit(draft, 'parts', source.id, { plates: left });
+  const remaining = source.plates.filter((entry) => !moved.includes(entry));
+  edit(draft, 'parts', source.id, { plates: remaining });
   if (
     source.model === null &&
     source.supersededBy === null &&
-    left.every(({ replacedBy }) => replacedBy !== null)
+    remaining.every(({ replacedBy }) => replacedBy !== null)
   )
     mergeInto(draft, source.id, id);
 }
@@ -126,8 +132,11 @@ export const withoutSlice = ({ slice: _slice, ...entry }: PartPlate): PartPlate 
 
 export const withoutDoubt = ({ mayBeNewVersion: _doubt, ...entry }: PartPlate): PartPlate => entry;
 
-/** Orders go on naming an earlier version's files, and would follow them to another part. */
-export const isOthersOldVersion = (draft: Draft, holder: Part, id: Id): boolean =>
+/**
+ * Whether `holder` is an earlier version of some part other than `id`. Its plates cannot be taken: orders still name
+ * them, and would follow them to the wrong part.
+ */
+export const isOldVersionOfOther = (draft: Draft, holder: Part, id: Id): boolean =>
   holder.supersededBy !== null && !isVersionOf(libraryOf(draft), holder.id, id);
 
 /** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
@@ -139,9 +148,10 @@ export function takePlate(
   const found = lookUpFile(draft, { fileId, plateIndex: plate }, id);
   if ('code' in found) return refuse(found);
   if (found.entry === undefined) return notFound('files', fileId);
-  if (isOthersOldVersion(draft, found.part, id))
+  if (isOldVersionOfOther(draft, found.part, id))
     return refuse({ code: 'oldVersion', params: { name: found.part.name } });
-  const refusal = found.part.id === id ? null : (notShared(found.part) ?? notShared(draft.get('parts', id)));
+  const refusal =
+    found.part.id === id ? null : (checkShareable(found.part) ?? checkShareable(draft.get('parts', id)));
   if (refusal !== null) return refusal;
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const keepsSource = isCorrection || (found.part.id === id && found.entry.slice !== undefined);
@@ -244,7 +254,7 @@ export const setPlate = command(
     if (isResult(taken)) return taken;
     if (
       old?.entry &&
-      !canBeSame(materialOf(libraryOf(draft), old.entry), materialOf(libraryOf(draft), taken))
+      !canBeSameMaterial(materialOf(libraryOf(draft), old.entry), materialOf(libraryOf(draft), taken))
     )
       return refuse({ code: 'otherMaterial', params: { name: part.name } });
     if (old?.entry) replacePlate(draft, part.id, old.entry, taken);
@@ -254,7 +264,10 @@ export const setPlate = command(
   },
 );
 
-/** Replaces a plate of a part, or its latest revision. If another shape would matter, a person is asked about it. */
+/**
+ * Replaces a plate, or that plate's latest revision. If the part has other plates, a model or printed parts, a new
+ * shape would not match them, so Today asks whether the shape has changed.
+ */
 export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: PartPlate): void {
   const part = draft.get('parts', id);
   const replaced = entryOf(part, latestRevision(part, old));
@@ -262,30 +275,35 @@ export function replacePlate(draft: Draft, id: Id, old: PlateRef, revision: Part
   const hasOthers = part.plates.some(
     (plate) => isPrintable(part, plate) && plate !== replaced && !isSamePlate(plate, revision),
   );
-  const doubt =
-    (hasOthers || part.model !== null || hasParts(draft, part)) && ({ mayBeNewVersion: true } as const);
-  putPlate(draft, id, { ...inheriting(libraryOf(draft), replaced, revision), ...doubt, replacedBy: null });
+  const question =
+    (hasOthers || part.model !== null || hasPrintedParts(draft, part)) &&
+    ({ mayBeNewVersion: true } as const);
+  putPlate(draft, id, {
+    ...withInheritedFigures(libraryOf(draft), replaced, revision),
+    ...question,
+    replacedBy: null,
+  });
   putPlate(draft, id, { ...withoutDoubt(replaced), replacedBy: refOf(revision) });
 }
 
 /** Whether any of a part are in stock, set aside for an order, or on a printer for either. */
-export function hasParts(draft: Draft, { id, stock }: Part): boolean {
-  const holds = ({ items }: Order) =>
+export function hasPrintedParts(draft: Draft, { id, stock }: Part): boolean {
+  const hasAllocated = ({ items }: Order) =>
     items.some(({ part, allocated }) => part === id && allocated.length > 0);
-  const isOwn = ({ job, members }: Print) =>
+  const makesPart = ({ job, members }: Print) =>
     draft.getLiveOrArchived('jobs', job)?.part === id || members.some(({ part }) => part === id);
   return (
     stock.length > 0 ||
-    draft.find('orders', byPart(id)).some(holds) ||
-    draft.find('prints', ON_PRINTERS).some(isOwn)
+    draft.find('orders', byPart(id)).some(hasAllocated) ||
+    draft.find('prints', ON_PRINTERS).some(makesPart)
   );
 }
 
 /**
- * A revision usually has the same layout, so it inherits the figures that a person gave and that its file lacks. If its
- * weight suggests another layout, the quantity is a guess again.
+ * A revised plate usually has the same layout, so it inherits the quantity and weight that a person gave, where its
+ * file states none. If the old plate made 12 parts from 100 g and the new one takes 150 g, the 12 is only a guess.
  */
-export function inheriting(library: Library, replaced: PartPlate, revision: PartPlate): PartPlate {
+export function withInheritedFigures(library: Library, replaced: PartPlate, revision: PartPlate): PartPlate {
   const inherits = revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person';
   const { quantity, quantityFrom } = inherits ? replaced : revision;
   const isInDoubt = inherits && !weighAlike(library, replaced, revision);
@@ -294,14 +312,14 @@ export function inheriting(library: Library, replaced: PartPlate, revision: Part
 }
 
 /** A plate that is this many times as heavy as another probably holds more parts. */
-const OTHER_LAYOUT = 1.25;
+const OTHER_LAYOUT_RATIO = 1.25;
 
 /** True if either weight is unknown. */
 function weighAlike(library: Library, ...plates: readonly PartPlate[]): boolean {
   const weights = plates.map((plate) =>
     sumBy(withFile(library, plate)?.filaments ?? [], (filament) => weightOf(filament, 'PLA') ?? 0),
   );
-  return weights.includes(0) || Math.max(...weights) < OTHER_LAYOUT * Math.min(...weights);
+  return weights.includes(0) || Math.max(...weights) < OTHER_LAYOUT_RATIO * Math.min(...weights);
 }
 
 export const mergeParts = command(
@@ -322,7 +340,7 @@ export const mergeParts = command(
     for (const other of parts) {
       const source = requirePart(draft, other);
       if (isResult(source)) return source;
-      const refusal = notShared(source) ?? notShared(target);
+      const refusal = checkShareable(source) ?? checkShareable(target);
       if (refusal !== null) return refusal;
       if (source.id !== target.id && source.model && draft.get('parts', target.id)?.model)
         return refuse({ code: 'twoModels', params: { name: source.name } });

@@ -41,19 +41,22 @@ export function putMember(draft: Draft, id: Id, plate: FilePlate, member: Member
   edit(draft, 'parts', id, { plates: position < 0 ? [...plates, entry] : plates.with(position, entry) });
 }
 
-/** What a part has on a plate. `amount` is in any unit that all members have. */
+/**
+ * A part's objects on a plate. `amount` is their filament or volume, in any unit that is the same for all parts of the
+ * plate.
+ */
 type Contents = Readonly<{ part: Part; objects: readonly string[]; amount: number }>;
 
 /**
- * Lists a plate in its parts. A tower, a skirt and strays are shared like the rest: objects of 10 g and 20 g bear a third
- * and two thirds.
- * @param standingOf how the plate stands for a part, if it is not simply open
+ * Adds a mixed plate to each part that it makes, with that part's share of the filament. Objects of 10 g and 20 g get a
+ * third and two thirds, also of the prime tower, the skirt and any strays.
+ * @param statusOf the plate's state and jobs for a part. By default it is open and serves no job.
  */
 export function addMembers(
   draft: Draft,
   plate: FilePlate,
   contents: readonly Contents[],
-  standingOf: (part: Part) => Partial<Member> | undefined = () => undefined,
+  statusOf: (part: Part) => Partial<Member> | undefined = () => undefined,
 ): void {
   const total = sumBy(contents, 'amount');
   for (const { part, objects, amount } of contents)
@@ -62,7 +65,7 @@ export function addMembers(
       jobs: [],
       heldBy: null,
       isAutomatic: false,
-      ...standingOf(part),
+      ...statusOf(part),
       objects,
       share: Math.max(1, Math.round((WHOLE_SHARE * amount) / total)),
       source: part.model ? sourceOf(part.model) : '',
@@ -73,12 +76,12 @@ export function addMembers(
 export function contentsOf(draft: Draft, plate: Plate): Contents[] {
   const objects = identifyObjects(libraryOf(draft), plate).filter(({ problem }) => problem === null);
   const isMeasured = objects.every(({ lengthMm }) => lengthMm);
-  return [...Map.groupBy(objects, ({ part }) => part)].flatMap(([part, own]) =>
+  return [...Map.groupBy(objects, ({ part }) => part)].flatMap(([part, partObjects]) =>
     part
       ? {
           part,
-          objects: own.map(({ name }) => name),
-          amount: sumBy(own, ({ lengthMm = 0 }) => (isMeasured ? lengthMm : 1)),
+          objects: partObjects.map(({ name }) => name),
+          amount: sumBy(partObjects, ({ lengthMm = 0 }) => (isMeasured ? lengthMm : 1)),
         }
       : [],
   );

@@ -72,18 +72,20 @@ export function partName(fileName: string, file?: Slicing): string {
 
 /** The name of the thing on one plate: `caddy Cover`, or `caddy #2` if the plate has no name that tells it from the others. */
 export function platePartName(file: Slicing & Pick<LibraryFile, 'name'>, plate: Plate): string {
-  const { name: own, index } = plate;
-  const thing = partName(file.name, { ...file, plates: [plate] });
+  const { name: plateName, index } = plate;
+  const name = partName(file.name, { ...file, plates: [plate] });
   // A slicer may put the plate's name into that of its file.
-  const isSaid =
-    own === undefined || ` ${lowerCase(thing)}`.endsWith(` ${lowerCase(own.replaceAll('_', ' '))}`);
-  const isAlone =
+  const isInFileName =
+    plateName === undefined ||
+    ` ${lowerCase(name)}`.endsWith(` ${lowerCase(plateName.replaceAll('_', ' '))}`);
+  const isUnique =
     file.plates.length === 1 ||
-    (own !== undefined && file.plates.every((sibling) => sibling.index === index || sibling.name !== own));
-  return thing + (isSaid ? '' : ` ${own}`) + (isAlone ? '' : ` #${index}`);
+    (plateName !== undefined &&
+      file.plates.every((sibling) => sibling.index === index || sibling.name !== plateName));
+  return name + (isInFileName ? '' : ` ${plateName}`) + (isUnique ? '' : ` #${index}`);
 }
 
-/** A name's first word is never one, as in `fixed jaw`. */
+/** A mark such as `v2`, `final` or `(1)`. A name's first word is never a mark, as in `fixed jaw`. */
 const VERSION_MARK =
   / (?:(?:v|ver ?|version ?|rev ?|revision ?)\d+(?:\.\d+)*|rev ?[a-z]|final|fix(?:ed)?|copy|\(\d+\))(?= )/g;
 

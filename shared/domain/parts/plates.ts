@@ -71,7 +71,10 @@ export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? fil
 export const shareOf = (entry: PartPlate | undefined, amount: number | null): number | null =>
   amount && entry?.member ? Math.ceil((amount * entry.member.share) / WHOLE_SHARE) : amount;
 
-/** A member of a mixed plate is quoted, and claims filament, as if it had a plate of its own. */
+/**
+ * One part's share of a mixed plate, as if it were a plate of its own: with a third of a plate of 30 g and 90 min, the
+ * part is quoted at, and claims, 10 g and 30 min.
+ */
 const asMember = (entry: PartPlate, plate: Plate): Plate => ({
   ...plate,
   estimateSeconds: shareOf(entry, plate.estimateSeconds),
@@ -92,7 +95,7 @@ export const fileAsKnownTo = (
     ? { ...file, name: part.name }
     : fileAsSentBy(file, part?.submittedBy ?? null);
 
-/** Undefined if the file is not in the library. */
+/** A part's plate with what its file says. Undefined if the file is not in the library. */
 export function withFile({ files, archivedFiles }: Library, entry: PartPlate): LibraryPlate | undefined {
   const file = files.get(entry.fileId) ?? archivedFiles?.get(entry.fileId);
   const whole = file && findPlate(file, entry.plateIndex);
@@ -146,19 +149,22 @@ export const partsWith = (draft: Draft, plate: PlateRef): Part[] =>
 export const partsWithModel = (draft: Draft, fileId: OptionalId): Part[] =>
   fileId ? draft.find('parts', byFile(fileId)).filter(({ model }) => model?.fileId === fileId) : [];
 
-/** Among parts with the same contents: the one that belongs to whoever has `near`, or else the shop's, or else the oldest. */
-function nearest(draft: Draft, parts: readonly Part[], near: OptionalId): Part | undefined {
-  const of = (submitter: Id | null) =>
+/**
+ * Chooses among parts that have the same file: the one with the same sender as the part `near`, or else the shop's, or
+ * else the first. A personalised part, or one on a mixed plate, chooses itself.
+ */
+function preferredPart(draft: Draft, parts: readonly Part[], near: OptionalId): Part | undefined {
+  const sentBy = (submitter: Id | null) =>
     parts.find(({ submittedBy, personal }) => submittedBy === submitter && personal === null);
   const known = getPart(draft, near);
-  const isOneOfMany = known?.personal ?? known?.plates.some(({ member }) => member);
-  if (known && isOneOfMany && parts.includes(known)) return known;
-  return (known && of(known.submittedBy)) ?? of(null) ?? parts[0];
+  const sharesItsFile = known?.personal ?? known?.plates.some(({ member }) => member);
+  if (known && sharesItsFile && parts.includes(known)) return known;
+  return (known && sentBy(known.submittedBy)) ?? sentBy(null) ?? parts[0];
 }
 
 /** The part that lists a plate, even if that is an earlier version. `near` is as for `partOf`. */
 export const holderOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
-  nearest(draft, partsWith(draft, plate), near);
+  preferredPart(draft, partsWith(draft, plate), near);
 
 /**
  * The part that a plate's prints count as.
@@ -167,11 +173,13 @@ export const holderOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part
 export const partOf = (draft: Draft, plate: PlateRef, near?: OptionalId): Part | undefined =>
   getPart(draft, holderOf(draft, plate, near)?.id);
 
-/** Each scale of a model is a part. The file means the one as drawn, unless `named` is one of them or a version of it. */
+/**
+ * Each scale of a model is a part of its own. This returns those that are versions of `named`, or else those at 100%.
+ */
 function inScaleOf(library: Library, parts: readonly Part[], named: OptionalId): readonly Part[] {
-  const own = parts.filter(({ id }) => isVersionOf(library, id, named));
+  const versions = parts.filter(({ id }) => isVersionOf(library, id, named));
   const asDrawn = parts.filter((part) => !isScaled(part));
-  return own.length > 0 ? own : asDrawn;
+  return versions.length > 0 ? versions : asDrawn;
 }
 
 /**
@@ -183,7 +191,7 @@ export const partOfModel = (
   fileId: OptionalId,
   near?: OptionalId,
   library = libraryOf(draft),
-) => getPart(draft, nearest(draft, inScaleOf(library, partsWithModel(draft, fileId), near), near)?.id);
+) => getPart(draft, preferredPart(draft, inScaleOf(library, partsWithModel(draft, fileId), near), near)?.id);
 
 /** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
@@ -201,10 +209,10 @@ export function platesOf(library: Library, part: Part | undefined): LibraryPlate
 }
 
 /**
- * Whether a person has yet to say if the parts made so far are still good. No order gets one until then, even while the
- * plate's file is not in the library, as after the import of a full export.
+ * Whether a plate has been replaced, and a person has yet to say whether its shape changed. Until then no order gets
+ * the old parts, even if the plate's file is not in the library, as after the import of a full export.
  */
-export const isInDoubt = (part: Part | undefined): boolean =>
+export const awaitsVersionAnswer = (part: Part | undefined): boolean =>
   part?.plates.some((entry) => entry.mayBeNewVersion && isPrintable(part, entry)) === true;
 
 /** The plate itself, unless a revision has replaced it. */
@@ -231,16 +239,16 @@ export function materialOf({ files }: Library, { fileId, plateIndex }: PlateRef)
 }
 
 /** Whether two materials are of one family, as far as they are known. */
-export const canBeSame = (a: string | null, b: string | null) =>
+export const canBeSameMaterial = (a: string | null, b: string | null) =>
   a === null || b === null || materialFamily(a) === materialFamily(b);
 
 export const isInMaterial = ({ filaments }: Pick<LibraryPlate, 'filaments'>, material: string | null) =>
-  canBeSame(mainMaterial(filaments), material);
+  canBeSameMaterial(mainMaterial(filaments), material);
 
 /** How many of a plate's filaments show. Supports in another material do not. */
 export function colourCount(filaments: readonly Amount[] = []): number {
   const main = mainMaterial(filaments);
-  return filaments.filter(({ material }) => canBeSame(material, main)).length;
+  return filaments.filter(({ material }) => canBeSameMaterial(material, main)).length;
 }
 
 /** Whether the part has a plate in the material of this one. */
@@ -255,15 +263,15 @@ export function awaitsSlicing(library: Library, { part: id, material = null }: P
 }
 
 /**
- * The plate that stands for a choice until a printer is known: the named one or else the first that states enough,
- * preferably in the chosen material. Undefined if the part has no plates. A model is sliced for each material, so only a
- * named plate stands in for another material's.
- * @param shows how many colours an order has fixed. A plate with that many comes before any other.
+ * The plate that is assumed for a choice until a printer is known: the named plate, or else the first whose file states
+ * its weight and material, preferably in the chosen material. Undefined if the part has no plates. A part with a model
+ * is sliced for each material, so it falls back on a plate in another material only if the choice names that plate.
+ * @param fixedColours how many colours an order has fixed. A plate with that many comes before any other.
  */
 export function defaultPlate(
   library: Library,
   choice: Partial<PartChoice | OrderItem>,
-  shows = 'allocated' in choice ? choice.colours?.length : undefined,
+  fixedColours = 'allocated' in choice ? choice.colours?.length : undefined,
 ): LibraryPlate | undefined {
   const { fileId = null, plateIndex = null, material = null } = choice;
   const part = findPart(library, choice.part);
@@ -271,26 +279,28 @@ export function defaultPlate(
   const plates = platesOf(library, part);
   const statesEnough = ({ filaments }: LibraryPlate) =>
     filaments.every((filament) => weightOf(filament, 'PLA') && (filament.material ?? material));
-  const own = plates.filter((plate) => isSamePlate(plate, named));
+  const namedPlates = plates.filter((plate) => isSamePlate(plate, named));
   const complete = plates.filter(statesEnough);
   const best = complete.filter(
     ({ filaments }) =>
       filaments.length >= (choice.colours?.length ?? 0) && filaments.every((filament) => filament.material),
   );
-  const all = [...own, ...best, ...complete, ...plates];
-  const candidates = shows
-    ? [...all.filter(({ filaments }) => colourCount(filaments) === shows), ...all]
+  const all = [...namedPlates, ...best, ...complete, ...plates];
+  const candidates = fixedColours
+    ? [...all.filter(({ filaments }) => colourCount(filaments) === fixedColours), ...all]
     : all;
-  return candidates.find((plate) => isInMaterial(plate, material)) ?? (part?.model ? own : candidates)[0];
+  return (
+    candidates.find((plate) => isInMaterial(plate, material)) ?? (part?.model ? namedPlates : candidates)[0]
+  );
 }
 
 /** The plates that can print a choice: its default plate, and the others in its material. */
 export function platesFor(library: Library, choice: Partial<PartChoice>): LibraryPlate[] {
-  const own = defaultPlate(library, choice);
-  if (own === undefined) return [];
-  const material = choice.material ?? mainMaterial(own.filaments);
+  const usual = defaultPlate(library, choice);
+  if (usual === undefined) return [];
+  const material = choice.material ?? mainMaterial(usual.filaments);
   return platesOf(library, findPart(library, choice.part)).filter(
-    (plate) => isSamePlate(plate, own) || isInMaterial(plate, material),
+    (plate) => isSamePlate(plate, usual) || isInMaterial(plate, material),
   );
 }
 
@@ -330,7 +340,11 @@ export function lookUpFile(
   const parts = (isModel(file) ? partsWithModel(draft, file.id) : partsWith(draft, plate)).filter(
     (candidate) => submitter === null || candidate.submittedBy === submitter || candidate.id === given.part,
   );
-  const part = nearest(draft, isModel(file) ? inScaleOf(libraryOf(draft), parts, given.part) : parts, near);
+  const part = preferredPart(
+    draft,
+    isModel(file) ? inScaleOf(libraryOf(draft), parts, given.part) : parts,
+    near,
+  );
   if (part === undefined)
     return {
       code: 'noSuchPlate',
@@ -355,7 +369,7 @@ export function changedParts(draft: Draft): Set<Id> {
   const ids = new Set<Id>();
   for (const { table, id, before } of draft.touched()) {
     if (table === 'parts' && isChanged(before, draft.get(table, id))) ids.add(id);
-    // Work moves between a part and its next version.
+    // Orders and jobs move between a part and its next version, so that version has changed too.
     const versions = table === 'parts' ? [before?.supersededBy, draft.get(table, id)?.supersededBy] : [];
     if (versions[0] !== versions[1])
       for (const next of versions.flatMap((version) => latestVersion(libraryOf(draft), version) ?? []))

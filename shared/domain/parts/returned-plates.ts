@@ -5,7 +5,7 @@ import { entryOf, type Library } from './plates.ts';
 
 export type ReturnedPlate = Readonly<{ index: number; objects: readonly KnownObject[]; isQueued: boolean }>;
 
-/** The plates of a file that are listed by the parts that they are named for, or that name only strays. */
+/** The plates of a returned file that have become mixed plates, or whose named objects are all unusable. */
 export function returnedPlates(
   shop: Pick<Library, 'parts'>,
   { id: fileId, plates }: LibraryFile,

@@ -4,15 +4,19 @@ import type { Draft } from '../state/draft.ts';
 import { partsWithModel } from './plates.ts';
 import { AS_DRAWN, Name, type Part, partFields, type PartModel, scaleOf, UNIT_SCALES } from './schema.ts';
 
-/** A model that was drawn in another unit is not larger than it was meant to be. */
+/**
+ * The scales that a part's name leaves out. Scaling from inches or metres only gives a model the size that it was meant
+ * to have.
+ */
 const UNNAMED_SCALES: readonly number[] = [AS_DRAWN.scalePercent, ...Object.values(UNIT_SCALES)];
 
 const suffixOf = (scalePercent: number) => (UNNAMED_SCALES.includes(scalePercent) ? '' : ` ${scalePercent}%`);
 
-/** Such as `gear 200%`, for `gear` and for `gear 50%`. */
+/** A part's name at another scale: at 200%, both `gear` and `gear 50%` become `gear 200%`. */
 export function nameAtScale(part: Pick<Part, 'name' | 'model'>, scalePercent: number): string {
-  const own = suffixOf(scaleOf(part));
-  const stem = own !== '' && part.name.endsWith(own) ? part.name.slice(0, -own.length) : part.name;
+  const oldSuffix = suffixOf(scaleOf(part));
+  const stem =
+    oldSuffix !== '' && part.name.endsWith(oldSuffix) ? part.name.slice(0, -oldSuffix.length) : part.name;
   return Name.safeParse(stem + suffixOf(scalePercent)).data ?? stem;
 }
 

@@ -16,7 +16,7 @@ export const Name = requiredLine(300);
 export const FilePlate = z.strictObject({ fileId: z.string(), plateIndex: Count });
 /** One plate of a library file. */
 export type FilePlate = Readonly<z.output<typeof FilePlate>>;
-/** The same, but both fields are null in a job or a print without one. */
+/** Like `FilePlate`, but both fields are null for a job or a print without a library file. */
 export type PlateRef = Readonly<{ fileId: string | null; plateIndex: number | null }>;
 
 export const isSamePlate = (a: PlateRef, b: PlateRef) =>
@@ -102,7 +102,7 @@ export const Slice = z.strictObject({
 export const MAX_MIXED_OBJECTS = 64;
 export const WHOLE_SHARE = 1_000_000;
 
-/** What a part has on a plate that it shares with other parts, and how that plate stands. */
+/** A part's place on a mixed plate: its objects, its share of the filament and the plate's state. */
 export const Member = z.strictObject({
   objects: z.array(z.string()).readonly().meta({ description: 'The names of its copies.' }),
   share: Count.meta({ description: "Of the plate's filament, in millionths." }),
@@ -225,12 +225,12 @@ export const partFields = {
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
-/** Whether it has a new version, and its own parts are no good. */
-export const isCondemned = ({ supersededBy, mergedInto }: Part) =>
+/** Whether the part has a new version, and a person has said that the parts of this one are to be scrapped. */
+export const isScrappedVersion = ({ supersededBy, mergedInto }: Part) =>
   supersededBy !== null && mergedInto === null;
 
-/** Whether another order could use its spares. */
-export const canBeStocked = (part: Part) => part.personal === null && !isCondemned(part);
+/** Whether another order could use the part's spares. */
+export const canBeStocked = (part: Part) => part.personal === null && !isScrappedVersion(part);
 
 /** Lists leave out an earlier version, a personalised part, and one with neither files nor stock, such as a merged one. */
 export const isListed = ({ plates, stock, model, template, personal, supersededBy }: Part) =>
@@ -238,7 +238,7 @@ export const isListed = ({ plates, stock, model, template, personal, supersededB
   personal === null &&
   (plates.length + stock.length > 0 || model !== null || template !== null);
 
-/** A part without a model is as it was drawn. */
+/** The part's scale in percent. Without a model, that is 100. */
 export const scaleOf = ({ model }: Pick<Part, 'model'>) =>
   model?.settings.scalePercent ?? AS_DRAWN.scalePercent;
 

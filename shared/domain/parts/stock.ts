@@ -2,7 +2,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { colourHex, colourMatches, isHex, materialFamily, normalizeColour } from '../filaments/matching.ts';
 import type { JobMaterial } from '../jobs/schema.ts';
-import { canBeSame, mainFilament, mainMaterial } from './plates.ts';
+import { canBeSameMaterial, mainFilament, mainMaterial } from './plates.ts';
 import type { MadeOf, StockEntry } from './schema.ts';
 
 export type Stock = readonly StockEntry[];
@@ -23,7 +23,7 @@ export function visibleFilaments<T extends Pick<Used, 'material' | 'weightMg' | 
     filament === main || (filament.tool !== undefined && filament.tool === main?.tool);
   const rank = (filament: T) => filament.position ?? (isMain(filament) ? -1 : filaments.length);
   return filaments
-    .filter(({ material }) => canBeSame(material, main?.material ?? null))
+    .filter(({ material }) => canBeSameMaterial(material, main?.material ?? null))
     .sort((a, b) => rank(a) - rank(b));
 }
 
@@ -32,10 +32,11 @@ export function madeOf(filaments: readonly Used[]): MadeOf {
   const material = mainMaterial(filaments);
   const colours = new Map<string, MadeOf['colours'][number]>();
   const visible = visibleFilaments(filaments);
-  const isPlain = new Set(visible.flatMap(({ colour }) => (colour ? normalizeColour(colour) : []))).size < 2;
+  const isOneColour =
+    new Set(visible.flatMap(({ colour }) => (colour ? normalizeColour(colour) : []))).size < 2;
   for (const [position, { colour, hex, tool = position }] of visible.entries())
     if (colour !== null)
-      colours.set(isPlain ? '' : `${tool}/${normalizeColour(colour)}`, {
+      colours.set(isOneColour ? '' : `${tool}/${normalizeColour(colour)}`, {
         colour,
         hex: hex ?? (isHex(colour) ? colourHex(colour) : null),
       });
@@ -55,33 +56,39 @@ export const sameAs = (made: MadeOf): Filter => {
 
 type Colour = MadeOf['colours'][number];
 
-const isOpen = ({ colour, colourRequired }: Wanted) => colour === null || !colourRequired;
+const takesAnyColour = ({ colour, colourRequired }: Wanted) => colour === null || !colourRequired;
 
-const accepts = (wanted: Wanted, has: Colour | undefined) =>
-  isOpen(wanted) ||
-  (has !== undefined &&
-    colourMatches(wanted.colour ?? '', has) &&
-    !wanted.otherColours?.includes(normalizeColour(has.colour)));
+const accepts = (wanted: Wanted, actual: Colour | undefined) =>
+  takesAnyColour(wanted) ||
+  (actual !== undefined &&
+    colourMatches(wanted.colour ?? '', actual) &&
+    !wanted.otherColours?.includes(normalizeColour(actual.colour)));
 
 /**
- * Accepts parts in the wanted material that have each required colour in its place, and no other. A change of spools, or
- * a colour that is not known, leaves only the place of the main one certain.
+ * Accepts parts that are in the wanted material, with each required colour in its place and no other colour: red with
+ * white lettering will not do for white with red. If the parts have more or fewer colours than were wanted, after a
+ * spool change or because one is unknown, only the main colour's place is checked.
  */
 export function suiting(filaments: readonly Wanted[]): Filter {
   const wanted = visibleFilaments(filaments);
   const main = mainMaterial(filaments);
   return ({ material, colours }) => {
-    if (!canBeSame(main, material)) return false;
-    if (colours.length === wanted.length) return wanted.every((wish, n) => accepts(wish, colours[n]));
+    if (!canBeSameMaterial(main, material)) return false;
+    if (colours.length === wanted.length) return wanted.every((filament, n) => accepts(filament, colours[n]));
     return (
-      wanted.every((wish, n) =>
-        n === 0 || isOpen(wish) ? accepts(wish, colours[0]) : colours.some((has) => accepts(wish, has)),
-      ) && colours.every((has) => wanted.some((wish) => accepts(wish, has)))
+      wanted.every((filament, n) =>
+        n === 0 || takesAnyColour(filament)
+          ? accepts(filament, colours[0])
+          : colours.some((actual) => accepts(filament, actual)),
+      ) && colours.every((actual) => wanted.some((filament) => accepts(filament, actual)))
     );
   };
 }
 
-/** Narrows a filter to the entries that have `count` parts. Those of unknown colour cannot clash, so any number will do. */
+/**
+ * Narrows a filter to the entries with at least `count` parts, so that 10 clips in any colour are not 6 red and 4 blue.
+ * Parts of unknown colour cannot clash, so any number of them will do.
+ */
 export const covering =
   (count: number, filter: Filter) =>
   (entry: StockEntry): boolean =>
@@ -89,11 +96,15 @@ export const covering =
 
 export const countOf = (stock: Stock, filter: Filter = () => true) => sumBy(stock.filter(filter), 'quantity');
 
+/** Adds up two lists by material and colour, and drops the entries that come to 0 or less. */
 export function withEntries(stock: Stock, added: Stock): Stock {
   const entries = new Map<string, StockEntry>();
   for (const entry of [...stock, ...added]) {
-    const same = entries.get(stockKey(entry));
-    entries.set(stockKey(entry), same ? { ...same, quantity: same.quantity + entry.quantity } : entry);
+    const existing = entries.get(stockKey(entry));
+    entries.set(
+      stockKey(entry),
+      existing ? { ...existing, quantity: existing.quantity + entry.quantity } : entry,
+    );
   }
   return [...entries.values()].filter(({ quantity }) => quantity > 0);
 }

@@ -41,7 +41,11 @@ export function nameForSlicer({ parts }: Pick<Shop, 'parts'>, part: Part): strin
   return [...parts.values()].some(isNamesake) ? nameWithId(part) : part.name;
 }
 
-/** The plates of one project have the same name but are different things, so a key includes the plate's number. */
+/**
+ * The keys by which a part is matched to others: its name, its name without the printer, its files' names, and for a
+ * model its name with its id. Each includes a plate number, because the plates of one project share a name but are
+ * different things.
+ */
 function keysOf({ files }: Library, part: Part): string[] {
   const refs = part.model
     ? [{ ...part.model, plateIndex: 1 }, ...part.plates.filter(({ member }) => !member)]
@@ -50,15 +54,15 @@ function keysOf({ files }: Library, part: Part): string[] {
     const file = files.get(fileId);
     return file ? `${fileKey(file)}#${plateIndex}` : [];
   });
-  const own = `${partKey(part)}#${refs[0]?.plateIndex}`;
+  const ownKey = `${partKey(part)}#${refs[0]?.plateIndex}`;
   const ofModel = part.model ? [`${nameKey(nameWithId(part))}#1`] : [];
-  const first = ofFiles.includes(own) ? own : `${partKey(part)}#1`;
+  const first = ofFiles.includes(ownKey) ? ownKey : `${partKey(part)}#1`;
   const name = withoutPrinter({ files }, part);
   const bare = name === part.name ? first : `${partKey({ name })}#${refs[0]?.plateIndex}`;
   return [first, bare, ...ofFiles, ...ofModel];
 }
 
-const squeezed = (text: string) => lowerCase(text).replace(/[^a-z\d]/g, '');
+const lettersAndDigits = (text: string) => lowerCase(text).replace(/[^a-z\d]/g, '');
 
 /**
  * A part's name without the printer that it is sliced for: `Vase` for `Vase A1`. That may also be one tile of a grid, so
@@ -72,16 +76,18 @@ export function withoutPrinter({ files }: Pick<Library, 'files'>, { name, plates
 const withoutModel = memoize((key) => {
   const [model = '', name = ''] = key.split('\n');
   const [, stem = '', number = ''] = /^(.*?)( #\d+)?$/.exec(name) ?? [];
-  const names = model.split(' ').map((_, position, words) => squeezed(words.slice(position).join('')));
+  const names = model
+    .split(' ')
+    .map((_, position, words) => lettersAndDigits(words.slice(position).join('')));
   for (const gap of stem.matchAll(/[ -]+/g)) {
     const end = stem.slice(gap.index + gap[0].length);
-    const isPrinter = names.includes(squeezed(end)) || isSameModel(end, model);
+    const isPrinter = names.includes(lettersAndDigits(end)) || isSameModel(end, model);
     if (isPrinter && gap.index > 0) return stem.slice(0, gap.index) + number;
   }
   return name;
 });
 
-/** Where a part comes from, if it still has the name that it got from a named plate. */
+/** The project and the plate that a part comes from, if it still has the name that it got from a named plate. */
 function originOf({ files }: Library, { name, plates: [ref] }: Part) {
   const file = ref && files.get(ref.fileId);
   const plate = file && findPlate(file, ref.plateIndex);
@@ -125,9 +131,9 @@ export function suggestions(
   const areListedTogether = listedTogether(shop);
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
-    const [own = '', bare = ''] = keys;
+    const [ownKey = '', bare = ''] = keys;
     if (part.model && !part.distinct) {
-      const last = known.get(`${part.submittedBy}/${own}`);
+      const last = known.get(`${part.submittedBy}/${ownKey}`);
       const first = last && (corrected.get(last) ?? last);
       if (first && first.model?.fileId !== part.model.fileId && mayCorrect(part, first)) {
         corrected.set(part, first);
@@ -135,14 +141,15 @@ export function suggestions(
       }
     }
     const namesake =
-      olderThan(part, own) ?? olderThan(part, originOf(shop, part)?.key ?? '') ?? olderThan(part, bare);
+      olderThan(part, ownKey) ?? olderThan(part, originOf(shop, part)?.key ?? '') ?? olderThan(part, bare);
     const group = namesake ? [namesake, ...(newer.get(namesake) ?? [])] : [];
-    const isOwnThing = part.distinct || part.model || group.some((other) => areListedTogether(part, other));
-    const older = isOwnThing ? undefined : namesake;
+    const isSeparatePart =
+      part.distinct || part.model || group.some((other) => areListedTogether(part, other));
+    const older = isSeparatePart ? undefined : namesake;
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else
       // A model's file stands for the part as drawn.
-      for (const key of isScaled(part) ? [own, ...keys.slice(-1)] : keys) {
+      for (const key of isScaled(part) ? [ownKey, ...keys.slice(-1)] : keys) {
         known.set(`${part.submittedBy}/${key}`, part);
         const mayBeSliced = part.model && (part.plates.length === 0 || !known.has(`null/${key}`));
         if (mayBeSliced || part.submittedBy === null) forShop.set(key, part);

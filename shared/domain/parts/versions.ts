@@ -9,10 +9,10 @@ import { byPart } from '../state/keys.ts';
 import { Id, inIdOrder } from '../text.ts';
 import {
   DescribedPlate,
-  inheriting,
-  isOthersOldVersion,
+  withInheritedFigures,
+  isOldVersionOfOther,
   mergeInto,
-  notShared,
+  checkShareable,
   putPlate,
   requirePart,
   takePlate,
@@ -56,8 +56,8 @@ export const revisePart = command(
   (draft, { id, model, plates, oldPartsGood }) => {
     const old = requirePart(draft, id);
     if (isResult(old)) return old;
-    const unshared = notShared(old);
-    if (unshared !== null) return unshared;
+    const notShareable = checkShareable(old);
+    if (notShareable !== null) return notShareable;
     const holders: Part[] = [];
     for (const { fileId, plate } of [
       ...(model === undefined ? [] : [{ fileId: model, plate: null }]),
@@ -69,7 +69,7 @@ export const revisePart = command(
       if (part.personal) return refuse({ code: 'notShared', params: { name: part.name } });
       if (part.submittedBy !== null && part.submittedBy !== old.submittedBy)
         return refuse({ code: 'otherPart', params: { name: old.name } });
-      if (isOthersOldVersion(draft, part, old.id))
+      if (isOldVersionOfOther(draft, part, old.id))
         return refuse({ code: 'oldVersion', params: { name: part.name } });
       if (fileId === model && entry) return refuse({ code: 'noModel', params: { name: part.name } });
       if (fileId === old.model?.fileId) return refuse({ code: 'sameVersion', params: { name: old.name } });
@@ -78,27 +78,27 @@ export const revisePart = command(
     const [first] = holders;
     if (first === undefined) return refuse({ code: 'noFile', params: {} });
     // The other scales of its model are the old design too.
-    const drawn = model === undefined ? old : withLastModel(draft, old);
-    const family = scalesOf(draft, drawn).filter(
+    const oldWithModel = model === undefined ? old : withLastModel(draft, old);
+    const otherScales = scalesOf(draft, oldWithModel).filter(
       (sibling) =>
         !sibling.supersededBy &&
         sibling.id !== old.id &&
         (sibling.model?.withdrawn ?? sibling.model?.fileId !== model),
     );
-    const next = partFor(draft, old, first);
+    const next = newVersionPart(draft, old, first);
     // From here on, the old part is not merged away if it loses its last plate.
     edit(draft, 'parts', old.id, { supersededBy: next });
     for (const plate of plates) {
       const refusal = addPlate(draft, old, next, plate);
       if (refusal !== null) return refusal;
     }
-    for (const other of family) {
+    for (const other of otherScales) {
       if (model !== undefined) supersede(draft, other, inScaleOf(draft, other, next), oldPartsGood);
       else if (other.id !== next) withdraw(draft, other, oldPartsGood);
     }
-    const own = model === undefined ? next : inScaleOf(draft, drawn, next);
-    supersede(draft, drawn, own, oldPartsGood);
-    return accept(own);
+    const newVersion = model === undefined ? next : inScaleOf(draft, oldWithModel, next);
+    supersede(draft, oldWithModel, newVersion, oldPartsGood);
+    return accept(newVersion);
   },
 );
 
@@ -112,7 +112,10 @@ function withLastModel(draft: Draft, part: Part): Part {
   return { ...part, model: earlier.at(-1)?.model ?? null };
 }
 
-/** Plates cannot be scaled, so another scale gets a version that waits for a model or for plates of its own. */
+/**
+ * A new version that comes as plates cannot be scaled. So if `gear` is revised that way, `gear 200%` gets a new version
+ * with nothing to print, which waits for a model or plates of its own.
+ */
 function withdraw(draft: Draft, old: Part, oldPartsGood: boolean): void {
   const { name, submittedBy } = old;
   if (old.model === null || old.model.withdrawn) return;
@@ -126,7 +129,7 @@ function withdraw(draft: Draft, old: Part, oldPartsGood: boolean): void {
 }
 
 /** Returns the part that becomes the new version: the one that has its first file, unless that is the old part or another owner's. */
-function partFor(draft: Draft, old: Part, holder: Part): Id {
+function newVersionPart(draft: Draft, old: Part, holder: Part): Id {
   const { name, submittedBy } = old;
   if (holder.id !== old.id && holder.submittedBy === submittedBy) return revive(draft, holder).id;
   const id = draft.newId('parts');
@@ -145,12 +148,16 @@ function revive(draft: Draft, part: Part): Part {
   return draft.get('parts', part.id) ?? part;
 }
 
+/** The new version `id` at the scale of `old`. */
 function inScaleOf(draft: Draft, old: Part, id: Id): Id {
   const next = draft.get('parts', id);
   return next?.model ? revive(draft, atScale(draft, next, next.model, scaleOf(old))).id : id;
 }
 
-/** A plate that has replaced one of the old part's leaves that part as it was before. */
+/**
+ * Gives the new version a plate. If that plate had replaced one of the old part's, the old part gets its earlier plate
+ * back.
+ */
 function addPlate(
   draft: Draft,
   old: Part,
@@ -158,9 +165,9 @@ function addPlate(
   given: z.output<typeof DescribedPlate>,
 ): CommandResult | null {
   const found = lookUpFile(draft, { fileId: given.fileId, plateIndex: given.plate }, id);
-  const own = 'code' in found || found.part.id !== old.id ? undefined : found;
-  if (own?.entry) {
-    const { part, entry } = own;
+  const inOldPart = 'code' in found || found.part.id !== old.id ? undefined : found;
+  if (inOldPart?.entry) {
+    const { part, entry } = inOldPart;
     const restore = (older: PartPlate) =>
       older.replacedBy && isSamePlate(older.replacedBy, entry)
         ? { ...older, replacedBy: entry.replacedBy }
@@ -172,13 +179,16 @@ function addPlate(
   if (isResult(taken)) return taken;
   const library = libraryOf(draft);
   const plate = platesOf(library, draft.get('parts', id)).find((candidate) => isSamePlate(candidate, taken));
-  const like = plate && platesOf(library, old).find((candidate) => isSameSetup(candidate, plate));
-  const replaced = like && entryOf(old, like);
-  if (replaced) putPlate(draft, id, inheriting(library, replaced, taken));
+  const sameSetup = plate && platesOf(library, old).find((candidate) => isSameSetup(candidate, plate));
+  const replaced = sameSetup && entryOf(old, sameSetup);
+  if (replaced) putPlate(draft, id, withInheritedFigures(library, replaced, taken));
   return null;
 }
 
-/** The new version takes the old one's name, unless it is sold under its own, and its way of slicing, unless it has one. */
+/**
+ * Makes `id` the next version of `old`. It takes the old name, unless a product already sells it, and the old slicing
+ * settings, unless it has plates or settings of its own.
+ */
 function supersede(draft: Draft, old: Part, id: Id, oldPartsGood: boolean): void {
   const next = draft.get('parts', id) as Part;
   const isSold = draft.find('products', byPart(id)).length > 0;

@@ -13,7 +13,7 @@ import { isStarted } from '../orders/handlers.ts';
 import { followSlicing } from '../orders/supply.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import type { Order } from '../orders/schema.ts';
-import { removePlates } from '../parts/files.ts';
+import { removePlates } from '../parts/delete-file.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { atScale } from '../parts/scales.ts';

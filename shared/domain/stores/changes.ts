@@ -13,7 +13,7 @@ import { mayBeText, nameKey } from '../catalogue/option-names.ts';
 import { awaitsFile, colourText } from '../parts/schema.ts';
 import { buyersTexts, isWithheld, type OrderedValue } from '../catalogue/option-schema.ts';
 import { fnv1a } from '../state/fnv.ts';
-import { isIgnored } from '../orders/lookup.ts';
+import { isIgnoredSku } from '../orders/lookup.ts';
 import { ownItems } from '../orders/own-parts.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { toOrderLine } from './lines.ts';
@@ -153,7 +153,7 @@ export function followLines(
     const own = order.lines.filter(({ storeKey }) => storeKey === key);
     const [first] = own;
     const wanted = line && toOrderLine(draft, line, given);
-    if (first === undefined && wanted && isIgnored(draft, wanted.sku)) continue;
+    if (first === undefined && wanted && isIgnoredSku(draft, wanted.sku)) continue;
     const now = line && see(line, last);
     if (now) seen.push(now);
     const from = last?.quantity ?? 0;

@@ -5,7 +5,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
-import { linePriceOf, paidFor, paidOf, split } from '../orders/price.ts';
+import { linePriceOf, paidFor, paidOf, splitCents } from '../orders/price.ts';
 import { type NewRefund, withRefunds } from '../orders/refunds.ts';
 import { type Order, type OrderLine, refundedCentsOf, soldUnits } from '../orders/schema.ts';
 import { undecidedOf } from '../orders/undecided.ts';
@@ -41,7 +41,7 @@ function withPrices(order: Order, payment: Payment): Order {
   for (const paid of payment.lines) {
     const own = byKey.get(paid.key) ?? [];
     const sale = saleOf(paid, own);
-    const shares = split(sale, own.map(soldUnits));
+    const shares = splitCents(sale, own.map(soldUnits));
     for (const [position, line] of own.entries()) priced.set(line, withSale(line, shares[position] ?? 0));
     salesCents += sale;
   }
@@ -71,14 +71,14 @@ function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[]
   const gaps = [...linesByKey(order)].flatMap(([key, own]) => {
     if (key === undefined) return [];
     const gap = sumBy(own, leftOf) - undecidedCents(order, key) - (earned.get(key) ?? 0);
-    const shares = split(gap, own.map(soldUnits));
+    const shares = splitCents(gap, own.map(soldUnits));
     return own.map(({ id }, position) => ({ line: id, gap: shares[position] ?? 0 }));
   });
   const places = [...gaps, { line: null, gap: cents - sumBy(gaps, 'gap') }].filter(
     ({ gap }) => gap * cents > 0,
   );
   const weights = places.map(({ gap }) => Math.abs(gap));
-  const shares = split(cents, weights);
+  const shares = splitCents(cents, weights);
   return places
     .map(({ line }, position) => ({ line, units: 0, cents: shares[position] ?? 0 }))
     .filter((refund) => refund.cents !== 0);

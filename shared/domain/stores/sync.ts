@@ -12,7 +12,7 @@ import { accept, command, edit, refuse } from '../handler.ts';
 import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
 import { asCancelled } from '../orders/refunds.ts';
 import { resolveLines } from '../orders/lines.ts';
-import { findByExternalId, namesakesOf, shopsExternalId } from '../orders/lookup.ts';
+import { findByExternalId, ordersWithSameNumber, shopsExternalId } from '../orders/lookup.ts';
 import { liveJobs } from '../inventory/owned-jobs.ts';
 import { readyParcel, readyUnits } from '../orders/parcel.ts';
 import { ship } from '../orders/shipping.ts';
@@ -54,7 +54,7 @@ export function findOrder(
     source === null
       ? storeRef === ref || (storeRef === null && placedAt <= createdAt + DAY_MS)
       : source.ref === ref && source.paidAt === paidAt && !draft.get('stores', source.store);
-  const { orders } = namesakesOf(draft, `${store.kind}:${number}`);
+  const { orders } = ordersWithSameNumber(draft, `${store.kind}:${number}`);
   const candidates = orders.filter(isSame);
   const same =
     candidates.find((order) => order.storeRef === ref) ??

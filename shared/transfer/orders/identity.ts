@@ -1,7 +1,7 @@
 /** Decides which of the shop's orders, if any, an order in a file is. */
 import type { OrderPreset } from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { findByExternalId, namesakesOf, shopsExternalId } from '../../domain/orders/lookup.ts';
+import { findByExternalId, ordersWithSameNumber, shopsExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { bySku, bySource } from '../../domain/state/keys.ts';
@@ -67,7 +67,7 @@ function inStore(shop: State, order: FileOrder, preset: OrderPreset): Identity {
   const draft = new Draft(shop);
   const values = order.rows.map(({ given }) => given);
   const ref = firstOf(values, 'storeRef');
-  const { orders, freeId: externalId } = namesakesOf(draft, `${preset}:${order.number}`);
+  const { orders, freeId: externalId } = ordersWithSameNumber(draft, `${preset}:${order.number}`);
   // WooCommerce numbers an order by its id.
   const connected = [...shop.stores.values()]
     .filter(({ kind }) => kind === preset)

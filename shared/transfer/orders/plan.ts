@@ -10,7 +10,7 @@ import {
   type OrderPreset,
 } from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { isIgnored } from '../../domain/orders/lookup.ts';
+import { isIgnoredSku } from '../../domain/orders/lookup.ts';
 import { hasUnknownSku, isActive, isOrdered, soldUnits } from '../../domain/orders/schema.ts';
 import { linePriceOf } from '../../domain/orders/price.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
@@ -180,7 +180,7 @@ class OrderPlanner {
       this.#preset,
     );
     return (row: OrderRow): SkipReason | null =>
-      byStatus(row) ?? (isIgnored(draft, orderLineOf(draft, row, this.#preset).sku) ? 'ignored' : null);
+      byStatus(row) ?? (isIgnoredSku(draft, orderLineOf(draft, row, this.#preset).sku) ? 'ignored' : null);
   }
 
   isNew(order: FileOrder): boolean {

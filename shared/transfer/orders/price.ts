@@ -1,7 +1,7 @@
 /** Reads an order's rows as the payment that a connected store would report. */
 import type { OrderPreset } from '../../contract/import-export.ts';
 import { isSameValue } from '../../domain/canonical.ts';
-import { split } from '../../domain/orders/price.ts';
+import { splitCents } from '../../domain/orders/price.ts';
 import { feesAs, NOTHING_PAID, withOnly, withoutTax } from '../../domain/stores/payment.ts';
 import type { Payment } from '../../domain/stores/schema.ts';
 import { sum, sumBy } from '../../lib/arrays.ts';
@@ -46,7 +46,7 @@ function amountsOf(
 
 /** Takes an order's discount off its lines, in proportion. */
 function lessDiscount(prices: readonly number[], discountCents: number): number[] {
-  const shares = split(discountCents, prices);
+  const shares = splitCents(discountCents, prices);
   return prices.map((cents, position) => cents - (shares[position] ?? 0));
 }
 
@@ -96,7 +96,7 @@ function fromShopify(stated: Payment, rows: readonly OrderRow[]): Payment {
     0,
     list - (firstOf(rows, 'subtotal') ?? list - (stated.discountCents || sum(onLines))),
   );
-  const shares = split(Math.min(offGoods, sum(onLines)), onLines);
+  const shares = splitCents(Math.min(offGoods, sum(onLines)), onLines);
   return {
     ...stated,
     lines: stated.lines.map((line, position) => ({
@@ -139,7 +139,7 @@ function netOfTax(stated: Payment, rows: readonly OrderRow[], known?: 'added') {
   const payment = { ...stated, lines, refundedCents: net(stated.refundedCents) };
   if (known === 'added' || tax <= 0 || total - charged > tax / 2)
     return { payment, netPriceOf: (cents: number) => cents };
-  const [shippingCents = 0, setupCents = 0, ...shares] = split(Math.max(0, charged - tax), [
+  const [shippingCents = 0, setupCents = 0, ...shares] = splitCents(Math.max(0, charged - tax), [
     stated.shippingCents,
     stated.setupCents,
     ...lessDiscount(goods, stated.discountCents),

@@ -5,7 +5,7 @@ import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { inColours } from '#shared/domain/catalogue/colours.ts';
 import {
-  canBeSame,
+  canBeSameMaterial,
   defaultPlate,
   findPart,
   mainMaterial,
@@ -88,7 +88,9 @@ export function PartDetails({ line, choice }: Readonly<{ line: string; choice: P
     ...platesOf(library, findPart(library, choice.part)).map(({ filaments }) => mainMaterial(filaments)),
   ]
     .filter((material) => material !== null)
-    .filter((material, position, all) => all.findIndex((other) => canBeSame(material, other)) === position);
+    .filter(
+      (material, position, all) => all.findIndex((other) => canBeSameMaterial(material, other)) === position,
+    );
   const field = { name: lineField(line, 'material'), label: t('files.missing.material') };
   const canChoose = materials.length > 1 && !missing.includes('material');
   if (missing.length === 0 && !canChoose) return null;

@@ -1,6 +1,6 @@
 /** What makes an order's price differ from its lines, and what its cost lacks besides its prints. */
 import type { OrderCost } from '#shared/contract/orders.ts';
-import { isForeign } from '#shared/domain/orders/charges.ts';
+import { hasForeignCurrency } from '#shared/domain/orders/charges.ts';
 import { priceOf } from '#shared/domain/orders/price.ts';
 import { type Order, refundedCentsOf } from '#shared/domain/orders/schema.ts';
 import { Fact } from '../../../components/fact.tsx';
@@ -35,7 +35,8 @@ export function MissingCharges({
   const { t } = useTranslator();
   const settings = useShopSettings();
   const lacksRate = unpriced.includes('labour');
-  const lacksFees = unpriced.includes('fees') && priceOf(order).complete && !isForeign(settings, order);
+  const lacksFees =
+    unpriced.includes('fees') && priceOf(order).complete && !hasForeignCurrency(settings, order);
   return (
     <>
       <UnpricedParts order={order} />
