@@ -1,5 +1,5 @@
 /** Which printer should make a job's last parts, when its plates differ. Times are epoch milliseconds. */
-import { costOfPlates } from '../domain/jobs/plates.ts';
+import { plateScore } from '../domain/jobs/plates.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { nextWithin } from './hours.ts';
 import { copiesOn, type Fit, type Model, type PrinterState } from './model.ts';
@@ -21,7 +21,7 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
       endAt = (option.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + option.ms;
     if (job.order !== null && !option.ejects) endAt = nextWithin(staffed, endAt);
     const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
-    return { fit: option, printers, lateMs, cost: costOfPlates(option.jobPlate, option.choices, waiting) };
+    return { fit: option, printers, lateMs, cost: plateScore(option.jobPlate, option.choices, waiting) };
   }
   type Rating = ReturnType<typeof rate>;
   const compare = (a: Rating, b: Rating) => a.lateMs - b.lateMs || a.cost - b.cost;

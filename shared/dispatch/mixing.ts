@@ -1,6 +1,6 @@
 /** Books the other jobs that a print makes parts for, on a mixed plate that is sliced already or is yet to be. */
 import { entryOf, findPart } from '../domain/parts/plates.ts';
-import { asksTheSame } from '../domain/jobs/mixing.ts';
+import { canSharePlate } from '../domain/jobs/mixing.ts';
 import { awaitsFile, type Part } from '../domain/parts/schema.ts';
 import { bedOf, fillPlate, type Limits, type Mixable, mixableOf } from '../domain/slicing/mixing.ts';
 import { hasFailed } from '../domain/slicing/schema.ts';
@@ -91,7 +91,7 @@ export function mixOf(model: Model, match: Match, at: number): Mix {
     for (const other of fit.group.fits.values()) {
       const { work, automatic, ejects } = other;
       const isAlike = work !== fit.work && automatic === fit.automatic && ejects === fit.ejects;
-      if (!isAlike || requestsIn(shop).get(work.job.id) !== request || !asksTheSame(work.job, fit.work.job))
+      if (!isAlike || requestsIn(shop).get(work.job.id) !== request || !canSharePlate(work.job, fit.work.job))
         continue;
       const found = profileOf(model, other) === profileId && mixable(work);
       if (found) yield found;

@@ -3,7 +3,7 @@ import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Plate } from '#shared/domain/files/schema.ts';
 import { missingFromPlate } from '#shared/domain/jobs/files.ts';
 import { filamentsOf } from '#shared/domain/parts/plates.ts';
-import { isComplete as isMaterialComplete, materialsOf } from '#shared/domain/jobs/plates.ts';
+import { isCompleteMaterial as isMaterialComplete, materialsOf } from '#shared/domain/jobs/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 
 /** One plate of a file, or all of them if `plateIndex` is omitted. */

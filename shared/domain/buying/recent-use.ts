@@ -10,15 +10,18 @@ import type { Id } from '../text.ts';
 
 const WEEK_MS = 7 * DAY_MS;
 const WINDOW_MS = 4 * WEEK_MS;
-/** An archive is only roughly in order of time, since corrections and imports add old records to its end. */
+/**
+ * The search through an archive stops after this many old records in a row. An archive is only roughly in order of
+ * time, since corrections and imports add old records to its end.
+ */
 const MAX_OLD_IN_A_ROW = 2_000;
 
 type Rates = readonly (readonly [id: Id, perWeek: number])[];
-/** Filament is in milligrams. */
+/** The use per week: milligrams of each filament, and pieces of each bought part. */
 export type RecentUse = Readonly<{ filaments: Rates; parts: Rates }>;
 export const NO_USE: RecentUse = { filaments: [], parts: [] };
 
-/** Yields the latest version of each record, and of archived ones only until they have become old. */
+/** Yields the live records, and then the archived ones from the newest back, each in its latest version. */
 function* latest<R extends Readonly<{ id: Id }>>(
   live: Iterable<R>,
   archive: Archive<R>,
@@ -47,7 +50,10 @@ class Meter {
     this.#since.set(id, Math.min(since, this.#since.get(id) ?? since));
   }
 
-  /** Something new is averaged over its own time, but over at least a week. */
+  /**
+   * The use per week. Something new is averaged over the time since it was added, but over at least a week: 600 g in 2
+   * weeks is 300 g, and 600 g in 2 days is 600 g.
+   */
   rates(now: number): Rates {
     return [...this.#used].map(([id, used]) => [
       id,

@@ -5,7 +5,7 @@ import { USUAL_SPOOL_MG, usualSpoolMg } from '../spools/usual-spool.ts';
 import { shortagesOf, stockOf } from '../spools/stock.ts';
 import type { RecentUse } from './recent-use.ts';
 
-/** Something is listed once it lasts less than the first, and an order makes it last for the second. */
+/** Something is listed once its stock lasts less than 2 weeks, with enough to order to last for 4. */
 const WARNING_WEEKS = 2;
 const SUPPLY_WEEKS = 4;
 
@@ -56,7 +56,7 @@ export const spoolsOnOrder = (shop: Pick<Shop, 'spools'>, { id, ordered }: Filam
   return Math.max(0, ordered.spools - arrived.length);
 };
 
-/** Whether the spools that are on their way have this much. */
+/** Whether the spools on order hold at least `mg`. */
 export function isOnOrder(shop: Pick<Shop, 'spools'>, filament: Filament | undefined, mg: number): boolean {
   return (
     filament !== undefined &&
@@ -94,7 +94,10 @@ export function filamentToBuy(shop: Inventory, use: RecentUse): Purchase[] {
   return [...others, ...stocked];
 }
 
-/** More was delivered than was in stock, and no purchase on its way explains that. The next one is not to make up for it. */
+/**
+ * Whether more of a bought part was shipped than was in stock, with nothing on order to explain it. The count was then
+ * wrong, and the next purchase need not make up for it.
+ */
 const isMiscounted = (bought: Part['bought']) => bought !== null && bought.stock < 0 && bought.onOrder === 0;
 
 /** Sets how many of a bought part are on order. */
@@ -121,13 +124,13 @@ export function partsToBuy(shop: Pick<Shop, 'parts' | 'orders'>, use: RecentUse)
   });
 }
 
-const lasts = ({ daysLeft, free }: Purchase) => (free < 0 ? -1 : (daysLeft ?? 7 * WARNING_WEEKS));
+const daysLasting = ({ daysLeft, free }: Purchase) => (free < 0 ? -1 : (daysLeft ?? 7 * WARNING_WEEKS));
 const fullness = ({ free, reorderBelow }: Purchase) => Math.max(0, free) / (reorderBelow || Infinity);
 
 /** The most urgent first. What has been ordered in full comes last. */
 export const byUrgency = (a: Purchase, b: Purchase): number =>
   Number(a.packsToOrder === 0) - Number(b.packsToOrder === 0) ||
-  lasts(a) - lasts(b) ||
+  daysLasting(a) - daysLasting(b) ||
   fullness(a) - fullness(b);
 
 export const toBuy = (shop: Inventory & Pick<Shop, 'parts' | 'orders'>, use: RecentUse): Purchase[] =>

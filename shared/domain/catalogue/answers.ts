@@ -35,19 +35,19 @@ const OptionAnswer = OptionInput.omit({ aliases: true }).extend({
 export type OptionAnswer = z.output<typeof OptionAnswer>;
 
 type Parts = Product['parts'];
-type Resolve = (part: z.output<typeof ProductPart>) => Parts[number] | Refusal;
+type ResolvePart = (part: z.output<typeof ProductPart>) => Parts[number] | Refusal;
 
 const noSuchOption = (name: string): Refusal => ({ code: 'noSuchOption', params: { name } });
-const replaced = <T>(items: readonly T[], old: T | undefined, item: T) =>
+const replaceOrAppend = <T>(items: readonly T[], old: T | undefined, item: T) =>
   old !== undefined && items.includes(old)
     ? items.map((existing) => (existing === old ? item : existing))
     : [...items, item];
 
 function answerValue(
-  resolve: Resolve,
+  resolve: ResolvePart,
   state: Answered,
   answer: ValueAnswer,
-  elsewhere: readonly number[],
+  chosenElsewhere: readonly number[],
 ): Answered | Refusal {
   const { sameAs, parts, ...fields } = answer;
   const { option } = state;
@@ -62,7 +62,7 @@ function answerValue(
         skus: distinct([...old.skus, ...(fields.skus ?? [])]),
       }
     : toValue(option.kind, fields);
-  const next = { ...state, option: { ...option, values: replaced(option.values, old, value) } };
+  const next = { ...state, option: { ...option, values: replaceOrAppend(option.values, old, value) } };
   if (parts === undefined || option.kind !== 'parts') return next;
   const wanted: Parts[number][] = [];
   for (const part of parts) {
@@ -70,10 +70,10 @@ function answerValue(
     if ('code' in resolved) return resolved;
     wanted.push(resolved);
   }
-  return withValueParts(next, value, wanted, elsewhere);
+  return withValueParts(next, value, wanted, chosenElsewhere);
 }
 
-function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer): Product | Refusal {
+function answerOption(resolve: ResolvePart, product: Product, answer: OptionAnswer): Product | Refusal {
   const { sameAs, values, name, ...fields } = answer;
   const isMeant = (candidate: ProductOption) => isCalled(candidate, sameAs ?? name);
   const stored = product.options.find(isMeant);
@@ -81,9 +81,10 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
     stored ?? [...optionsOf(product), ...(fields.kind ? [] : [MAIN_COLOUR, PERSONALISATION])].find(isMeant);
   const kind = fields.kind ?? old?.kind;
   if (kind === undefined || (old === undefined && sameAs !== undefined)) return noSuchOption(sameAs ?? name);
-  // The values that `colours` stands for stay there, unless one gets another spelling.
-  const isKept = (value: OptionValue) => values.some((given) => isSpelt(value, given.sameAs ?? given.value));
-  const implied = optionsOf(product).find(isMeant)?.values.filter(isKept) ?? [];
+  // Values that come from the product's `colours` are not copied into the option, unless the answer names them.
+  const isAnswered = (value: OptionValue) =>
+    values.some((given) => isSpelt(value, given.sameAs ?? given.value));
+  const implied = optionsOf(product).find(isMeant)?.values.filter(isAnswered) ?? [];
   const option = old
     ? {
         ...old,
@@ -94,16 +95,16 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
     : toOption({ ...fields, name, kind });
   if (option.parts.some((position) => position >= product.parts.length))
     return { code: 'optionParts', params: { name } };
-  const elsewhere = product.options.flatMap((sibling) =>
+  const chosenElsewhere = product.options.flatMap((sibling) =>
     sibling !== stored && sibling.kind === 'parts' ? sibling.parts : [],
   );
   let state: Answered = { parts: product.parts, option };
   for (const value of values) {
-    const next = answerValue(resolve, state, value, elsewhere);
+    const next = answerValue(resolve, state, value, chosenElsewhere);
     if ('code' in next) return next;
     state = next;
   }
-  // A part that a value adds is coloured and lettered like those that it stands in for.
+  // A part that a value adds gets the colour, material and text options of the parts that it is an alternative to.
   const added = [...state.parts.keys()].slice(product.parts.length);
   const options = product.options.map((sibling) =>
     sibling.kind !== 'parts' && sibling.parts.some((position) => state.option.parts.includes(position))
@@ -114,19 +115,22 @@ function answerOption(resolve: Resolve, product: Product, answer: OptionAnswer):
   return { ...product, parts: state.parts, options: options.toSpliced(position, 1, state.option) };
 }
 
-/** The product once it has these answers. */
+/** The product with these answers applied. */
 export function withAnswers(
   product: Product,
   answers: readonly OptionAnswer[],
-  resolve: Resolve,
+  resolve: ResolvePart,
 ): Product | Refusal {
   return answers.reduce<Product | Refusal>(
-    (last, answer) => ('code' in last ? last : answerOption(resolve, last, answer)),
+    (answered, answer) => ('code' in answered ? answered : answerOption(resolve, answered, answer)),
     product,
   );
 }
 
-/** Saying what a Large mug is does not ask for 3 of them in stock, just because the mug has that minimum. */
+/**
+ * Variants with a minimum of 0, for the values that the answers have given new parts. Saying what a Large mug is must
+ * not queue 3 of them for stock, just because the mug has a minimum of 3.
+ */
 export function unstockedSizes(old: Product, product: Product): Variant[] {
   const isNewPart = (position: number) => position >= old.parts.length;
   return (keepsStock(old) ? product.options : []).flatMap(({ name, values }) => {

@@ -4,7 +4,7 @@ import { MaterialName } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { missingFromPlate, resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
-import { isComplete, materialsOf } from '../jobs/plates.ts';
+import { isCompleteMaterial, materialsOf } from '../jobs/plates.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
   awaitsSlicing,
@@ -54,7 +54,7 @@ export const ChoiceInput = z.object({
 export function jobInputsOf(draft: Draft, choice: PartChoice) {
   const { part, material } = choice;
   const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
-  const stated = materialsOf(filaments).filter(isComplete);
+  const stated = materialsOf(filaments).filter(isCompleteMaterial);
   const isStated = stated.length > 1 && canBeSameMaterial(material, mainMaterial(stated));
   return { part, fileId, plateIndex, material: isStated ? null : material };
 }
@@ -85,8 +85,14 @@ export function resolveChoice(
   if ('code' in found) return found;
   if (found.part.personal) return { code: 'notShared', params: { name: found.part.name } };
   const { fileId = found.part.model?.fileId ?? null, plateIndex = null } = found.entry ?? {};
-  const plain = { part: found.part.id, fileId, plateIndex, material: given.material ?? null, colour: null };
-  const [choice = plain] = inColours<PartChoice>(libraryOf(draft), [plain], coloursOf(given));
+  const uncoloured = {
+    part: found.part.id,
+    fileId,
+    plateIndex,
+    material: given.material ?? null,
+    colour: null,
+  };
+  const [choice = uncoloured] = inColours<PartChoice>(libraryOf(draft), [uncoloured], coloursOf(given));
   const filaments = wantedBy(libraryOf(draft), choice, false).length;
   if (!awaitsSlicing(libraryOf(draft), choice) && coloursOf(choice).length > filaments)
     return { code: 'tooManyColours', params: { name: found.part.name, filaments } };
@@ -94,8 +100,8 @@ export function resolveChoice(
 }
 
 /**
- * A choice follows the plate or the model that it names, or else its part. It never changes version in this way, and goes
- * on naming the old version's file, so that an undo returns it.
+ * Points a choice at the part that now has its plate or model, after a merge or a split. It never changes version in
+ * this way. It keeps naming the old version's file, so that an undo can lead it back.
  * @param before as for `partOfModel`
  */
 export function withCurrentPart<T extends PartChoice | OrderLine>(
@@ -105,7 +111,7 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(
 ): T {
   const named = partOf(draft, choice, choice.part) ?? partOfModel(draft, choice.fileId, choice.part, before);
   const isMoved = named !== undefined && !isVersionOf(libraryOf(draft), named.id, choice.part);
-  // The file may be of the first version, when the third is undone.
+  // If version 3 is undone, the file may be version 1's, and the choice belongs with version 2.
   const part = isMoved ? latestVersion(libraryOf(draft), named.id) : getPart(draft, choice.part);
   return { ...choice, part: part?.id ?? choice.part };
 }

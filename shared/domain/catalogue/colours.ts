@@ -20,23 +20,23 @@ import type { Product } from './schema.ts';
 
 type Choice = PartChoice | OrderItem;
 
-/** How many colours a part will have that is a template, or is made from one. */
-function bodiesOf({ parts }: Library, choice: Choice): number {
+/** How many colours a template prints in, for the template or a part made from it. 1 for any other part. */
+function templateColourCount({ parts }: Library, choice: Choice): number {
   const part = parts.get(choice.part);
   return (parts.get(part?.personal?.of) ?? part)?.templateColours?.values.length ?? 1;
 }
 
 /**
- * The filaments that a choice asks for, main one first and without those of its supports. Where an item allows any
- * colour, the parts that it has got decide.
+ * The filaments that a choice asks for, the main one first and without supports. If an item takes any colour and has 3
+ * red parts already, it asks for red.
  * @param anyColour whether the plate's colours are only preferences
  */
 export function wantedBy(library: Library, choice: Choice, anyColour: boolean): readonly Wanted[] {
   const stated = visibleFilaments(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
   const colours = coloursOf(choice);
   const item = 'allocated' in choice && choice.colours ? choice : undefined;
-  const held = (item?.allocated[0] ?? item?.shipped[0])?.colours ?? [];
-  const count = stated.length || Math.max(bodiesOf(library, choice), colours.length);
+  const coloursOfParts = (item?.allocated[0] ?? item?.shipped[0])?.colours ?? [];
+  const count = stated.length || Math.max(templateColourCount(library, choice), colours.length);
   return Array.from({ length: count }, (_, position) => {
     const {
       material = null,
@@ -44,13 +44,13 @@ export function wantedBy(library: Library, choice: Choice, anyColour: boolean): 
       colourRequired = false,
       weightMg = null,
     } = stated[position] ?? {};
-    const decided = held.length === count ? held[position] : undefined;
+    const decided = coloursOfParts.length === count ? coloursOfParts[position] : undefined;
     const chosen = colours[position] ?? (decided ? sharedColour(decided) : null);
-    const isOpen = item !== undefined && position < colours.length;
+    const takesAnyColour = item !== undefined && position < colours.length;
     return {
       material: choice.material ?? material,
       colour: chosen ?? colour,
-      colourRequired: chosen !== null || (colourRequired && !isOpen),
+      colourRequired: chosen !== null || (colourRequired && !takesAnyColour),
       weightMg,
     };
   });
@@ -61,28 +61,33 @@ export const withoutParts = (item: OrderItem): OrderItem => ({ ...item, allocate
 
 export const requiredColour = ({ colour, colourRequired }: Wanted) => (colourRequired ? colour : null);
 
-/** The fields in which an item writes down what a choice has left to its plate. There are none until it has a plate. */
-export function fixedBy(library: Library, choice: Choice, anyColour: boolean) {
+/**
+ * The material and colours that an item takes from its plate and then keeps, even if the plate changes. Empty until its
+ * part has a plate.
+ */
+export function fixedColoursOf(library: Library, choice: Choice, anyColour: boolean) {
   if (defaultPlate(library, choice) === undefined) return {};
   const wanted = wantedBy(library, choice, anyColour);
   const colours = wanted.map(requiredColour);
   return { material: wanted[0]?.material ?? null, colour: colours[0] ?? null, colours };
 }
 
-/** For an item that was ordered before its part had a plate, or in an earlier release. */
+/** Fixes the colours of an item that was ordered before its part had a plate, or in an earlier release. */
 export const withFixedColours = (library: Library, item: OrderItem, anyColour: boolean): OrderItem => ({
   ...item,
-  ...fixedBy(library, withoutParts(item), anyColour),
+  ...fixedColoursOf(library, withoutParts(item), anyColour),
 });
 
 /** Gives the visible filaments of a part these colours, from the main one on. Null leaves one as it is. */
 export function withColours<T extends PartChoice>(choice: T, colours: Colours): T {
-  const own = coloursOf(choice);
-  const length = Math.max(own.length, colours.length);
-  return { ...choice, ...colourFields(Array.from({ length }, (_, n) => colours[n] ?? own[n] ?? null)) };
+  const current = coloursOf(choice);
+  const length = Math.max(current.length, colours.length);
+  return { ...choice, ...colourFields(Array.from({ length }, (_, n) => colours[n] ?? current[n] ?? null)) };
 }
 
-/** Reads `Blue/Red` and `/Red`. Other separators count only between colours, since Salt & Pepper is one. */
+/**
+ * Reads `Blue/Red` and `/Red`. Other separators count only between known colours, since Salt & Pepper is one colour.
+ */
 export function parseColours(text: string): Colours {
   const listed = text.split(isHyphenatedList(text) ? '-' : /[&+,]| [au]nd /i);
   const isList = !text.includes('/') && listed.every((name) => colourHex(name.trim()) !== null);
@@ -92,26 +97,33 @@ export function parseColours(text: string): Colours {
 const filamentCount = (library: Library, choice: PartChoice) => wantedBy(library, choice, false).length;
 
 /** Blue/Red is two colours if one of the parts shows as many filaments. Otherwise it is the name of a two-tone filament. */
-export function splitFor(library: Library, parts: readonly PartChoice[], colours: Colours): Colours {
+export function splitColoursFor(library: Library, parts: readonly PartChoice[], colours: Colours): Colours {
   const split = colours.length === 1 ? parseColours(colours[0] ?? '') : [];
   const isKnown = (choice: PartChoice) =>
-    defaultPlate(library, choice) !== undefined || bodiesOf(library, choice) >= split.length;
+    defaultPlate(library, choice) !== undefined || templateColourCount(library, choice) >= split.length;
   const fits = (choice: PartChoice) => filamentCount(library, withColours(choice, split)) >= split.length;
   return split.length > 1 && parts.some((part) => isKnown(part) && fits(part)) ? split : colours;
 }
 
-/** A product's parts in the colours of a line. They go to the parts without any of their own, or to all if each has some. */
+/**
+ * A product's parts in the colours of a line. The colours go to the parts that have none of their own, or to all if
+ * each has one.
+ */
 export function inColours<T extends PartChoice>(library: Library, parts: readonly T[], given: Colours): T[] {
-  const open = given.length === 0 ? [] : lowestBy(parts, ({ colour }) => Number(colour !== null));
-  const colours = splitFor(library, open, given);
-  const replace = colours.length === 1 ? replacing(library, open, parseColours(colours[0] ?? '')) : undefined;
+  const uncoloured = given.length === 0 ? [] : lowestBy(parts, ({ colour }) => Number(colour !== null));
+  const colours = splitColoursFor(library, uncoloured, given);
+  const replace =
+    colours.length === 1 ? colourMapping(library, uncoloured, parseColours(colours[0] ?? '')) : undefined;
   return parts.map((choice) =>
-    open.includes(choice) ? withColours(choice, replace?.(choice) ?? colours) : choice,
+    uncoloured.includes(choice) ? withColours(choice, replace?.(choice) ?? colours) : choice,
   );
 }
 
-/** For a black base with a white lid, Blue/Red replaces each of Black/White. Undefined unless there are as many. */
-function replacing(library: Library, parts: readonly PartChoice[], colours: Colours) {
+/**
+ * Maps a product's colours to a line's across its parts: with Blue/Red, a black base with a white lid becomes a blue
+ * base with a red lid. Undefined unless there are as many of each.
+ */
+function colourMapping(library: Library, parts: readonly PartChoice[], colours: Colours) {
   if (colours.length < 2 || parts.length < 2) return undefined;
   const namesOf = (choice: PartChoice) =>
     wantedBy(library, choice, false).map(
@@ -133,11 +145,11 @@ export function inEachColour(library: Library, { parts, colours, options }: Prod
 }
 
 /**
- * Returns a function that keeps a filament off the colours that would pass for its own, but in which the part is sold
- * separately. Galaxy Black will do for Black, unless the part is sold in both.
- * @param products those that have the part, or more
+ * Returns a function that sets a filament's `otherColours`: the shades that would pass for its colour, but in which the
+ * part is sold separately. Galaxy Black will do for Black, unless the part is sold in both.
+ * @param products at least those that have the part
  */
-export function keptApart(part: Id, products: Iterable<Product>) {
+export function otherColoursMarker(part: Id, products: Iterable<Product>) {
   const sold = [...products].flatMap(({ retired, parts, colours, options }) =>
     parts.flatMap((entry) =>
       retired || entry.part !== part
@@ -167,10 +179,13 @@ export const usableBy = (
   choice: Choice,
   anyColour: boolean,
   products: Iterable<Product>,
-): Filter => suiting(wantedBy(library, choice, anyColour).map(keptApart(choice.part, products)));
+): Filter => suiting(wantedBy(library, choice, anyColour).map(otherColoursMarker(choice.part, products)));
 
-/** Whether an item takes any colour, and so must get all its parts from one place to have them alike. */
-export const isUndecided = (library: Library, item: OrderItem, anyColour: boolean): boolean =>
+/**
+ * Whether an item takes any colour and has no parts yet. It must then get all its parts from one stock entry or plate,
+ * so that they match.
+ */
+export const isColourUndecided = (library: Library, item: OrderItem, anyColour: boolean): boolean =>
   item.allocated.length + item.shipped.length === 0 &&
   !(item.colours?.length && item.colours.every(Boolean)) &&
   wantedBy(library, item, anyColour).some(({ colourRequired }) => !colourRequired);

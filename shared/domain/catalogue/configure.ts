@@ -9,8 +9,8 @@ import { settingsOf } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { wantedBy } from './colours.ts';
-import { listingText } from './listed-texts.ts';
-import { areRivals, inChosenColours, isVariantIn } from './option-colours.ts';
+import { textThatMayBeList } from './listed-texts.ts';
+import { haveClashingColours, inChosenColours, isAlreadyInColour } from './option-colours.ts';
 import {
   isCalled,
   isColourName,
@@ -71,7 +71,7 @@ export const optionContextIn = (draft: Draft): OptionContext =>
 export type Configurable = Pick<Product, 'parts' | 'colours' | 'options'> &
   Partial<Pick<Product, 'variants'>>;
 
-/** What a line says. Its `colours` count for more than its values, and its `sku` may stand for some. */
+/** What a line says. Its `colours` override its values, and its `sku` may imply some values. */
 export type Ordered = Readonly<{
   values: readonly OrderedValue[];
   quantity?: number;
@@ -137,9 +137,9 @@ export function optionsOf({
 /** The options that every product has, unless it has its own of that kind. */
 export const MAIN_COLOUR: ProductOption = { ...PLAIN_OPTION, name: 'Colour', kind: 'colour' };
 export const PERSONALISATION: ProductOption = { ...PLAIN_OPTION, name: 'Personalisation', kind: 'text' };
-const NOTHING: ProductOption = { ...PLAIN_OPTION, name: '', kind: 'nothing' };
+const IGNORED_OPTION: ProductOption = { ...PLAIN_OPTION, name: '', kind: 'nothing' };
 
-function listed({ kind, values }: ProductOption, value: string): OptionValue | undefined {
+function listedValue({ kind, values }: ProductOption, value: string): OptionValue | undefined {
   const isSameColour = (entry: OptionValue) =>
     kind === 'colour' && value !== '' && normalizeColour(entry.value) === normalizeColour(value);
   return values.find((entry) => isSpelt(entry, value)) ?? values.find(isSameColour);
@@ -147,8 +147,15 @@ function listed({ kind, values }: ProductOption, value: string): OptionValue | u
 
 const only = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
 
-/** Finds the option that each value is for. Their order counts only once a person has said so. */
-export function assign(context: OptionContext, product: Configurable, values: readonly OrderedValue[]) {
+/**
+ * Finds the option that each value is for. A value's position counts only if a person has given an option that name,
+ * such as `Option 1`.
+ */
+export function assignOptions(
+  context: OptionContext,
+  product: Configurable,
+  values: readonly OrderedValue[],
+) {
   const options = optionsOf(product);
   const found = new Map<OrderedValue, ProductOption>();
   const isFree = (option: ProductOption) => ![...found.values()].includes(option);
@@ -160,9 +167,9 @@ export function assign(context: OptionContext, product: Configurable, values: re
     value.option === '' ? context.colourNamed(value.value) !== undefined : isColourName(value.option);
   const rules: ((ordered: OrderedValue, position: number) => ProductOption | undefined | false)[] = [
     ({ option }) => option !== '' && options.find((candidate) => isCalled(candidate, option)),
-    ({ option }) => context.ignoredOptions.map(nameKey).includes(nameKey(option)) && NOTHING,
+    ({ option }) => context.ignoredOptions.map(nameKey).includes(nameKey(option)) && IGNORED_OPTION,
     ({ option, value }) =>
-      option === '' && only(options.filter((candidate) => listed(candidate, value) !== undefined)),
+      option === '' && only(options.filter((candidate) => listedValue(candidate, value) !== undefined)),
     ({ option }, position) =>
       option === '' && options.find((candidate) => isCalled(candidate, nameAt(position))),
     ({ option }) => isPersonalisation(option) && (only(ofKind('text', PERSONALISATION)) ?? PERSONALISATION),
@@ -173,7 +180,7 @@ export function assign(context: OptionContext, product: Configurable, values: re
     ({ option, value }) =>
       isMaterialName(option) &&
       (only(options.filter(({ kind }) => kind === 'material')) ??
-        (isMadeOf(context, product, value) && NOTHING)),
+        (isMadeOf(context, product, value) && IGNORED_OPTION)),
   ];
   for (const rule of rules)
     for (const [position, ordered] of values.entries()) {
@@ -193,13 +200,13 @@ const isMadeOf = (library: Library, { parts }: Configurable, value: string) =>
   });
 
 function meaningOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
-  const entry = listed(option, value);
+  const entry = listedValue(option, value);
   if (entry !== undefined || option.kind !== 'colour') return entry;
-  const own = product.parts
+  const partColour = product.parts
     .flatMap((part) => wantedBy(context, part, false).flatMap(({ colour }) => colour ?? []))
     .find((colour) => normalizeColour(colour) === normalizeColour(value));
-  const colour = context.colourNamed(value) ?? own;
-  if (colour && option === MAIN_COLOUR && isVariantIn(product.parts, colour))
+  const colour = context.colourNamed(value) ?? partColour;
+  if (colour && option === MAIN_COLOUR && isAlreadyInColour(product.parts, colour))
     return { ...PLAIN_VALUE, value };
   return colour === undefined ? undefined : colourValue(colour);
 }
@@ -208,7 +215,9 @@ function meaningOf(context: OptionContext, product: Configurable, option: Produc
 function meaningsOf(context: OptionContext, product: Configurable, option: ProductOption, value: string) {
   const entry = meaningOf(context, product, option, value);
   if (entry !== undefined || option.kind !== 'parts') return entry && [entry];
-  const ticked = value.split(/[,;|\n]/).map((piece) => (piece.trim() ? listed(option, piece) : undefined));
+  const ticked = value
+    .split(/[,;|\n]/)
+    .map((piece) => (piece.trim() ? listedValue(option, piece) : undefined));
   return ticked.every((box) => box !== undefined) ? ticked : undefined;
 }
 
@@ -223,13 +232,17 @@ function needsValue(option: ProductOption, colours: Colours): boolean {
 }
 
 /** Whether a person has said that the product is also sold without this text. */
-export const mayBeLeftOut = (option: ProductOption): boolean => listed(option, '') !== undefined;
+export const mayBeLeftOut = (option: ProductOption): boolean => listedValue(option, '') !== undefined;
 
 /**
- * The option of a part that has no text. Its own file may be a sample with someone else's name. A template's lines are checked
- * when it is filled.
+ * The text option that a part needs and the line has left out. Without a text, the part's own file would be printed,
+ * which may be a sample with someone else's name. Templates are checked later, when they are filled.
  */
-function lackingText(library: Library, options: readonly ProductOption[], parts: readonly ChosenPart[]) {
+function missingTextOption(
+  library: Library,
+  options: readonly ProductOption[],
+  parts: readonly ChosenPart[],
+) {
   const isTemplate = ({ part }: ChosenPart) => Boolean(library.parts.get(part)?.template);
   const lacks = (part: ChosenPart, { parts: named }: ProductOption) =>
     part.texts.length === 0 &&
@@ -240,19 +253,19 @@ function lackingText(library: Library, options: readonly ProductOption[], parts:
 }
 
 /** A line's own colour is a value of the colour option too, so that its variant is found. */
-function ownColourIn(
+function lineColourChoice(
   options: readonly ProductOption[],
   [colour]: Colours,
   choices: readonly Choice[],
 ): Choice[] {
   const option = options.find(isMainColour);
-  const entry = option && colour ? listed(option, colour) : undefined;
+  const entry = option && colour ? listedValue(option, colour) : undefined;
   return option && entry && !choices.some((choice) => choice.option === option) ? [{ option, entry }] : [];
 }
 
 export function configure(context: OptionContext, product: Configurable, ordered: Ordered): Configuration {
-  const { options, found } = assign(context, product, ordered.values);
-  const own = coloursOf(ordered);
+  const { options, found } = assignOptions(context, product, ordered.values);
+  const lineColours = coloursOf(ordered);
   const unknown: Unknown[] = [];
   const choices: Choice[] = [];
   const values = ordered.values.map((orderedValue, position): LineValue => {
@@ -266,49 +279,53 @@ export function configure(context: OptionContext, product: Configurable, ordered
       if (isDoubtful) unknown.push({ type: 'declined', option, value });
       else if (value !== LEFT_BLANK) choices.push({ option, entry: { ...PLAIN_VALUE, value } });
     } else if (option.kind !== 'nothing') {
-      // The entry for lines without a value is not for one whose value was withheld.
+      // A withheld value is stored as empty, but must not match the entry for lines that have no value.
       const entries = isWithheld(orderedValue) ? undefined : meaningsOf(context, product, option, value);
       if (entries === undefined) unknown.push({ type: 'value', option, value });
       else choices.push(...entries.map((entry) => ({ option, entry })));
     }
     return { option: orderedValue.option, value, ...(option?.kind === 'text' && { isText: true }) };
   });
-  // An unknown option may turn out to be one that seems to be left out.
+  // While an option is unknown, none is reported as missing, since it may be the same one under another name.
   const given = new Set(unknown.some(({ type }) => type === 'option') ? options : found.values());
   const sku = valueKey(ordered.sku ?? '');
   const variant = product.variants && variantWithSku(product.variants, sku);
   for (const option of options.filter((candidate) => !given.has(candidate) && candidate.kind !== 'text')) {
     const implied = variant?.values.find((value) => value.option === option.name)?.value ?? '';
     const entry =
-      option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listed(option, implied);
+      option.values.find(({ skus }) => skus.map(valueKey).includes(sku)) ?? listedValue(option, implied);
     if (entry !== undefined) choices.push({ option, entry });
-    else if (needsValue(option, own)) unknown.push({ type: 'value', option, value: '' });
+    else if (needsValue(option, lineColours)) unknown.push({ type: 'value', option, value: '' });
   }
   if (unknown.length === 0 && !isPossible(product, choices)) unknown.push({ type: 'combination' });
   const parts = unknown.length === 0 ? partsFor(product, choices) : [];
-  const lacking = lackingText(context, [...options, ...found.values()], parts);
-  if (lacking) unknown.push({ type: 'value', option: lacking, value: '' });
-  const listing = !ordered.sameOnAll && listingText({ values, quantity: ordered.quantity ?? 1 });
+  const missingText = missingTextOption(context, [...options, ...found.values()], parts);
+  if (missingText) unknown.push({ type: 'value', option: missingText, value: '' });
+  const listing = !ordered.sameOnAll && textThatMayBeList({ values, quantity: ordered.quantity ?? 1 });
   if (listing) unknown.push({ type: 'texts', ...listing });
-  if (unknown.length > 0) return { unknown, parts: [], values, colours: own, choices: [] };
+  if (unknown.length > 0) return { unknown, parts: [], values, colours: lineColours, choices: [] };
   return {
     unknown,
     values,
-    choices: [...choices, ...ownColourIn(options, own, choices)],
-    ...inChosenColours(context, parts, choices, own),
+    choices: [...choices, ...lineColourChoice(options, lineColours, choices)],
+    ...inChosenColours(context, parts, choices, lineColours),
   };
 }
 
 const ofKind = (choices: readonly Choice[], kind: ProductOption['kind']) =>
   choices.filter(({ option }) => option.kind === kind);
 
+/** Whether the part at this position is made: each option that chooses it must have a value that asks for it. */
 function isMade(choices: readonly Choice[], position: number): boolean {
   const deciding = ofKind(choices, 'parts').filter(({ option }) => option.parts.includes(position));
   const wanting = deciding.filter(({ entry }) => entry.parts.includes(position));
   return deciding.every(({ option }) => wanting.some((entry) => entry.option === option));
 }
 
-/** Each way to take one entry of every option that has some, as far as a product can have variants for them. */
+/**
+ * Every combination of one entry from each option, up to `MAX_VARIANTS`: 2 sizes and 3 colours give 6. Options without
+ * entries, and impossible combinations, are left out.
+ */
 export function combinationsOf(
   product: Configurable,
   offered: readonly Readonly<{ option: ProductOption; entries: readonly OptionValue[] }>[],
@@ -325,7 +342,7 @@ export function combinationsOf(
     .filter((choices) => isPossible(product, choices));
 }
 
-/** What one product takes, once for each way in which its options choose between parts. */
+/** The product's parts for each combination of the options that choose between parts. */
 export function alternativesOf(product: Configurable): Product['parts'][] {
   const offered = product.options
     .filter(({ kind, parts }) => kind === 'parts' && parts.length > 0)
@@ -335,17 +352,19 @@ export function alternativesOf(product: Configurable): Product['parts'][] {
   );
 }
 
-/** False if the values contradict each other, or if one asks for parts of which the others leave none. */
+/** False if the values contradict each other, or if other values rule out all the parts that one of them asks for. */
 function isPossible({ parts }: Configurable, choices: readonly Choice[]): boolean {
   const single = choices.filter(({ option }) => !['parts', 'text'].includes(option.kind));
-  const isClear = ({ option, entry }: Choice) =>
+  const isConsistent = ({ option, entry }: Choice) =>
     single.every((other) =>
-      other.option === option ? other.entry.value === entry.value : !areRivals(other, { option, entry }),
+      other.option === option
+        ? other.entry.value === entry.value
+        : !haveClashingColours(other, { option, entry }),
     );
   const hasParts = ({ entry }: Choice) =>
     entry.parts.length === 0 ||
     entry.parts.some((position) => position < parts.length && isMade(choices, position));
-  return single.every(isClear) && ofKind(choices, 'parts').every(hasParts);
+  return single.every(isConsistent) && ofKind(choices, 'parts').every(hasParts);
 }
 
 /** The parts for one unit, before they get their colours. */
@@ -353,14 +372,19 @@ export function partsFor({ parts }: Configurable, choices: readonly Choice[]): C
   const factor = factorOf(choices);
   return parts.flatMap((part, position) => {
     if (!isMade(choices, position)) return [];
-    const own = choices.filter(({ option }) => option.parts.length === 0 || option.parts.includes(position));
+    const applying = choices.filter(
+      ({ option }) => option.parts.length === 0 || option.parts.includes(position),
+    );
     return {
       ...part,
       position,
       quantity: part.quantity * factor,
-      material: ofKind(own, 'material').at(-1)?.entry.material ?? part.material,
-      texts: ofKind(own, 'text').map(({ option, entry }) => ({ option: option.name, value: entry.value })),
-      parameters: own.flatMap(({ option: { parameter: name }, entry }) =>
+      material: ofKind(applying, 'material').at(-1)?.entry.material ?? part.material,
+      texts: ofKind(applying, 'text').map(({ option, entry }) => ({
+        option: option.name,
+        value: entry.value,
+      })),
+      parameters: applying.flatMap(({ option: { parameter: name }, entry }) =>
         name === null ? [] : { name, value: entry.argument ?? entry.value },
       ),
     };

@@ -40,12 +40,12 @@ const ProductParts = z
 
 /**
  * A choice that is listed twice gets the sum of its quantities.
- * @param keepsApart whether it stays twice instead, because options tell the two apart
+ * @param keepsRepeats whether it stays twice instead, because options tell the two apart
  */
 function resolveParts(
   draft: Draft,
   given: z.output<typeof ProductParts>,
-  keepsApart: boolean,
+  keepsRepeats: boolean,
 ): Pick<Product, 'parts'> | Refusal {
   const parts = new Map<string, Product['parts'][number]>();
   for (const entry of given) {
@@ -53,7 +53,7 @@ function resolveParts(
     if ('code' in resolved) return resolved;
     const { part } = resolved.choice;
     if (draft.find('products', byPart(part)).length === 0) edit(draft, 'parts', part, { name: entry.name });
-    const key = JSON.stringify(keepsApart ? parts.size : resolved.choice);
+    const key = JSON.stringify(keepsRepeats ? parts.size : resolved.choice);
     parts.set(key, { ...resolved.choice, quantity: entry.quantity + (parts.get(key)?.quantity ?? 0) });
   }
   return { parts: [...parts.values()] };
@@ -93,10 +93,10 @@ function resolveContents(
   ]);
   if ('code' in bought) return bought;
   const count = (parts ?? old.parts).length;
-  const stray = given?.find((option) =>
+  const invalidOption = given?.find((option) =>
     option.parts.some((position) => position >= count || isBought(parts?.[position] ?? {})),
   );
-  if (stray !== undefined) return { code: 'optionParts', params: { name: stray.name } };
+  if (invalidOption !== undefined) return { code: 'optionParts', params: { name: invalidOption.name } };
   const before = given && parts ? parts.filter((part) => !isBought(part)) : undefined;
   const positions = before
     ? (parts ?? []).map((part) => before.indexOf(part))
@@ -120,7 +120,10 @@ function checkSkus(draft: Draft, product: Product): CommandResult | null {
 /** A product must fit into one command of 600 KB, so that it can be sent back and restored from an export. */
 const MAX_PRODUCT_BYTES = 500 * 1024;
 
-/** Answers add to a product, so its commands' schemas cannot limit it. */
+/**
+ * Refuses a product that is too large. Answers keep adding to a product, so the commands' schemas alone cannot limit
+ * it.
+ */
 function checkSize(product: Product): CommandResult | null {
   const { name, parts, options, variants } = product;
   const isTooLarge =

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { listingText } from './listed-texts.ts';
+import { textThatMayBeList } from './listed-texts.ts';
 
 const entriesOf = (value: string, quantity: number) =>
-  listingText({ values: [{ option: 'Name', value, isText: true }], quantity })?.entries;
+  textThatMayBeList({ values: [{ option: 'Name', value, isText: true }], quantity })?.entries;
 
 it.each([
   '1. Ida\n2. Tom',

@@ -1,9 +1,9 @@
-/** A buyer who orders two of a thing often types both names into its one field. */
+/** Recognises a list in a buyer's text. Someone who orders 2 name tags often types both names into the one field. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { LineValue, OrderedValue } from './option-schema.ts';
 
-/** The strongest first. The slashes of `12/05/2031` separate nothing. */
+/** The separators, from the most certain to the least. The slashes of `12/05/2031` separate nothing. */
 const SEPARATOR_RANKS = [
   String.raw`\n`,
   String.raw`[\t;；|]|/(?!\d{1,2}/\d{4}|\d{4})`,
@@ -11,13 +11,13 @@ const SEPARATOR_RANKS = [
   String.raw`[&+]| (?:[au]nd|et|y) `,
   String.raw`(?<=\p{L}) [-–—•·] (?=\p{L})`,
 ];
-/** Each rank with the stronger ones, so that `Emma & Tom, Liam & Jo` can be two. */
+/** Each separator together with the more certain ones, so that `Emma & Tom, Liam & Jo` can be 2 entries or 4. */
 const SEPARATORS = SEPARATOR_RANKS.map(
   (_, rank) => new RegExp(SEPARATOR_RANKS.slice(0, rank + 1).join('|'), 'iu'),
 );
 /** These suggest a list whatever the quantity, unlike the slashes of a date or the comma of "Acme, Inc.". */
 const PLAIN_SEPARATOR = /[\n;；|、，]|\/(?!\d)|,(?! ?(?:inc|ltd|llc|jr|sr)\b)/i;
-/** "Emma & Liam" may be two for each of 4 tags, but is one text for 50 wedding favours. */
+/** "Emma & Liam" on 4 tags may mean 2 tags each. On 50 wedding favours, it is one text. */
 const JOINER = /[&+]| [au]nd /i;
 const MAX_UNITS_PER_JOINED_ENTRY = 2;
 
@@ -91,7 +91,7 @@ function bulletedEntries(text: string): string[] | undefined {
   return isList && entries.length > 0 ? withoutMarks(entries) : undefined;
 }
 
-/** Makes three of "2x Ida, 1x Tom", if three were ordered. */
+/** Expands "2x Ida, 1x Tom" to 3 entries, if 3 were ordered. */
 function multiplied(entries: readonly string[], quantity: number): readonly string[] {
   const counted = entries.map((entry) => {
     const [, before, after, text = entry, times] = COUNTED.exec(entry) ?? [];
@@ -115,14 +115,14 @@ function entriesOf({ value, isText }: LineValue, quantity: number): readonly str
     .find((entries) => entries?.length === quantity);
   const plain = cut(text, PLAIN_SEPARATOR);
   const joined = cut(text, JOINER);
-  const isFew = quantity <= joined.length * MAX_UNITS_PER_JOINED_ENTRY;
-  return exact ?? marked.find(Boolean) ?? [plain, isFew ? joined : []].find(({ length }) => length > 1);
+  const areFewUnits = quantity <= joined.length * MAX_UNITS_PER_JOINED_ENTRY;
+  return exact ?? marked.find(Boolean) ?? [plain, areFewUnits ? joined : []].find(({ length }) => length > 1);
 }
 
 type Line = Readonly<{ values: readonly LineValue[]; quantity: number }>;
 
-/** The line's text that may be a list. One with an entry for each unit comes first. */
-export function listingText({ values, quantity }: Line) {
+/** The line's text that may be a list. A text with an entry for each unit is preferred. */
+export function textThatMayBeList({ values, quantity }: Line) {
   const lists = values.flatMap((given) => {
     const entries = entriesOf(given, quantity);
     return entries ? { value: given.value, entries } : [];
@@ -133,7 +133,7 @@ export function listingText({ values, quantity }: Line) {
 export const TEXT_SHARES = ['oneEach', 'sameOnAll'] as const;
 export type TextShare = (typeof TEXT_SHARES)[number];
 
-/** The values of each of the line's units. A text that has no entry for each stays whole. */
+/** The values of each of the line's units. A text without exactly one entry per unit goes on every unit as it is. */
 export function valuesByUnit({ values, quantity }: Line): OrderedValue[][] {
   const lists = values.map((given) => entriesOf(given, quantity));
   return Array.from({ length: quantity }, (_, unit) =>

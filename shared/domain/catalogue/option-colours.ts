@@ -2,10 +2,13 @@
 import { colourMatches, normalizeColour } from '../filaments/matching.ts';
 import type { Library } from '../parts/plates.ts';
 import { type Colours, coloursOf, type PartChoice } from '../parts/schema.ts';
-import { inColours, splitFor, withColours } from './colours.ts';
+import { inColours, splitColoursFor, withColours } from './colours.ts';
 import type { Choice, ProductOption } from './option-schema.ts';
 
-const at = (filament: number, colour: string): Colours => [...Array<null>(filament).fill(null), colour];
+const onFilament = (filament: number, colour: string): Colours => [
+  ...Array<null>(filament).fill(null),
+  colour,
+];
 
 const overlay = (below: Colours, above: Colours): Colours =>
   Array.from({ length: Math.max(below.length, above.length) }, (_, n) => above[n] ?? below[n] ?? null);
@@ -20,41 +23,49 @@ export const setSameColour = (a: Target, b: Target): boolean =>
   (a.parts.length + b.parts.length === 0 || a.parts.some((position) => b.parts.includes(position)));
 
 /** Whether two choices give the same filament of a part different colours. */
-export const areRivals = (a: Choice, b: Choice): boolean =>
+export const haveClashingColours = (a: Choice, b: Choice): boolean =>
   setSameColour(a.option, b.option) &&
   a.entry.colour !== null &&
   b.entry.colour !== null &&
   normalizeColour(a.entry.colour) !== normalizeColour(b.entry.colour);
 
-/** Whether the parts are the variant in this colour. Giving it to them would only recolour those that go with it. */
-export const isVariantIn = (parts: readonly PartChoice[], wanted: string): boolean =>
+/**
+ * Whether the parts already have their own colours, and this is one of them. For a red pot with a white saucer, "Red"
+ * names that product, and must not turn the saucer red.
+ */
+export const isAlreadyInColour = (parts: readonly PartChoice[], wanted: string): boolean =>
   parts.every(({ colour }) => colour !== null) &&
   parts.flatMap(coloursOf).some((colour) => colour !== null && colourMatches(wanted, { colour, hex: null }));
 
 /**
- * @param own the line's colours, which count for more than those of options for the whole product
+ * Colours a product's parts as a line and its options ask.
+ * @param lineColours these override the options for the whole product
  * @returns the parts, and the colours of the whole product
  */
 export function inChosenColours<T extends PartChoice & Readonly<{ position: number }>>(
   library: Library,
   parts: readonly T[],
   choices: readonly Choice[],
-  own: Colours,
+  lineColours: Colours,
 ): Readonly<{ parts: T[]; colours: Colours }> {
   const chosen = choices.flatMap(({ option, entry: { colour } }) =>
     option.kind === 'colour' && colour !== null
-      ? { positions: option.parts, colours: at(option.filament, colour) }
+      ? { positions: option.parts, colours: onFilament(option.filament, colour) }
       : [],
   );
-  const whole = chosen.filter(({ positions }) => positions.length === 0).map((choice) => choice.colours);
-  const colours = [...whole, own].map((layer) => splitFor(library, parts, layer)).reduce(overlay);
+  const forWholeProduct = chosen
+    .filter(({ positions }) => positions.length === 0)
+    .map((choice) => choice.colours);
+  const colours = [...forWholeProduct, lineColours]
+    .map((layer) => splitColoursFor(library, parts, layer))
+    .reduce(overlay);
   return {
     colours,
     parts: inColours(library, parts, colours).map((part) =>
       chosen
         .filter(({ positions }) => positions.includes(part.position))
         .reduce(
-          (coloured, choice) => withColours(coloured, splitFor(library, [coloured], choice.colours)),
+          (coloured, choice) => withColours(coloured, splitColoursFor(library, [coloured], choice.colours)),
           part,
         ),
     ),

@@ -25,37 +25,37 @@ const upTo = <S extends z.ZodType>(item: S, max: number) => z.array(item).max(ma
 const Positions = upTo(Count, MAX_PRODUCT_PARTS);
 
 /** An optional input with the description of the stored field. */
-const like = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
+const describedLike = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
   schema.optional().meta({ description });
 
 const value = OptionValue.shape;
 export const OptionValueInput = z.object({
   value: line(MAX_OPTION_NAME).meta({ description: value.value.description }),
-  aliases: like(value.aliases, upTo(line(MAX_OPTION_NAME), MAX_OPTION_VALUES)),
-  skus: like(value.skus, upTo(Sku, MAX_OPTION_VALUES)),
+  aliases: describedLike(value.aliases, upTo(line(MAX_OPTION_NAME), MAX_OPTION_VALUES)),
+  skus: describedLike(value.skus, upTo(Sku, MAX_OPTION_VALUES)),
   colour: Colour.nullish().meta({ description: "By default, the value itself. Null for the parts' own." }),
   material: MaterialName.nullish().meta({
     description: "By default, the value itself. Null for the parts' own.",
   }),
-  parts: like(value.parts, Positions),
-  quantity: like(value.quantity, PartsPerProduct),
-  argument: like(value.argument, line(MAX_OPTION_NAME).nullable()),
+  parts: describedLike(value.parts, Positions),
+  quantity: describedLike(value.quantity, PartsPerProduct),
+  argument: describedLike(value.argument, line(MAX_OPTION_NAME).nullable()),
 });
 export type OptionValueInput = z.output<typeof OptionValueInput>;
 
 const isUnique = (keys: readonly (readonly string[])[]) => {
-  const all = keys.flatMap((own) => distinct(own));
+  const all = keys.flatMap((spellings) => distinct(spellings));
   return distinct(all).length === all.length;
 };
 
 const option = ProductOption.shape;
 export const OptionInput = z.object({
   name: OptionName,
-  aliases: like(option.aliases, upTo(OptionName, MAX_OPTION_VALUES)),
+  aliases: describedLike(option.aliases, upTo(OptionName, MAX_OPTION_VALUES)),
   kind: z.enum(OPTION_KINDS),
-  parts: like(option.parts, Positions),
-  filament: like(option.filament, Count.max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`)),
-  parameter: like(option.parameter, requiredLine(80).nullable()),
+  parts: describedLike(option.parts, Positions),
+  filament: describedLike(option.filament, Count.max(MAX_TOOLS - 1, `must be at most ${MAX_TOOLS - 1}`)),
+  parameter: describedLike(option.parameter, requiredLine(80).nullable()),
   values: upTo(OptionValueInput, MAX_OPTION_VALUES)
     .refine(
       (values) => isUnique(values.map((entry) => [entry.value, ...(entry.aliases ?? [])].map(valueKey))),
@@ -71,9 +71,9 @@ export const OptionsInput = upTo(OptionInput, MAX_OPTIONS).refine(
 );
 
 export function toValue(kind: OptionKind, given: OptionValueInput): OptionValue {
-  const itself = kind === 'colour' ? Colour : MaterialName;
+  const schema = kind === 'colour' ? Colour : MaterialName;
   const implied = (kind === 'colour' || kind === 'material') && {
-    [kind]: itself.safeParse(given.value).data ?? null,
+    [kind]: schema.safeParse(given.value).data ?? null,
   };
   return { ...PLAIN_VALUE, ...implied, ...omitUndefined(given), value: given.value };
 }

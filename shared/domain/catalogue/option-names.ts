@@ -12,7 +12,7 @@ export const nameKey = memoize((name) =>
     .replace(/^ | ?[:?*]* ?$/g, ''),
 );
 
-/** Punctuation counts, since 1.5 is not 15. */
+/** Equal for values that differ only in letter case and spacing. Punctuation counts, since 1.5 is not 15. */
 export const valueKey = memoize((value) => lowerCase(value).replace(/\s+/g, ' ').trim());
 
 export const isCalled = (option: ProductOption, name: string): boolean =>
@@ -21,24 +21,27 @@ export const isCalled = (option: ProductOption, name: string): boolean =>
 export const isSpelt = (entry: OptionValue, value: string): boolean =>
   [entry.value, ...entry.aliases].map(valueKey).includes(valueKey(value));
 
-/** What an option goes by if the store gives only values, as Shopify's own files call it. */
+/** The name for an option of which the store gives only the value: `Option 1`, as in Shopify's own files. */
 export const nameAt = (position: number): string => `Option ${position + 1}`;
 
-/** "Text colour" and "Secondary colour" are not among them, since they concern only some of the product. */
+/**
+ * Names for the colour of the whole product. "Text colour" and "Secondary colour" concern only some of it, and do not
+ * match.
+ */
 const COLOUR =
   /^(?:(?:primary|primär|main|filament|print|haupt|druck|(?:choose|select|pick)(?: an?| your)?) ?)?(?:colors?|farb(?:en?)?|couleur|colore|kleur)(?: ?(?:options?|choice|name|wählen|(?:aus)?wahl|principale?))?$/;
 
-/** Whether it can only mean the colour of the whole product. */
+/** Whether an option's name can only mean the colour of the whole product. */
 export const isColourName = (name: string): boolean => COLOUR.test(nameKey(name));
 
 export const isMaterialName = (name: string): boolean =>
   /^(?:material|filament|filament type|werkstoff|matière|matériau)$/.test(nameKey(name));
 
-/** Whether it is a store's own field for the buyer's text. */
+/** Whether an option's name is that of a store's own field for the buyer's text. */
 export const isPersonalisation = (name: string): boolean =>
   /^(?:personn?ali[sz](?:ation|ierung|ación|atie)|personalizzazione)$/.test(nameKey(name));
 
-/** Whether the buyer probably types its value. */
+/** Whether an option's name suggests that the buyer types its value. */
 export const mayBeText = (name: string): boolean =>
   !isColourName(name) &&
   /personn?ali[sz]|engrav|gravur|monogram|initial|message|nachricht|(?:text|names?)(?:$| \d| (?:on|for|to|auf|für) )/.test(

@@ -14,14 +14,15 @@ const isSame = (a: Parts[number], b: Parts[number]) =>
   isSameValue({ ...a, ...NO_PLATE }, { ...b, ...NO_PLATE });
 
 /**
- * Makes a value print exactly these parts. Those that every value had so far stay with the others.
- * @param elsewhere the positions that other options choose between
+ * Makes a value print exactly these parts. If a mug has one part and Large is given another, the option now chooses
+ * between the two, and its other values keep the first.
+ * @param chosenElsewhere the positions that other options choose between
  */
 export function withValueParts(
   { parts: before, option }: Answered,
   value: OptionValue,
   wanted: Parts,
-  elsewhere: readonly number[],
+  chosenElsewhere: readonly number[],
 ): Answered {
   const parts = [...before];
   const positions = wanted.map((wantedPart) => {
@@ -29,15 +30,20 @@ export function withValueParts(
     return position < 0 ? parts.push(wantedPart) - 1 : position;
   });
   const common = [...before.keys()].filter(
-    (position) => !option.parts.includes(position) && !elsewhere.includes(position),
+    (position) => !option.parts.includes(position) && !chosenElsewhere.includes(position),
   );
   const dropped = common.filter((position) => !positions.includes(position));
-  const own = positions.filter((position) => option.parts.includes(position) || position >= before.length);
+  const valueParts = positions.filter(
+    (position) => option.parts.includes(position) || position >= before.length,
+  );
   const values = option.values.map((sibling) => ({
     ...sibling,
-    parts: sibling === value ? distinct(own) : [...sibling.parts, ...dropped],
+    parts: sibling === value ? distinct(valueParts) : [...sibling.parts, ...dropped],
   }));
-  return { parts, option: { ...option, values, parts: distinct([...option.parts, ...dropped, ...own]) } };
+  return {
+    parts,
+    option: { ...option, values, parts: distinct([...option.parts, ...dropped, ...valueParts]) },
+  };
 }
 
 /**
@@ -62,15 +68,18 @@ export function withMovedParts(
     }));
 }
 
-/** Where each of the parts is after an edit. One that was replaced by another is where that is. */
+/**
+ * Each part's position after an edit, or -1 if it was removed. A part that was replaced gets its replacement's
+ * position.
+ */
 export function positionsAfter(before: Parts, after: Parts): number[] {
   const positions = before.map(() => -1);
-  const likenesses = [
+  const matchers = [
     (old: Parts[number], next: Parts[number]) => isSame(old, next),
     (old: Parts[number], next: Parts[number]) => old.part === next.part,
     (old: Parts[number], next: Parts[number]) => before.indexOf(old) === after.indexOf(next),
   ];
-  for (const isLike of likenesses)
+  for (const isLike of matchers)
     for (const [position, old] of before.entries())
       if (positions[position] === -1)
         positions[position] = after.findIndex((next, n) => !positions.includes(n) && isLike(old, next));

@@ -20,7 +20,7 @@ export const isWithheld = ({ value }: Readonly<{ value: string }>): boolean => v
 export const NOT_IN_VALUE =
   /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/u;
 
-/** It is not trimmed, since it may be the buyer's text. */
+/** A value as it was ordered. It is not trimmed, since it may be the buyer's text. */
 const ValueText = z
   .string()
   .max(MAX_VALUE, `must be at most ${MAX_VALUE} characters`)
@@ -59,12 +59,14 @@ type WithValues = Readonly<{ values: readonly LineValue[] }>;
 /** What the buyer typed, exactly. It must never reach a notification or a log file. */
 export const buyersTexts = ({ values }: WithValues): LineValue[] => values.filter(({ isText }) => isText);
 
-/** An added value takes the place of a withheld one. */
-export const withAdded = (
+/** Adds values to a line's. Each replaces a withheld value of the same option. */
+export const withAddedValues = (
   values: readonly OrderedValue[],
   added: readonly OrderedValue[],
 ): OrderedValue[] => [
-  ...values.filter((own) => !isWithheld(own) || !added.some(({ option }) => sameText(option, own.option))),
+  ...values.filter(
+    (existing) => !isWithheld(existing) || !added.some(({ option }) => sameText(option, existing.option)),
+  ),
   ...added,
 ];
 

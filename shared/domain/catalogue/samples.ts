@@ -1,4 +1,7 @@
-/** A product that is personalised by hand lists samples of its parts. A template would turn them into plain parts. */
+/**
+ * A product that is personalised by hand lists samples of its parts, such as a keychain that says "Alex". Once it has a
+ * template, those samples must not be printed as plain parts.
+ */
 import { distinct } from '../../lib/arrays.ts';
 import type { Draft } from '../state/draft.ts';
 import { withMovedParts } from './option-parts.ts';
@@ -7,19 +10,25 @@ import type { Product } from './schema.ts';
 const templatesIn = (draft: Draft, { parts }: Product) =>
   parts.flatMap(({ part }, position) => (draft.get('parts', part)?.template ? position : []));
 
-/** Etsy's personalisation needs no option, so only an order may show that a product has it. */
+/**
+ * Whether the product is personalised by hand. Etsy's personalisation needs no option, so an order may be the only sign
+ * of it.
+ */
 const isByHand = (draft: Draft, { parts, options }: Product) =>
   options.some(({ kind }) => kind === 'text') ||
   [...draft.all('parts'), ...draft.all('archivedParts')].some(({ personal }) =>
     parts.some(({ part }) => part === personal?.of),
   );
 
-/** A product's first template replaces its only sample. With several, nothing says which, so they stay personalised. */
+/**
+ * When a product gets its first template, that replaces its only sample. If it has several samples, nothing says which
+ * is replaced, so they all keep the buyer's text.
+ */
 export function withoutSamples(draft: Draft, old: Product, product: Product): Product {
   const templates = templatesIn(draft, product);
   const [template] = templates;
   if (template === undefined || templatesIn(draft, old).length > 0 || !isByHand(draft, old)) return product;
-  // A text that names its parts goes on being for them.
+  // A text option that names its parts already keeps them personalised.
   const isNamed = old.options.some(({ kind, parts }) => kind === 'text' && parts.length > 0);
   const samples = product.parts.flatMap(({ part }, position) =>
     old.parts.some((entry) => entry.part === part) ? position : [],

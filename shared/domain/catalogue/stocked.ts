@@ -18,7 +18,7 @@ import type { Product } from './schema.ts';
 import type { Variant } from './variant-schema.ts';
 import { variantSetting } from './variants.ts';
 
-/** `variant` is the one that sets its minimum, unless the product does. */
+/** A combination of values that is kept in stock. `variant` sets its minimum, or is undefined if the product does. */
 type Stocked = Readonly<{ choices: readonly Choice[]; minimum: number; variant: Variant | undefined }>;
 
 export const keepsStock = ({ minimumStock, variants }: Product): boolean =>
@@ -69,7 +69,7 @@ function isPersonalisedAt({ parts: library }: Library, { parts, options }: Sold,
 export const isMadeToOrder = (library: Library, product: Sold): boolean =>
   product.parts.every((_, position) => isPersonalisedAt(library, product, position));
 
-/** Each combination that has a minimum, with the parts for one. */
+/** Each combination of values that has a minimum, with the printed parts for one unit. */
 export const stockedVariants = (library: Library, product: Product) =>
   stockedOf(product).map((stocked) => ({
     ...stocked,
@@ -79,8 +79,8 @@ export const stockedVariants = (library: Library, product: Product) =>
   }));
 
 /**
- * The parts that a product's minimums keep in stock, each with its whole quantity. With a minimum of 3 for a box in two
- * sizes, the lid that they share is kept 3 times. A variant's own minimum comes on top.
+ * The parts that a product's minimums keep in stock, each with its total quantity. With a minimum of 3 for a box in two
+ * sizes that share a lid, 3 lids are kept, not 6. A variant's own minimum comes on top.
  */
 export function minimumParts(library: Library, product: Product): ChosenPart[] {
   const needs = stockedVariants(library, product).flatMap(

@@ -16,7 +16,7 @@ export type ValueSuggestion = Readonly<
   { sameAs: string } | Partial<Pick<OptionValue, 'colour' | 'material' | 'quantity'>>
 >;
 
-const perhaps = <T>(suggestion: T | null): Suggestion<T> => ({ suggestion, certain: false });
+const uncertain = <T>(suggestion: T | null): Suggestion<T> => ({ suggestion, certain: false });
 
 const PACK =
   /^(?:(?:pack|set|box|bag) of (\d{1,4})|(\d{1,4})[ -]?(?:x|pack|pk|pcs\.?|pieces?|stück|stk\.?|er[ -]?(?:pack|set)))$/;
@@ -39,11 +39,11 @@ const QUALIFIERS = new Set(['extra', 'x', 'xx', 'super', 'no', 'non', 'not', 'wi
 
 /** Whether a name has all these words, and no other that changes their meaning. */
 function hasWords(name: string, words: readonly string[]): boolean {
-  const own = wordsOf(name);
+  const nameWords = wordsOf(name);
   return (
     words.length > 0 &&
-    words.every((word) => own.includes(word)) &&
-    own.every((word) => words.includes(word) || !QUALIFIERS.has(word))
+    words.every((word) => nameWords.includes(word)) &&
+    nameWords.every((word) => words.includes(word) || !QUALIFIERS.has(word))
   );
 }
 
@@ -66,10 +66,12 @@ export function suggestPart(
 ): Id | undefined {
   const nameOf = (id: Id) => parts.get(id)?.name ?? '';
   const words = wordsOf(withoutDetail(value));
-  const own = product.parts.map(({ part }) => part);
-  const known = [product.name, ...own.map(nameOf)].flatMap(wordsOf).filter((word) => !words.includes(word));
+  const productParts = product.parts.map(({ part }) => part);
+  const known = [product.name, ...productParts.map(nameOf)]
+    .flatMap(wordsOf)
+    .filter((word) => !words.includes(word));
   const named = among.filter((id) => hasWords(nameOf(id), words));
-  const listed = named.filter((id) => own.includes(id));
+  const listed = named.filter((id) => productParts.includes(id));
   const [part, second] =
     listed.length > 0
       ? listed
@@ -83,28 +85,28 @@ export function suggestValue(
   { kind, values = [] }: Pick<ProductOption, 'kind'> & Partial<ProductOption>,
   value: string,
 ): Suggestion<ValueSuggestion> {
-  if (value === '') return perhaps(null);
+  if (value === '') return uncertain(null);
   const similar = values.find((entry) => looseKey(entry.value) === looseKey(value));
-  if (similar !== undefined) return perhaps({ sameAs: similar.value });
+  if (similar !== undefined) return uncertain({ sameAs: similar.value });
   const colour = kind === 'colour' ? context.colourNamed(value) : undefined;
   if (colour !== undefined) return { suggestion: { colour }, certain: true };
   const near = nearValue(kind, values, value);
-  if (near !== undefined) return perhaps({ sameAs: near.value });
+  if (near !== undefined) return uncertain({ sameAs: near.value });
   if (kind === 'colour') {
     const hex = colourHex(value);
-    return perhaps(hex === null ? null : { colour: colourName(hex) });
+    return uncertain(hex === null ? null : { colour: colourName(hex) });
   }
   if (kind === 'material' && isMaterial(value)) {
     const material = materialFamily(value);
     return { suggestion: { material }, certain: valueKey(material) === valueKey(value) };
   }
-  if (kind !== 'quantity') return perhaps(null);
+  if (kind !== 'quantity') return uncertain(null);
   const [, after, before] = PACK.exec(valueKey(value)) ?? [];
   const pack = PAIR.test(value) ? 2 : Number(after ?? before);
   const quantity =
     pack || Number(/\d{1,4}/.exec(value)?.[0]) || (/^(?:single|one|einzeln)$/i.test(value) ? 1 : 0);
-  // The product may be a pack already.
-  return perhaps(quantity > 0 ? { quantity } : null);
+  // Never certain, since the product may be a pack already.
+  return uncertain(quantity > 0 ? { quantity } : null);
 }
 
 export function likelyKind(context: OptionContext, name: string, values: readonly string[]): OptionKind {
@@ -121,23 +123,28 @@ export function likelyKind(context: OptionContext, name: string, values: readonl
   return values.every((value) => context.colourNamed(value) !== undefined) ? 'colour' : 'parts';
 }
 
-/** What the same name means for the shop's other products is the best hint. */
+/**
+ * Returns a function that suggests what an unknown option means. The best hint is what its name means for the shop's
+ * other products.
+ */
 export function optionSuggester(context: OptionContext, products: readonly Product[]) {
   const known = new Map<string, ProductOption>();
   for (const option of products.flatMap(({ options }) => options))
     for (const name of [option.name, ...option.aliases]) getOrAdd(known, nameKey(name), () => option);
   return (product: Product, name: string, values: readonly string[]): Suggestion<OptionSuggestion> => {
     const options = optionsOf(product);
-    const listing = options.filter((option) =>
+    const withTheseValues = options.filter((option) =>
       values.every((value) => option.values.some((entry) => isSpelt(entry, value))),
     );
-    const elsewhere = /^option \d+$/.test(nameKey(name)) ? undefined : known.get(nameKey(name));
+    const ofOtherProduct = /^option \d+$/.test(nameKey(name)) ? undefined : known.get(nameKey(name));
     // Taking an e-mail address for the buyer's text would store it from then on, so only a person proposes that.
-    if (elsewhere === undefined && values.includes(WITHHELD)) return perhaps(null);
-    const kind = elsewhere?.kind ?? likelyKind(context, name, values);
+    if (ofOtherProduct === undefined && values.includes(WITHHELD)) return uncertain(null);
+    const kind = ofOtherProduct?.kind ?? likelyKind(context, name, values);
     const [same, other] =
-      listing.length > 0 ? listing : options.filter((option) => option.kind === kind && kind === 'text');
-    if (same !== undefined && other === undefined) return perhaps({ sameAs: same.name });
-    return perhaps({ kind, ...(kind === 'colour' && { filament: elsewhere?.filament ?? 0 }) });
+      withTheseValues.length > 0
+        ? withTheseValues
+        : options.filter((option) => option.kind === kind && kind === 'text');
+    if (same !== undefined && other === undefined) return uncertain({ sameAs: same.name });
+    return uncertain({ kind, ...(kind === 'colour' && { filament: ofOtherProduct?.filament ?? 0 }) });
   };
 }

@@ -15,7 +15,7 @@ import { type Product, Sku } from './schema.ts';
 import { MAX_VARIANTS, PLAIN_VARIANT, Variant } from './variant-schema.ts';
 import { variantKey, variantName } from './variants.ts';
 
-const like = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
+const describedLike = <S extends z.ZodType>({ description }: z.ZodType, schema: S) =>
   schema.nullish().meta({ description });
 
 const VariantInput = z.object({
@@ -28,10 +28,10 @@ const VariantInput = z.object({
       'must not repeat an option',
     )
     .meta({ description: Variant.shape.values.description }),
-  sku: like(Variant.shape.sku, Sku),
-  priceCents: like(Variant.shape.priceCents, Price),
-  boughtParts: like(Variant.shape.boughtParts, BoughtParts),
-  minimumStock: like(Variant.shape.minimumStock, StockCount),
+  sku: describedLike(Variant.shape.sku, Sku),
+  priceCents: describedLike(Variant.shape.priceCents, Price),
+  boughtParts: describedLike(Variant.shape.boughtParts, BoughtParts),
+  minimumStock: describedLike(Variant.shape.minimumStock, StockCount),
 });
 export type VariantInput = z.output<typeof VariantInput>;
 
@@ -67,7 +67,7 @@ function spellingOf(product: Offer) {
   };
 }
 
-/** A variant goes when one of its values does. */
+/** The variants whose options and values the product still has. */
 export const remainingVariants = (product: Offer, variants: readonly Variant[]): Variant[] =>
   variants.map(spellingOf(product)).filter((variant) => typeof variant !== 'string');
 

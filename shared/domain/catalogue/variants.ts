@@ -1,4 +1,4 @@
-/** Finds what counts for one combination of a product's values: its variant's terms, or else the product's. */
+/** Finds the price, bought parts and minimum for a combination of values: its variant's, or else the product's. */
 import { weakMemo } from '../../lib/weak-memo.ts';
 import type { BoughtQuantity } from '../parts/bought-schema.ts';
 import { nameKey, valueKey } from './option-names.ts';
@@ -42,7 +42,7 @@ export const variantSetting = (
     (variant) => variant[field] !== null && variant.values.every((value) => isChosen(choices, value)),
   );
 
-/** By how much the values multiply every part. */
+/** The number by which the values multiply every part: 2 for Pair, and 1 without a quantity option. */
 export function factorOf(choices: readonly Choice[]): number {
   const packs = new Map(
     choices.flatMap(({ option, entry }) => (option.kind === 'quantity' ? [[option, entry.quantity]] : [])),
@@ -52,18 +52,21 @@ export function factorOf(choices: readonly Choice[]): number {
 
 type Terms = Readonly<{ priceCents: number | null; boughtParts: readonly BoughtQuantity[] }>;
 
-/** For one unit of a line. A pair takes twice the product's 2 magnets, but just the 3 that the variant Pair lists. */
+/**
+ * The price and bought parts for one unit of a line. If the product takes 2 magnets, a Pair takes 4, unless the variant
+ * Pair lists its own number.
+ */
 export function termsOf(
   product: Pick<Product, 'priceCents' | 'boughtParts' | 'variants'>,
   choices: readonly Choice[],
 ): Terms {
-  const own = variantSetting('boughtParts', product.variants, choices);
+  const variant = variantSetting('boughtParts', product.variants, choices);
   const factor = factorOf(
-    choices.filter(({ option }) => !own?.values.some((value) => value.option === option.name)),
+    choices.filter(({ option }) => !variant?.values.some((value) => value.option === option.name)),
   );
   return {
     priceCents: variantSetting('priceCents', product.variants, choices)?.priceCents ?? product.priceCents,
-    boughtParts: (own?.boughtParts ?? product.boughtParts).map(({ part, quantity }) => ({
+    boughtParts: (variant?.boughtParts ?? product.boughtParts).map(({ part, quantity }) => ({
       part,
       quantity: quantity * factor,
     })),

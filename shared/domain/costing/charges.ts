@@ -1,6 +1,6 @@
 /**
- * What a shipment was charged besides its printed parts. An amount that it lacked takes the first price that is set
- * afterwards, and a mistyped one its correction.
+ * What a shipment was charged besides its printed parts. An amount that had no price at the time takes the first price
+ * that was set afterwards, and a mistyped price takes its correction.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Order, Shop } from '../model.ts';
@@ -17,7 +17,7 @@ type Prices = Pick<Shop, 'firstPrices' | 'priceCorrections' | 'settings' | 'part
 const firstSetting = (shop: Prices, name: 'labourRateCents' | 'postageCents') =>
   shop.firstPrices.get(settingKey(name))?.value ?? settingsOf(shop)[name];
 
-/** For one piece, in millicents. Null if the part has never had a price. */
+/** What one piece of a bought part cost, in millicents. Null if the part has never had a price. */
 export const boughtPriceOf = (shop: Prices, at: number, { part, unitMillicents }: UsedBoughtPart) =>
   amountOfCharge(shop, {
     key: boughtKey(part),
@@ -26,7 +26,7 @@ export const boughtPriceOf = (shop: Prices, at: number, { part, unitMillicents }
     first: () => shop.firstPrices.get(boughtKey(part))?.value ?? unitMillicentsOf(shop.parts.get(part)),
   });
 
-/** In cents. Null if labour has never had a rate. */
+/** What a shipped line's labour cost, in cents. Null if labour has never had a rate. */
 export const labourOf = (shop: Prices, at: number, { labourCents, labourMinutes }: ShippedLine) =>
   amountOfCharge(shop, {
     key: settingKey('labourRateCents'),
@@ -36,7 +36,7 @@ export const labourOf = (shop: Prices, at: number, { labourCents, labourMinutes 
     amountAt: (rateCents) => labourCentsOf(labourMinutes, rateCents),
   });
 
-/** In cents. A parcel without any known postage is taken to have had none, unless its buyer has paid for shipping. */
+/** A parcel's postage, in cents. If none is known, it is 0, or null if the buyer paid for shipping. */
 export function postageOf(shop: Prices, order: Order, shipment: Shipment): number | null {
   const { at, postageCents: stored, handedOver } = shipment;
   // Correcting a usual postage of 0 must not charge a parcel that was never posted.

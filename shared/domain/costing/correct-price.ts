@@ -1,4 +1,7 @@
-/** Corrects a mistyped price in the past too. An edit is a price change, which leaves the past alone. */
+/**
+ * Corrects a mistyped price in past prints and shipments too. An ordinary edit is a price change, which leaves the past
+ * alone.
+ */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, command, edit, notFound, refuse } from '../handler.ts';
@@ -39,7 +42,7 @@ const Body = z.object({
 type Body = z.output<typeof Body>;
 type Values = Omit<PriceCorrection, 'at'>;
 
-function record(draft: Draft, id: string, values: Values): void {
+function addCorrection(draft: Draft, id: string, values: Values): void {
   const { corrections = [] } = draft.get('priceCorrections', id) ?? {};
   draft.put('priceCorrections', { id, corrections: [...corrections, { at: draft.at, ...values }] });
 }
@@ -50,8 +53,8 @@ const converted = ({ wrong, right }: Body, convert: (value: number) => number | 
   right: convert(right) ?? 0,
 });
 
-/** A price that has been changed since stays as it is. */
-const replaced = <T extends number | null>(current: T, { wrong, right }: Body) =>
+/** The corrected price, unless the price has been changed to something else since. */
+const corrected = <T extends number | null>(current: T, { wrong, right }: Body) =>
   current === wrong ? right : current;
 
 function correctFilament(draft: Draft, id: Id, body: Body): CommandResult {
@@ -61,11 +64,12 @@ function correctFilament(draft: Draft, id: Id, body: Body): CommandResult {
     converted(body, (priceCents) =>
       centsPerKgOf({ ...spool, priceCents: null }, { ...filament, priceCents }),
     );
-  const hasOwn = (spool: Spool) =>
+  const hasOwnPrice = (spool: Spool) =>
     spool.priceCents !== null && centsPerKgOf(spool, filament) === perKg(spool).wrong;
-  const spools = draft.all('spools').filter((spool) => spool.filament === id && !hasOwn(spool));
-  for (const spool of spools.toArray().sort(inIdOrder)) record(draft, spoolKey(spool.id), perKg(spool));
-  return edit(draft, 'filaments', id, { priceCents: replaced(filament.priceCents, body) });
+  const spools = draft.all('spools').filter((spool) => spool.filament === id && !hasOwnPrice(spool));
+  for (const spool of spools.toArray().sort(inIdOrder))
+    addCorrection(draft, spoolKey(spool.id), perKg(spool));
+  return edit(draft, 'filaments', id, { priceCents: corrected(filament.priceCents, body) });
 }
 
 function correctSpool(draft: Draft, id: Id, body: Body): CommandResult {
@@ -73,8 +77,8 @@ function correctSpool(draft: Draft, id: Id, body: Body): CommandResult {
   if (spool === undefined) return notFound('spools', id);
   const filament = draft.get('filaments', spool.filament);
   const perKg = converted(body, (priceCents) => centsPerKgOf({ ...spool, priceCents }, filament));
-  record(draft, spoolKey(id), perKg);
-  return edit(draft, 'spools', id, { priceCents: replaced(spool.priceCents, body) });
+  addCorrection(draft, spoolKey(id), perKg);
+  return edit(draft, 'spools', id, { priceCents: corrected(spool.priceCents, body) });
 }
 
 function correctBoughtPart(draft: Draft, id: Id, body: Body): CommandResult {
@@ -85,20 +89,20 @@ function correctBoughtPart(draft: Draft, id: Id, body: Body): CommandResult {
   const perPiece = converted(body, (priceCents) =>
     unitMillicentsOf({ ...part, bought: { ...bought, priceCents } }),
   );
-  record(draft, boughtKey(id), perPiece);
-  return edit(draft, 'parts', id, { bought: { ...bought, priceCents: replaced(bought.priceCents, body) } });
+  addCorrection(draft, boughtKey(id), perPiece);
+  return edit(draft, 'parts', id, { bought: { ...bought, priceCents: corrected(bought.priceCents, body) } });
 }
 
 function correctPrinter(draft: Draft, id: Id, name: 'hourlyRateCents' | 'powerWatts', body: Body) {
   const printer = draft.get('printers', id);
   if (printer === undefined) return notFound('printers', id);
-  record(draft, rateKey(name, id), converted(body, Number));
-  return edit(draft, 'printers', id, { [name]: replaced(printer[name], body) });
+  addCorrection(draft, rateKey(name, id), converted(body, Number));
+  return edit(draft, 'printers', id, { [name]: corrected(printer[name], body) });
 }
 
 type SettingName = PriceName & keyof Draft['settings'];
 
-/** A printer keeps a rate of its own, even if that is the shop's wrong one. */
+/** Corrects one of the shop's rates. A printer that has the wrong value as its own rate is left alone. */
 function correctSetting(draft: Draft, name: SettingName, body: Body): CommandResult {
   const keys =
     name === 'labourRateCents' || name === 'postageCents'
@@ -107,8 +111,8 @@ function correctSetting(draft: Draft, name: SettingName, body: Body): CommandRes
           .filter((printer) => name === 'electricityCentsPerMwh' || printer[name] !== body.wrong)
           .sort(inIdOrder)
           .map(({ id }) => rateKey(name, id));
-  for (const key of keys) record(draft, key, converted(body, Number));
-  draft.put('settings', { ...draft.settings, [name]: replaced(draft.settings[name], body) });
+  for (const key of keys) addCorrection(draft, key, converted(body, Number));
+  draft.put('settings', { ...draft.settings, [name]: corrected(draft.settings[name], body) });
   return accept(draft.settings.id);
 }
 
@@ -121,9 +125,9 @@ function correctFee(draft: Draft, store: string, name: 'percent' | 'perOrderCent
     settings.storeFees.find((fee) => fee.store === store)?.[other],
   ];
   for (const otherTerm of distinct(terms.filter((term) => term !== undefined)))
-    record(draft, feeKey(store), { ...converted(body, Number), fee: { name, otherTerm } });
+    addCorrection(draft, feeKey(store), { ...converted(body, Number), fee: { name, otherTerm } });
   const storeFees = settings.storeFees.map((fee) =>
-    fee.store === store ? { ...fee, [name]: replaced(fee[name], body) } : fee,
+    fee.store === store ? { ...fee, [name]: corrected(fee[name], body) } : fee,
   );
   draft.put('settings', { ...settings, storeFees });
   return accept(settings.id);

@@ -1,4 +1,4 @@
-/** What prints and lots cost. Nothing of it is stored, so a price that is entered or corrected later reaches everything. */
+/** What prints and lots cost. No cost is stored, so a price that is entered or corrected later applies everywhere. */
 import { sumBy } from '../../lib/arrays.ts';
 import { getOrAdd } from '../../lib/maps.ts';
 import { MINUTE_MS } from '../../lib/time.ts';
@@ -65,14 +65,14 @@ function costOfShare(shop: State, share: Share): PrintCost {
   const { member, members } = share;
   if (member === undefined) return cost;
   const weights = members.map(({ share: weight }) => weight);
-  const own = (amount: number) => splitCents(amount, weights)[member] ?? 0;
+  const memberShare = (amount: number) => splitCents(amount, weights)[member] ?? 0;
   const { filament, machine, energy, printMs } = cost;
   return {
     ...cost,
-    filament: own(filament),
-    machine: own(machine),
-    energy: own(energy),
-    printMs: own(printMs),
+    filament: memberShare(filament),
+    machine: memberShare(machine),
+    energy: memberShare(energy),
+    printMs: memberShare(printMs),
   };
 }
 
@@ -86,7 +86,10 @@ export class Costs {
     this.shop = shop;
   }
 
-  /** What a print has cost beyond the parts that were received from it: all of a failure, and the share of bad parts. */
+  /**
+   * What a print has cost beyond the parts that it gave. If a plate of 4 cost 3.00, that is 0.75 with 1 bad part, and
+   * 3.00 if the print failed.
+   */
   lossOf(print: Share): PrintCost {
     const cost = costOfShare(this.shop, print);
     const unitCost = getOrAdd(this.#unitCosts, `${print.id}/${print.member}`, () =>
@@ -115,7 +118,7 @@ export class Costs {
     return lots.length === 0 ? UNKNOWN_COST : dividedBy(this.costOfLots(lots), countOfLots(lots));
   }
 
-  /** The adjustments that an order bears. */
+  /** The write-offs and write-backs that are charged to an order. */
   adjustmentsOf(order: Id): readonly Adjustment[] {
     this.#adjustments ??= Map.groupBy(
       allParts(this.shop).flatMap(({ adjustments }) => adjustments),

@@ -62,13 +62,15 @@ function entriesOfShare(costs: Costs, print: Share): Entry[] {
   return [writeOffEntry(at, chargedTo, { ...loss, isComplete: loss.isComplete || quantity === print.parts })];
 }
 
-/** Parts that were only counted have never cost anything, so losing them is complete. */
+/**
+ * The write-off for an adjustment. Parts that were only counted never cost anything, so they do not make it incomplete.
+ */
 export function entryOfAdjustment(costs: Costs, { at, chargedTo, lots }: Adjustment): Entry {
   const priced = lots.filter(({ print, unitCost }) => print !== null || unitCost !== undefined);
   return writeOffEntry(at, chargedTo, addCost(NO_COST, costs.costOfLots(priced), -1));
 }
 
-/** The three entries of what some printing has cost. */
+/** The entries for the filament, machine time and energy of some printing. */
 export function printingEntries(at: number, chargedTo: ChargedTo, printing: PrintCost): Entry[] {
   const { filament, machine, energy, isComplete } = printing;
   return [
@@ -117,7 +119,10 @@ const goodsEntries = (costs: Costs, order: Order, at: number, rows: readonly Shi
     return printingEntries(at, chargedTo, addCost(NO_COST, costs.costOfLots(lots), sign));
   });
 
-/** The sales of a shipment's units. `sold` counts each line's units in earlier shipments, and gains these. */
+/**
+ * The sales, labour and bought parts of a shipment's lines. `sold` has each line's units in earlier shipments, and is
+ * updated.
+ */
 function* lineEntries(costs: Costs, order: Order, { at, lines }: Shipment, sold: Map<number, number>) {
   const byId = new Map(order.lines.map((line) => [line.id, line]));
   for (const shipped of lines) {
@@ -147,23 +152,24 @@ function* lineEntries(costs: Costs, order: Order, { at, lines }: Shipment, sold:
 export function* entriesOfOrder(costs: Costs, order: Order): Generator<Entry> {
   const [first] = order.shipments;
   if (first === undefined) return;
-  const shared = (at: number, kind: Entry['kind'], cents: number | null) =>
+  const spreadOverLines = (at: number, kind: Entry['kind'], cents: number | null) =>
     spread(order, entryOf(at, kind, null, inMillicents(cents)));
-  yield* shared(first.at, 'sales', chargesOf(order));
-  yield* shared(first.at, 'fees', feeOf(costs.shop, order));
+  yield* spreadOverLines(first.at, 'sales', chargesOf(order));
+  yield* spreadOverLines(first.at, 'fees', feeOf(costs.shop, order));
   const sold = new Map<number, number>();
   for (const shipment of order.shipments) {
     const { at, items, packaging } = shipment;
     yield* lineEntries(costs, order, shipment, sold);
     yield* goodsEntries(costs, order, at, items, 1);
-    yield* shared(at, 'postage', postageOf(costs.shop, order, shipment));
+    yield* spreadOverLines(at, 'postage', postageOf(costs.shop, order, shipment));
     for (const used of packaging) yield* spread(order, boughtEntry(costs, at, 'packaging', null, used));
   }
   for (const { at, items, restock } of order.returns)
     if (restock) yield* goodsEntries(costs, order, at, items, -1);
   for (const { at, line, cents } of order.refunds) {
     const day = Math.max(at, first.at);
-    if (line === null || !order.lines.some(({ id }) => id === line)) yield* shared(day, 'sales', -cents);
+    if (line === null || !order.lines.some(({ id }) => id === line))
+      yield* spreadOverLines(day, 'sales', -cents);
     else if (cents !== 0) yield entryOf(day, 'sales', { order: order.id, line }, inMillicents(-cents));
   }
 }

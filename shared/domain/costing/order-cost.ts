@@ -29,7 +29,7 @@ function lossesOf({ shop }: Costs, { id }: Order): Print[] {
 }
 
 /** The bought parts and labour that a line's unshipped units will take, at today's prices. */
-function* comingFor({ shop }: Costs, order: Order, line: OrderLine): Generator<Entry> {
+function* unshippedLineEntries({ shop }: Costs, order: Order, line: OrderLine): Generator<Entry> {
   const units = line.quantity - line.cancelled - shippedUnits(order, line);
   if (units === 0) return;
   const chargedTo = { order: order.id, line: line.id };
@@ -47,7 +47,7 @@ function* comingFor({ shop }: Costs, order: Order, line: OrderLine): Generator<E
 }
 
 /** The usual packaging and postage of one more parcel. A submitter's order is handed over. */
-function* comingParcel({ shop }: Costs, order: Order): Generator<Entry> {
+function* nextParcelEntries({ shop }: Costs, order: Order): Generator<Entry> {
   const draft = new Draft(shop);
   if (order.state === 'delivered' || isFromSubmitter(draft, order)) return;
   for (const { part, quantity } of usualPackaging(draft)) {
@@ -67,14 +67,14 @@ function* unshippedEntries(costs: Costs, order: Order): Generator<Entry> {
         { order: order.id, line },
         addCost(NO_COST, costs.averageOf(part), countOf(allocated)),
       );
-  for (const line of order.lines) yield* comingFor(costs, order, line);
-  yield* comingParcel(costs, order);
+  for (const line of order.lines) yield* unshippedLineEntries(costs, order, line);
+  yield* nextParcelEntries(costs, order);
   if (order.shipments.length === 0) yield entryOf(0, 'fees', null, inMillicents(feeOf(costs.shop, order)));
 }
 
 /**
- * An order's costs: what Profit charges to it, and until it is closed, what it has yet to be charged. If five prints of
- * 1.00 make its two parts, that is 5.00.
+ * An order's costs: what the Profit report charges to it, and unless it is cancelled, what it has yet to be charged. If
+ * its 2 parts took 5 prints of 1.00 each, because 3 failed, that is 5.00.
  */
 export const costEntriesOf = (costs: Costs, order: Order): Entry[] => [
   ...entriesOfOrder(costs, order).filter(({ kind }) => kind !== 'sales'),

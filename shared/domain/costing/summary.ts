@@ -2,7 +2,7 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { wantedBy } from '../catalogue/colours.ts';
 import { viewJob } from '../jobs/figures.ts';
-import { isComplete, materialsOf } from '../jobs/plates.ts';
+import { isCompleteMaterial, materialsOf } from '../jobs/plates.ts';
 import type { Shop, State } from '../model.ts';
 import { hasForeignCurrency } from '../orders/charges.ts';
 import {
@@ -66,7 +66,7 @@ function costOnceApproved(shop: Shop, item: OrderItem, count: number): Amount {
   const library = { files: shop.files, parts: { get: () => approved } };
   const found = defaultPlate(library, item);
   const stated = materialsOf(found?.filaments ?? []);
-  if (found === undefined || !stated.every(isComplete)) return UNKNOWN;
+  if (found === undefined || !stated.every(isCompleteMaterial)) return UNKNOWN;
   const wanted = wantedBy(library, item, settingsOf(shop).anyColour);
   const visible = visibleFilaments(stated);
   const materials = stated.map((entry) => {
@@ -77,9 +77,12 @@ function costOnceApproved(shop: Shop, item: OrderItem, count: number): Amount {
   return costOfPlates(shop, { materials, estimateSeconds, copies: count / found.quantity }).totalCost;
 }
 
-/** What the parts that an item still lacks will cost: their share of a plate, or whole plates if the spares are discarded. */
+/**
+ * What the parts that an item still lacks will cost: for 3 parts from a plate of 12, a quarter of the plate.
+ * Personalised parts cost whole plates, since their spares are discarded.
+ */
 function costToCome(shop: Shop, order: Order, item: OrderItem): Amount[] {
-  // Only an estimate knows what a quote would take.
+  // A quote has no jobs, so only its estimate knows what it would cost.
   if (order.state === 'quote') return [UNKNOWN];
   const needed = neededParts(order, item);
   if (needed <= 0) return [];
@@ -102,7 +105,7 @@ const isPrinting = ({ kind }: Entry) => ['filament', 'machine', 'energy', 'write
 const isOfParcel = ({ kind }: Entry) => kind === 'fees' || kind === 'postage' || kind === 'packaging';
 
 /**
- * Takes time in proportion to the order's open jobs times the shop's spools.
+ * An order's progress, cost and margin. It takes time in proportion to the order's open jobs times the shop's spools.
  * @param costs pass the same one for all orders of a page
  */
 export function summariseOrder(shop: State, order: Order, costs = new Costs(shop)): OrderSummary {

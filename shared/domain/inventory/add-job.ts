@@ -11,7 +11,7 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import { jobInputsOf } from '../catalogue/choices.ts';
-import { keptApart, wantedBy } from '../catalogue/colours.ts';
+import { otherColoursMarker, wantedBy } from '../catalogue/colours.ts';
 
 /** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
 export const asShop = (meta: Meta): Meta => ({
@@ -37,7 +37,7 @@ export function addJob(
 
 /** The fields that make a job print in the colours of a choice. */
 export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
-  const withOtherColours = keptApart(choice.part, draft.find('products', byPart(choice.part)));
+  const withOtherColours = otherColoursMarker(choice.part, draft.find('products', byPart(choice.part)));
   const wanted = wantedBy(libraryOf(draft), choice, draft.settings.anyColour);
   const visible = visibleFilaments(job.materials);
   return withMaterials(
@@ -55,7 +55,7 @@ export function colouredAs(draft: Draft, job: Job, choice: PartChoice) {
  * Call it when those colours may have changed.
  */
 export function updateOtherColours(draft: Draft, part: Id): void {
-  const withOtherColours = keptApart(part, draft.find('products', byPart(part)));
+  const withOtherColours = otherColoursMarker(part, draft.find('products', byPart(part)));
   for (const job of draft.find('jobs', byPart(part)))
     if (isOwned(job) && job.completedAt === null)
       edit(draft, 'jobs', job.id, { materials: job.materials.map(withOtherColours) });

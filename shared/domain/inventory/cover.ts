@@ -29,7 +29,7 @@ import type { Draft } from '../state/draft.ts';
 import { byAwaitedPart, byPart, bySharer, ON_PRINTERS } from '../state/keys.ts';
 import { byId, type Id } from '../text.ts';
 import { allocate, type Claim, type Cover, type Plate } from './allocate.ts';
-import { isUndecided } from '../catalogue/colours.ts';
+import { isColourUndecided } from '../catalogue/colours.ts';
 import { findOwnedJob, isLive, liveJobs, type Yield, yieldsOf } from './owned-jobs.ts';
 import { withPlaceOf } from './place.ts';
 import { isOrdered, neededParts, type Order, type OrderItem } from '../orders/schema.ts';
@@ -71,7 +71,7 @@ function filtersIn(draft: Draft) {
         let usable: Filter | undefined;
         return {
           suits: (made) => getOrAdd(verdicts, made, (usable ??= usableIn(draft, item))),
-          isUndecided: isUndecided(libraryOf(draft), item, draft.settings.anyColour),
+          isUndecided: isColourUndecided(libraryOf(draft), item, draft.settings.anyColour),
         };
       },
     );

@@ -10,7 +10,7 @@ import { settingsOf } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
 import { allocate, type Claim, type Plate } from './allocate.ts';
 import { keptCount } from './booking.ts';
-import { isUndecided, usableBy } from '../catalogue/colours.ts';
+import { isColourUndecided, usableBy } from '../catalogue/colours.ts';
 import { neededParts, type Order } from '../orders/schema.ts';
 import { sumBy } from '../../lib/arrays.ts';
 
@@ -37,7 +37,14 @@ function claimOf(shop: Records, job: Job, products: readonly Product[]): JobClai
   const suits: Filter = (made) =>
     (usable ??= usableBy(shop, item, anyColour, products))(made) && (suitsFirstPlate?.(made) ?? true);
   return [
-    { order, job, lacks, takes, suits, isUndecided: !suitsFirstPlate && isUndecided(shop, item, anyColour) },
+    {
+      order,
+      job,
+      lacks,
+      takes,
+      suits,
+      isUndecided: !suitsFirstPlate && isColourUndecided(shop, item, anyColour),
+    },
   ];
 }
 

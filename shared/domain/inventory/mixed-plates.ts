@@ -2,7 +2,7 @@
 import { distinct, distinctBy, lowestBy, sumBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { viewIn } from '../jobs/figures.ts';
-import { asksTheSame, filamentKey, mustWait } from '../jobs/mixing.ts';
+import { canSharePlate, filamentKey, isHeldOrPending } from '../jobs/mixing.ts';
 import { partsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { waitingParts } from '../jobs/schema.ts';
@@ -51,7 +51,8 @@ function reviewAutomatic(draft: Draft, members: readonly MemberOfPlate[]): Statu
     ),
   );
   const isWanted =
-    jobs.length === members.length && jobs.every((job) => !mustWait(job) && asksTheSame(job, jobs[0] ?? job));
+    jobs.length === members.length &&
+    jobs.every((job) => !isHeldOrPending(job) && canSharePlate(job, jobs[0] ?? job));
   return isWanted ? ({ member }) => ({ state: 'open', jobs: member.jobs, heldBy: null }) : withdrawn;
 }
 
@@ -87,7 +88,7 @@ function reviewHandSliced(draft: Draft, plate: PlateRef, members: readonly Membe
     sumBy(members, ({ entry }) => entry.quantity),
   );
   if (best === undefined || 2 * best.wanted <= total) return withdrawn;
-  const heldBy = [...best.served.values()].flat().find(mustWait)?.id ?? null;
+  const heldBy = [...best.served.values()].flat().find(isHeldOrPending)?.id ?? null;
   return (listed) => ({ state: 'open', jobs: best.served.get(listed)?.map(({ id }) => id) ?? [], heldBy });
 }
 
@@ -116,7 +117,7 @@ function mustNotStart(draft: Draft, print: Print): boolean {
       draft.get('orders', job.order)?.state === 'open' &&
       (job.id === print.job || job.coveredBy.includes(print.id)),
   );
-  return served.length === 0 || served.some(mustWait);
+  return served.length === 0 || served.some(isHeldOrPending);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Adds to `settings.edit` what its `anyColour` means for the queue. Orders keep the colours that they have fixed. */
 import { resolveBoughtParts } from '../catalogue/bought-parts.ts';
 import { edit, refuse } from '../handler.ts';
-import { followShop } from '../jobs/colours.ts';
+import { followShopColourRule } from '../jobs/colours.ts';
 import { editSettings } from '../settings/handlers.ts';
 import { inIdOrder } from '../text.ts';
 import { colouredAs } from './add-job.ts';
@@ -16,7 +16,7 @@ export const editShopSettings: typeof editSettings = {
     if (packaging && 'code' in packaging) return refuse(packaging);
     const result = editSettings.handle(draft, { ...fields, packaging }, meta);
     for (const job of jobs) {
-      const next = followShop(draft, job);
+      const next = followShopColourRule(draft, job);
       if (next !== job) draft.shift(next);
       if (job.stockKey === null || job.ownColourRule || job.askedColours.length > 0) continue;
       const choice = minimumsIn(draft, job.part ?? '').get(job.stockKey)?.choice;

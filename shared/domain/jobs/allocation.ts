@@ -34,7 +34,10 @@ export function keepsSpools({ spools, filaments }: Pick<Inventory, 'spools' | 'f
   return false;
 }
 
-/** A material, in a required colour or (null) any, with the filaments that match it and the printers that hold it unrecorded. */
+/**
+ * A material, in a required colour or (null) in any. It lists the filaments that match, and the printers that have a
+ * match loaded without a spool record.
+ */
 type Requirement = Readonly<{
   material: string;
   colour: string | null;
@@ -59,7 +62,9 @@ export type Draw = Readonly<{ filament: Id; mg: number }>;
 
 const requiredColour = ({ colour, colourRequired }: JobMaterial) => (colourRequired ? colour : null);
 
-/** Every start allocates for the whole queue, most of which is as it was for the last one. */
+/**
+ * Cached, because every start allocates for the whole queue, and most of its jobs have not changed since the last one.
+ */
 const requirementKey = weakMemo((entry: JobMaterial) =>
   wantedKey({ ...entry, colour: requiredColour(entry), colourRequired: true }),
 );
@@ -119,7 +124,10 @@ export class Allocation {
     });
   }
 
-  /** @param plate the one that the copy would use. A lighter one than the job's own needs less. */
+  /**
+   * Whether the job's next copy has all its filament.
+   * @param plate the one that the copy would use. A lighter one than the job's own needs less.
+   */
   coversNextCopy(job: Job, plate: Pick<Job, 'materials'> = job): boolean {
     const share =
       plate.materials === job.materials
@@ -181,8 +189,8 @@ export class Allocation {
       if (entry.spool !== null || entry.material === null) continue;
       const requirement = this.#requirementOf(entry, entry.material);
       if (requirement.printers.some((id) => id === (job.printer ?? id))) continue;
-      const same = claims.find((claim) => claim.requirement === requirement);
-      if (same) same.perCopyMg += entry.weightMg;
+      const existing = claims.find((claim) => claim.requirement === requirement);
+      if (existing) existing.perCopyMg += entry.weightMg;
       else claims.push({ job, requirement, perCopyMg: entry.weightMg, coveredMg: 0 });
     }
     return claims;

@@ -1,6 +1,6 @@
 /**
- * Decides which colours a job requires: its file's unless the job or the shop allows any, a person's, and those of its
- * first copy. The result is in `materials`, so nothing else needs to know these rules.
+ * Decides which colours a job requires. They come from its file (unless the job or the shop allows any colour), from a
+ * person, or from its first copy. The result is in `materials`, so nothing else needs to know these rules.
  */
 import { sharedColour } from '../filaments/matching.ts';
 import type { Content } from '../machines/slot-states.ts';
@@ -50,7 +50,7 @@ export function resolveColours(
     const { tool, spool } = edited;
     const ofFile = { colour: stated.get(tool) ?? null, colourRequired: stated.has(tool) && !anyColour };
     const old = current?.materials.find((material) => material.tool === tool);
-    // No command gives these, so they outlive a new list.
+    // No command sets `position` or `otherColours`, so they are carried over from the old materials.
     const resolved = {
       ...edited,
       ...(old?.position !== undefined && { position: old.position }),
@@ -113,7 +113,7 @@ const copiesOf = (draft: Draft, job: Id) =>
   );
 
 /** Applies the shop's setting to the colours that come from the job's file. A job with a copy, an order or a minimum stock keeps its colours. */
-export function followShop<J extends Job>(draft: Draft, job: J): J {
+export function followShopColourRule<J extends Job>(draft: Draft, job: J): J {
   const { anyColour } = draft.settings;
   if (job.ownColourRule || job.anyColour === anyColour || isOwned(job)) return job;
   if (copiesOf(draft, job.id).length > 0) return job;
@@ -127,8 +127,9 @@ export function followShop<J extends Job>(draft: Draft, job: J): J {
 }
 
 /**
- * Makes the colours in which a copy starts required for the rest. A colour that a person accepts for a later copy, or
- * for an order, is an exception, and changes nothing.
+ * Makes the colours of a job's first copy required for the rest: if 5 copies may be any colour and the first starts in
+ * red, the other 4 must be red. Another colour that a person accepts for a later copy, or for an order, is an exception
+ * and changes nothing.
  * @param job as it was before the start
  * @param contentOf what one of the plate's tools prints from
  */
@@ -154,14 +155,17 @@ export function keepColours<J extends Job>(
   return isChanged ? { ...job, ...withMaterials(materials), askedColours } : job;
 }
 
-/** Gives the job back the colours that it asked for, unless a copy in the kept colour exists or is printing. */
+/**
+ * Gives the job back the colours that it asked for once no copy in the first copy's colour is left, as when that copy
+ * has failed.
+ */
 export function releaseColours<J extends Job>(draft: Draft, job: J): J {
-  if (job.askedColours.length === 0) return followShop(draft, job);
+  if (job.askedColours.length === 0) return followShopColourRule(draft, job);
   const copies = copiesOf(draft, job.id);
   const kept = job.askedColours.filter(({ print }) => copies.some(({ id }) => byId(id, print) >= 0));
   const released = job.askedColours.filter((asked) => !kept.includes(asked));
   const materials = askedMaterials({ materials: job.materials, askedColours: released });
-  return followShop(draft, { ...job, ...withMaterials(materials), askedColours: kept });
+  return followShopColourRule(draft, { ...job, ...withMaterials(materials), askedColours: kept });
 }
 
 /** For an undo: the `restored` job keeps the colours of the `current` one for as long as another copy has them. */

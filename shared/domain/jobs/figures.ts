@@ -43,7 +43,9 @@ function libraryFigures(part: Part | undefined, file: LibraryFile | undefined, r
 
 type Viewed = Readonly<{ part: Part | undefined; file: LibraryFile | undefined; view: JobView }>;
 
-/** Records are immutable, so a view lasts as long as its job, part and file. */
+/**
+ * Caches each job's view. Records are immutable, so it holds while the job, its part and its file are the same objects.
+ */
 const views = new WeakMap<Job, Viewed>();
 
 /**
@@ -79,8 +81,8 @@ export function viewIn(draft: Draft, job: Job | undefined): JobView | undefined 
 }
 
 /**
- * Makes a job store the figures that `view` shows. An open job keeps those that its plate does not give, and an ended one
- * keeps all, so that it outlives its file.
+ * Makes a job store the figures that `view` shows. An open job stores only those that differ from its plate's. An ended
+ * job stores all, so that they survive the deletion of its file.
  */
 export function withFigures(library: Library, view: JobView): JobView {
   const part = findPart(library, view.part);

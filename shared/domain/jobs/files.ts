@@ -34,7 +34,7 @@ import { type MaterialsInput, withMaterials } from './materials.ts';
 import { expectedParts, requiredCopies } from './parts.ts';
 import { isOwned, type JobMaterial, type JobView } from './schema.ts';
 import {
-  isComplete,
+  isCompleteMaterial,
   jobToolsOf,
   materialsOf,
   type PartialMaterial,
@@ -97,18 +97,19 @@ type Body = Partial<Omit<JobView, 'materials'>> & Readonly<{ materials?: z.outpu
  * @param job the job being edited, if any. It is filled in again only if its plate changes, and never gets another part.
  */
 export function resolveFiles(draft: Draft, body: Body, job?: JobView): Body | Refusal {
-  const own = getPart(draft, job?.part);
+  const jobPart = getPart(draft, job?.part);
   const { fileId = job?.fileId ?? null } = body;
   const plateIndex = body.plateIndex ?? (fileId === job?.fileId ? job.plateIndex : null);
   if (fileId === null && plateIndex === null && !body.part && !job?.fileId) return body;
-  const isKept =
+  const keepsPlate =
     job !== undefined && isSamePlate(job, { fileId, plateIndex }) && (body.part ?? job.part) === job.part;
   // A finished job can outlive its plate.
-  if (isKept && job.completedAt !== null) return { ...body, part: job.part, plateIndex };
-  const found = lookUpPart(draft, { part: body.part ?? own?.id, fileId, plateIndex });
+  if (keepsPlate && job.completedAt !== null) return { ...body, part: job.part, plateIndex };
+  const found = lookUpPart(draft, { part: body.part ?? jobPart?.id, fileId, plateIndex });
   if ('code' in found) return found;
   const { part, entry } = found;
-  if (own !== undefined && own.id !== part.id) return { code: 'otherPart', params: { name: own.name } };
+  if (jobPart !== undefined && jobPart.id !== part.id)
+    return { code: 'otherPart', params: { name: jobPart.name } };
   const material = body.material ?? mainMaterial(body.materials ?? []) ?? materialOn(draft, body.spool);
   const plate = defaultPlate(libraryOf(draft), { ...entry, part: part.id, material });
   if (plate === undefined)
@@ -121,12 +122,15 @@ export function resolveFiles(draft: Draft, body: Body, job?: JobView): Body | Re
   return fillIn(draft, plate, job ? named : { ...named, namedPlate: entry && ref }, job);
 }
 
-/** A job can give the quantity of a plate that nobody has counted and no order or product uses. Any other change is made on the part. */
+/**
+ * Stores the `partsPerPlate` of a job on its plate, if nobody has counted that plate and no order or product uses the
+ * part. Otherwise another quantity is refused, and has to be set on the part.
+ */
 function checkQuantity(draft: Draft, part: Part, plate: LibraryPlate, quantity?: number): Refusal | null {
   const entry = entryOf(part, plate);
   if (entry === undefined || quantity === undefined || quantity === entry.quantity) return null;
   const key = byPart(part.id);
-  // A file's one object, or its one set, may be many parts.
+  // A file that says 1 is not trusted, since its one object may be a set of many parts.
   const isCounted = entry.quantityFrom === 'person' || (entry.quantityFrom === 'file' && entry.quantity > 1);
   if (isCounted || draft.find('orders', key).length + draft.find('products', key).length > 0)
     return { code: 'plateQuantity', params: { name: part.name, quantity: entry.quantity } };
@@ -145,7 +149,7 @@ function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: JobView): B
     return { ...filled, materials: isValid ? withTools : body.materials };
   }
   const materials = completeMaterials(draft, plate, body, job);
-  if (!materials.every(isComplete))
+  if (!materials.every(isCompleteMaterial))
     return {
       code: 'fileIncomplete',
       params: { file: plate.file.name, missing: missingFrom(materials, plate) },
@@ -170,21 +174,27 @@ function completeMaterials(
 ): PartialMaterial[] {
   const old = job?.materials ?? [];
   const fallback = body.material ?? materialOn(draft, body.spool ?? old[0]?.spool);
-  const only: Body = filaments.length === 1 ? body : {};
+  const shorthand: Body = filaments.length === 1 ? body : {};
   return materialsOf(
-    filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
+    filaments.map((filament) => ({
+      ...filament,
+      material: shorthand.material ?? filament.material ?? fallback,
+    })),
     { materials: old, anyColour: job?.anyColour ?? draft.settings.anyColour },
     job && !isOwned(job) ? hasOwnColour(draft, job) : undefined,
   ).map((entry) => ({
     ...entry,
-    material: only.material ?? entry.material,
-    weightMg: only.weightMg ?? entry.weightMg,
-    spool: only.spool ?? entry.spool,
-    ...(only.colour && { colour: only.colour, colourRequired: true }),
+    material: shorthand.material ?? entry.material,
+    weightMg: shorthand.weightMg ?? entry.weightMg,
+    spool: shorthand.spool ?? entry.spool,
+    ...(shorthand.colour && { colour: shorthand.colour, colourRequired: true }),
   }));
 }
 
-/** A person's colours, and those of the copies so far, outlive a change of file. The old file's do not. */
+/**
+ * Returns whether a material's colour survives a change of file. It does if a person or the first copy chose it, and
+ * not if it came from the old file.
+ */
 function hasOwnColour(draft: Draft, job: JobView): (entry: JobMaterial) => boolean {
   const stated = fileColours(draft, job);
   return ({ tool, colour }) =>
@@ -208,8 +218,11 @@ function withJobPlate(draft: Draft, job: JobView, jobPlate: JobPlate): JobView {
   });
 }
 
-/** Copies of one plate cannot count plates with another quantity, so the job counts parts once it uses such a plate. */
-export function countingFor(
+/**
+ * Makes a job count parts instead of copies once it uses a plate of another size: 3 copies of a plate of 4 become 12
+ * parts.
+ */
+export function countingPartsFor(
   draft: Draft,
   job: JobView,
   { partsPerPlate }: Pick<JobView, 'partsPerPlate'>,
@@ -223,7 +236,7 @@ export function withPrintersPlate(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
   const jobPlate = printer ? chooseJobPlate(job, bestFor(jobPlatesOf(libraryOf(draft), job), printer)) : job;
   if (jobPlate === job || ('member' in jobPlate && jobPlate.member)) return job;
-  const next = withJobPlate(draft, countingFor(draft, job, jobPlate), jobPlate);
+  const next = withJobPlate(draft, countingPartsFor(draft, job, jobPlate), jobPlate);
   return { ...next, copies: Math.min(MAX_COPIES, requiredCopies(next, [...draft.printsOf(job.id)])) };
 }
 
@@ -238,9 +251,9 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
   const library = libraryOf(draft);
   // An order's job goes where its item goes.
   const named = given.order === null ? given.namedPlate : null;
-  const own = (named && partOf(draft, named, given.part)) ?? findPart(library, given.part);
-  const isStranded = given.order === null && !hasMaterialOf(library, own, given);
-  const found = (isStranded ? partOf(draft, given, given.part) : undefined) ?? own;
+  const jobPart = (named && partOf(draft, named, given.part)) ?? findPart(library, given.part);
+  const hasNoPlateLeft = given.order === null && !hasMaterialOf(library, jobPart, given);
+  const found = (hasNoPlateLeft ? partOf(draft, given, given.part) : undefined) ?? jobPart;
   // What a job has printed for an order or for stock stays with its version.
   const part = isOwned(given) ? found : latestVersion(library, found?.id);
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
@@ -251,28 +264,31 @@ function onCurrentPlate(draft: Draft, given: JobView): JobView {
   const namedPlate = isMerged && origin ? refOf(origin) : given.namedPlate;
   const job = withFigures(library, { ...given, part: part.id, namedPlate });
   const preferred = entry ?? namedPlate ?? job;
-  const shows = job.order === null ? undefined : colourCount(job.materials);
+  const fixedColours = job.order === null ? undefined : colourCount(job.materials);
   const plate = defaultPlate(
     library,
     { ...preferred, part: part.id, material: mainMaterial(job.materials) },
-    shows,
+    fixedColours,
   );
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, job);
-  // After an import, the files arrive one by one. A PETG job lets the PLA plate pass while its own may still come.
+  // After an import, the files arrive one by one. A PETG job does not take the PLA plate while its own may still come.
   const awaitsFiles = job.fileId === null && part.plates.some(({ fileId }) => !draft.get('files', fileId));
   if (awaitsFiles && !isInMaterial(plate, mainMaterial(job.materials))) return job;
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
-  // The colours of an order or of stock are what was asked for.
+  // A job for an order or for stock always keeps its colours, since those were asked for.
   const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
   const jobPlate = toJobPlate(job, inOwnMaterial(library, job, plate), keepsColour);
   return withPrintersPlate(
     draft,
-    withJobPlate(draft, isRevision ? job : countingFor(draft, job, jobPlate), jobPlate),
+    withJobPlate(draft, isRevision ? job : countingPartsFor(draft, job, jobPlate), jobPlate),
   );
 }
 
-/** A material that a person chose instead of the plate's outlives a change of plate. */
+/**
+ * If a person chose PETG for a job whose plate was sliced for PLA, the job stays PETG on its next single-filament
+ * plate.
+ */
 function inOwnMaterial(library: Library, job: JobView, plate: LibraryPlate): LibraryPlate {
   const slicedFor = job.fileId === null ? mainMaterial(plate.filaments) : materialOf(library, job);
   if (plate.filaments.length > 1 || canBeSameMaterial(slicedFor, mainMaterial(job.materials))) return plate;

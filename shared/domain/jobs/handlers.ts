@@ -37,7 +37,7 @@ import {
 } from '../handler.ts';
 import { Id } from '../text.ts';
 import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } from './files.ts';
-import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
+import { differOnlyInColour, followShopColourRule, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './plates.ts';
 import { resolveCopies } from './parts.ts';
 import { checkJobAccess } from './access.ts';
@@ -49,7 +49,8 @@ import { markQueued } from '../files/handlers.ts';
 const FIRST_RANK = 2 ** 42;
 /** Gives each job in a batch its own rank. Must exceed `MAX_BATCH`. */
 const RANKS_PER_ENTRY = 1_024;
-const newRank = ({ index, position = 0 }: Meta) => FIRST_RANK + index + position / RANKS_PER_ENTRY;
+const newRank = ({ index, position: queueDate = 0 }: Meta) =>
+  FIRST_RANK + index + queueDate / RANKS_PER_ENTRY;
 
 type JobInputs = Omit<NewRecord<typeof jobViewFields>, 'id' | 'createdAt' | 'rank'>;
 
@@ -144,7 +145,7 @@ function addJob(
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
-  draft.put('jobs', followShop(draft, { ...job, id }));
+  draft.put('jobs', followShopColourRule(draft, { ...job, id }));
   adjustOpenJobs(draft, job.printer, 1);
   if (draft.submitter === null) markQueued(draft, given);
   return accept(id);
@@ -178,10 +179,10 @@ export const repeatJob = command(
     batchable: false,
   },
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional(), parts: Parts.optional() }),
-  (draft, { id, job: old, ...amount }, meta) => {
+  (draft, { id, job: originalId, ...amount }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-    const original = draft.getLiveOrArchived('jobs', old);
-    if (original === undefined) return notFound('jobs', old);
+    const original = draft.getLiveOrArchived('jobs', originalId);
+    if (original === undefined) return notFound('jobs', originalId);
     // A job for an order or for stock stays with its version, but its repeat belongs to neither.
     const job = withCurrentPlate(draft, { ...viewIn(draft, original), order: null, stockKey: null });
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
@@ -261,8 +262,8 @@ export const editJob = command(
     if (job === undefined) return notFound('jobs', id);
     const denied = checkJobAccess(draft, job, meta);
     if (denied !== null) return denied;
-    const ordersQueue = actorCan(draft, meta, 'jobs.manage');
-    if (!ordersQueue && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
+    const mayReorder = actorCan(draft, meta, 'jobs.manage');
+    if (!mayReorder && (body.priority ?? job.priority) > job.priority) return forbidden('jobs.manage');
     if (isOwned(job) && isResized(job, body)) return refuse({ code: 'ownedJob', params: { job: id } });
     const fields = resolveFiles(draft, body, job);
     if ('code' in fields) return refuse(fields);
@@ -272,8 +273,8 @@ export const editJob = command(
     const request = { anyColour, colour: body.colour, materials: body.materials && fields.materials };
     const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request, job);
     const before = draft.get('jobs', id);
-    const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
-    const result = updateJob(draft, job, { ...fields, ...colours, ...position }, meta);
+    const queueDate = mayReorder ? {} : { orderDueAt: job.orderDueAt };
+    const result = updateJob(draft, job, { ...fields, ...colours, ...queueDate }, meta);
     const edited = draft.get('jobs', id);
     // This includes an edit that completes the job, since rejecting a part would reopen it.
     const needsReview =
@@ -341,7 +342,7 @@ function replaceJob(draft: Draft, job: Job, edited: Job, { at }: Meta): CommandR
   adjustOpenJobs(draft, job.printer, -1);
   adjustOpenJobs(draft, edited.printer, 1);
   // An undo may bring back colours from before the shop's setting changed.
-  draft.put('jobs', followShop(draft, edited));
+  draft.put('jobs', followShopColourRule(draft, edited));
   if (waitingCopies(edited) === 0 && edited.running === 0 && !staysOpen(edited))
     closeJob(draft, edited, 'Done', at);
   return accept(job.id);

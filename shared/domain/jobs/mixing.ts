@@ -17,8 +17,11 @@ const requirementsOf = weakMemo((job: Job): string => {
   return JSON.stringify([priority, submittedBy, printer, plate, tags, shades, filamentKey(job)]);
 });
 
-/** Whether two jobs ask the same of filament and printer, are equally urgent, and may see each other's parts. */
-export const asksTheSame = (a: Job, b: Job): boolean => requirementsOf(a) === requirementsOf(b);
+/**
+ * Whether two jobs have the same filament, printer requirements and priority. They must also have the same sender, who
+ * may see the other parts on the plate.
+ */
+export const canSharePlate = (a: Job, b: Job): boolean => requirementsOf(a) === requirementsOf(b);
 
-/** No plate starts with the parts of such a job on it. */
-export const mustWait = (job: Job): boolean => job.held || awaitsApproval(job);
+/** Whether the job is on hold or awaits approval. No plate with its parts on it may start. */
+export const isHeldOrPending = (job: Job): boolean => job.held || awaitsApproval(job);

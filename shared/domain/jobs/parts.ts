@@ -16,7 +16,10 @@ export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.p
 /** The good parts that a plate has, or will have if it finishes. */
 export const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
 
-/** A print as far as it concerns one part. `member` is its position in the `members` of a mixed one. */
+/**
+ * One part's share of a print, with that part's job, objects and rejects. For a mixed print, `member` is its position
+ * in `members`.
+ */
 export type Share = Print & Readonly<{ member?: number; part?: string }>;
 
 function shareAt(print: Print, member: number): Share {
@@ -32,7 +35,7 @@ function shareAt(print: Print, member: number): Share {
   };
 }
 
-/** An ordinary print is its only share. */
+/** A share for each part on a mixed print. An ordinary print has one share, which is the print itself. */
 export const sharesOf = (print: Print): Share[] =>
   print.members.length === 0 ? [print] : print.members.map((_, member) => shareAt(print, member));
 
@@ -59,7 +62,10 @@ const startedPlates = (prints: readonly Print[]) =>
 export const expectedParts = (job: JobView, prints: readonly Print[]) =>
   startedParts(prints) + (job.copies - startedPlates(prints)) * job.partsPerPlate;
 
-/** The number of plates that the job needs in all, given its prints so far. */
+/**
+ * The number of plates that the job needs in all. For 10 parts at 4 a plate that is 3, and 4 if 3 parts of the first
+ * plate are rejected.
+ */
 export function requiredCopies(amount: Amount, prints: readonly Print[]): number {
   const { copies, parts, partsPerPlate, coveredParts = 0 } = amount;
   if (parts === null) return copies;

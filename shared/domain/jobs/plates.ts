@@ -25,7 +25,10 @@ import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
 import { isOwned, type Job, type JobMaterial, type JobView, waitingParts } from './schema.ts';
 
-/** The job fields that differ between the plates of its part. A job is the plate of its own plate. */
+/**
+ * What a job prints with one plate of its part. The job itself has these fields for its own plate, and so is a
+ * `JobPlate` too.
+ */
 export type JobPlate = Pick<
   JobView,
   'fileId' | 'plateIndex' | 'printerModel' | 'nozzleUm' | 'estimateSeconds' | 'partsPerPlate' | 'materials'
@@ -41,8 +44,9 @@ export type JobPlate = Pick<
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
 /**
- * The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour.
- * Copies of one plate are never converted to another's by a guessed quantity.
+ * The plates that a job can be printed with: its own, and its part's others in the same material. For an order or for
+ * stock, they must have the same colours. A job that counts copies gets a plate of another size only if neither
+ * quantity is a guess.
  */
 export const jobPlatesOf = (library: Library, job: Job): JobPlate[] =>
   jobPlatesOfView(library, viewJob(library, job));
@@ -60,17 +64,17 @@ export function jobPlatesOfView(library: Library, job: JobView): JobPlate[] {
       !isSamePlate(plate, job) &&
       isInMaterial(plate, material) &&
       isConvertible(plate) &&
-      (plate.member === undefined || isOpenTo(plate.member, job)),
+      (plate.member === undefined || mayStartMixedPlate(plate.member, job)),
   );
   const hasSameColours = ({ materials }: JobPlate) =>
     materials.length + job.materials.length === 2 || suiting(job.materials)(madeOf(materials));
   const jobPlates = others.map((plate) => toPrintedPlate(job, plate));
-  const own = entryOf(part, job)?.member ? jobPlateWithFile(library, job, job) : job;
-  return [own, ...(isOwned(job) ? jobPlates.filter(hasSameColours) : jobPlates)];
+  const ownPlate = entryOf(part, job)?.member ? jobPlateWithFile(library, job, job) : job;
+  return [ownPlate, ...(isOwned(job) ? jobPlates.filter(hasSameColours) : jobPlates)];
 }
 
 /** Whether the job may start a mixed plate. */
-export const isOpenTo = ({ state, jobs, heldBy }: Member, job: Pick<Job, 'id'>): boolean =>
+export const mayStartMixedPlate = ({ state, jobs, heldBy }: Member, job: Pick<Job, 'id'>): boolean =>
   state === 'open' && heldBy === null && jobs.includes(job.id);
 
 /** The library files that a job can be printed from. */
@@ -81,11 +85,14 @@ export const fileIdsOf = (library: Library, job: Job): Id[] =>
 export const bestFor = (jobPlates: readonly JobPlate[], printer: Printer): readonly JobPlate[] =>
   lowestBy(jobPlates, (jobPlate) => filePenalty(jobPlate, printer));
 
-/** A part that nobody wants is as bad as changing this many plates. */
+/** One spare part counts as much as this many plate changes. */
 const SPARE_COST = 2;
 
-/** Weighs the plates and the spares that it takes to make `parts`, beginning with `first` and ending with any one of `all`. */
-export function costOfPlates(first: JobPlate, all: readonly JobPlate[], parts: number): number {
+/**
+ * Scores making `parts` with plates like `first`, and the remainder with the best of `all`. Lower is better. For 10
+ * parts, one plate of 12 scores 5 (1 plate and 2 spares), and two plates of 5 score 2.
+ */
+export function plateScore(first: JobPlate, all: readonly JobPlate[], parts: number): number {
   const cost = (wanted: number, { partsPerPlate }: JobPlate) => {
     const plates = Math.ceil(wanted / partsPerPlate);
     return plates + SPARE_COST * (plates * partsPerPlate - wanted);
@@ -100,7 +107,7 @@ export function costOfPlates(first: JobPlate, all: readonly JobPlate[], parts: n
 }
 
 /**
- * Chooses among plates that suit a printer equally: by `costOfPlates`, and then by the time for each part that is still
+ * Chooses among plates that suit a printer equally: by `plateScore`, and then by the time for each part that is still
  * wanted. A job that counts copies keeps its own plate.
  */
 export function chooseJobPlate(job: JobView, jobPlates: readonly JobPlate[]): JobPlate {
@@ -110,7 +117,7 @@ export function chooseJobPlate(job: JobView, jobPlates: readonly JobPlate[]): Jo
   const mixed = jobPlates.findLast(({ member, partsPerPlate }) => member && partsPerPlate >= parts);
   if (mixed) return mixed;
   const usable = lowestBy(jobPlates, ({ member }) => Number(member !== undefined));
-  const cheapest = lowestBy(usable, (jobPlate) => costOfPlates(jobPlate, usable, parts));
+  const cheapest = lowestBy(usable, (jobPlate) => plateScore(jobPlate, usable, parts));
   const secondsEach = ({ estimateSeconds, partsPerPlate }: JobPlate) =>
     (estimateSeconds ?? Infinity) / Math.min(partsPerPlate, parts);
   return lowestBy(cheapest, secondsEach)[0] ?? job;
@@ -121,7 +128,9 @@ function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | un
   return entry && withFile(library, entry);
 }
 
-/** Returns the plate that has this plate. If the part no longer has it, the job supplies the rest. */
+/**
+ * What the job prints with this plate of a file. If its part no longer has that plate, the job's own figures are used.
+ */
 export function jobPlateWithFile(library: Library, stored: Job, { fileId, plateIndex }: PlateRef): JobPlate {
   const job = viewJob(library, stored);
   const ref = { fileId, plateIndex };
@@ -139,7 +148,8 @@ function toPrintedPlate(job: JobView, plate: LibraryPlate): JobPlate {
 }
 
 /**
- * Builds the plate for another plate. Whatever that does not state is the job's, in proportion to its quantity.
+ * What the job would print with another plate. A weight or a time that the plate's file does not state is scaled from
+ * the job's: 40 g for 4 parts becomes 120 g for 12.
  * @param keepsColour as for `materialsOf`
  */
 export function toJobPlate(job: JobView, plate: LibraryPlate, keepsColour?: KeepsColour): JobPlate {
@@ -154,13 +164,13 @@ export function toJobPlate(job: JobView, plate: LibraryPlate, keepsColour?: Keep
     nozzleUm: file.nozzleUm,
     estimateSeconds: plate.plate.estimateSeconds ?? (job.estimateSeconds && scale(job.estimateSeconds)),
     partsPerPlate: quantity,
-    ...(materials.every(isComplete)
+    ...(materials.every(isCompleteMaterial)
       ? { materials, jobTools: counterpartsOf(filaments, job).map((entry) => entry?.tool) }
       : { materials: scaled }),
   };
 }
 
-export const isComplete = (entry: PartialMaterial): entry is JobMaterial =>
+export const isCompleteMaterial = (entry: PartialMaterial): entry is JobMaterial =>
   entry.weightMg !== null && (entry.material !== null || entry.spool !== null);
 
 /** The colour that somebody chose for a filament. A slicer's default counts as none. */
@@ -179,7 +189,10 @@ export const askedMaterials = ({
 
 type Chosen = Pick<Job, 'materials' | 'askedColours' | 'anyColour'>;
 
-/** The position of the filament that is used twice as much as any other, or -1. A closer lead may be due to purging. */
+/**
+ * The position of the filament for the part's body: the one that is used at least twice as much as any other, or -1. A
+ * smaller lead may be due to purging.
+ */
 function bodyOf(filaments: readonly (PlateFilament | PartialMaterial)[]): number {
   const weights = filaments.map((filament) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0);
   return weights.findIndex((weight, n) =>

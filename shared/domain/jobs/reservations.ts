@@ -37,7 +37,7 @@ export function waitingReservations(job: Job): Map<Id, number> {
   return reserved;
 }
 
-function adjust(draft: Draft, id: Id, reservedMg: number, printingMg = 0): void {
+function adjustReserved(draft: Draft, id: Id, reservedMg: number, printingMg = 0): void {
   const spool = draft.get('spools', id);
   if (spool === undefined || reservedMg === 0) return;
   draft.put('spools', {
@@ -49,20 +49,22 @@ function adjust(draft: Draft, id: Id, reservedMg: number, printingMg = 0): void 
 
 /** Reserves for a job's waiting copies, even if that overbooks a spool. */
 export function reserveWaiting(draft: Draft, job: Job): void {
-  for (const [spool, mg] of waitingReservations(job)) adjust(draft, spool, mg);
+  for (const [spool, mg] of waitingReservations(job)) adjustReserved(draft, spool, mg);
 }
 
 export function releaseWaiting(draft: Draft, job: Job): void {
-  for (const [spool, mg] of waitingReservations(job)) adjust(draft, spool, -mg);
+  for (const [spool, mg] of waitingReservations(job)) adjustReserved(draft, spool, -mg);
 }
 
 /** Reserves the filament that a print has yet to use, even if that overbooks a spool. */
 export function reservePrint(draft: Draft, print: Pick<Print, 'materials'>): void {
-  for (const { spool, plannedMg } of reservationsOf(print)) adjust(draft, spool, plannedMg, plannedMg);
+  for (const { spool, plannedMg } of reservationsOf(print))
+    adjustReserved(draft, spool, plannedMg, plannedMg);
 }
 
 export function releasePrint(draft: Draft, print: Pick<Print, 'materials'>): void {
-  for (const { spool, plannedMg } of reservationsOf(print)) adjust(draft, spool, -plannedMg, -plannedMg);
+  for (const { spool, plannedMg } of reservationsOf(print))
+    adjustReserved(draft, spool, -plannedMg, -plannedMg);
 }
 
 type ReserveOptions = Readonly<{
@@ -84,9 +86,9 @@ export function tryReserve(
     if (spool.retired) return retired('spools', id);
     if (mg > (released?.get(id) ?? 0)) {
       const availableMg = anyway ? freeOn(spool) : availableOn(draft, spool, job);
-      if (mg > availableMg) return insufficient(id, availableMg, mg);
+      if (mg > availableMg) return insufficientFilament(id, availableMg, mg);
     }
-    adjust(draft, id, mg);
+    adjustReserved(draft, id, mg);
   }
   return null;
 }
@@ -105,6 +107,6 @@ export function availableOn(draft: Draft, spool: Spool, job: Job): number {
   return Math.min(freeMg, allocation.spareMg(spool.filament));
 }
 
-export function insufficient(spool: Id, availableMg: number, requiredMg: number): CommandResult {
+export function insufficientFilament(spool: Id, availableMg: number, requiredMg: number): CommandResult {
   return refuse({ code: 'insufficientFilament', params: { spool, availableMg, requiredMg } });
 }

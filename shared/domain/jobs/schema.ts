@@ -102,7 +102,7 @@ const figureFields = {
 export type Figures = RecordOf<typeof figureFields>;
 export const FIGURES = fieldNames(figureFields);
 
-/** They summarise `materials`, and commands accept them for a list of one. */
+/** These fields summarise `materials`, and commands accept them instead of a list with one entry. */
 const shorthandFields = {
   weightMg: input(PositiveMg, {
     description: 'Filament needed for one copy.',
@@ -280,11 +280,14 @@ export const plateOf = ({ figures }: Pick<Job, 'figures'>): PlateRef => ({
   plateIndex: figures.plateIndex ?? null,
 });
 
-/** The parts that a job which counts them has neither started nor been promised. */
+/** For a job that counts parts: those that are not made, printing or covered by another job's plate. */
 const toPrint = ({ parts, goodParts, runningParts, coveredParts }: Job) =>
   Math.max(0, (parts ?? 0) - goodParts - runningParts - coveredParts);
 
-/** `copies` is at least 1, even if other plates make all the parts. */
+/**
+ * The copies that have yet to start. That is 0 if other jobs' plates make all the parts, although `copies` is never
+ * below 1.
+ */
 export const waitingCopies = (job: Job) =>
   job.coveredParts > 0 && toPrint(job) === 0 ? 0 : job.copies - job.done - job.running;
 
@@ -302,10 +305,13 @@ export const suppliedParts = (job: Pick<Job, 'goodParts' | 'coveredParts' | 'sta
 /** Whether an order or a minimum stock decides how many parts the job prints. */
 export const isOwned = ({ order, stockKey }: Job) => order !== null || stockKey !== null;
 
-/** Such a job is not done with its last plate, but once its order or its stock has the parts. */
+/**
+ * Whether the job stays open after its last plate. A job for an order or for stock ends only once its parts have
+ * arrived there.
+ */
 export const staysOpen = (job: Job) => isOwned(job) && job.completedAt === null;
 
-/** Parts that are printed again after they were collected have to be collected again. */
+/** Whether the job's parts have been collected. Parts that are printed again after that have to be collected again. */
 export const isHandedOver = ({ status, completedAt, handedOverAt }: Job) =>
   status === 'Done' && handedOverAt !== null && handedOverAt >= (completedAt ?? 0);
 

@@ -14,11 +14,11 @@ export const wantedKey = ({ material, colour, colourRequired, otherColours }: Wa
 /** Checks the colour if the job requires one. */
 export const colourSuits = (
   { colour, colourRequired, otherColours }: Wanted,
-  has: Pick<Content, 'colour' | 'hex'>,
+  loaded: Pick<Content, 'colour' | 'hex'>,
 ): boolean =>
   !colourRequired ||
   colour === null ||
-  (hasColour(colour, has) && !otherColours?.includes(normalizeColour(has.colour ?? '')));
+  (hasColour(colour, loaded) && !otherColours?.includes(normalizeColour(loaded.colour ?? '')));
 
 /** Checks the material family, and the colour if the job requires one. */
 export const filamentSuits = (wanted: Wanted, filament: Filament): boolean =>
@@ -34,7 +34,10 @@ export function trayColour(
   return tray?.colourHex && spool.doubt === null && !contradicts(tray, filament) ? tray.colourHex : null;
 }
 
-/** A slicer copies a tray's colour into its files, so they ask for the tray's filament whatever its record calls it. */
+/**
+ * Whether a filament suits because its tray reports exactly the wanted colour. A slicer copies a tray's colour into its
+ * files, so a file that asks for #f72323 means that tray's filament, whatever its record calls it.
+ */
 export const suitsByTray = (
   { material, colour }: Wanted,
   filament: Filament,

@@ -22,12 +22,12 @@ import {
 } from '../parts/schema.ts';
 import { madeOf, stockKey } from '../parts/stock.ts';
 import { ChoiceInput, fillInWeight, resolveChoice } from '../catalogue/choices.ts';
-import { fixedBy, parseColours, wantedBy } from '../catalogue/colours.ts';
+import { fixedColoursOf, parseColours, wantedBy } from '../catalogue/colours.ts';
 import { configure, optionContextIn, optionsOf } from '../catalogue/configure.ts';
 import { isSpelt } from '../catalogue/option-names.ts';
 import { factorOf, termsOf } from '../catalogue/variants.ts';
-import { buyersTexts, type Choice, ValuesInput, withAdded } from '../catalogue/option-schema.ts';
-import { listingText, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
+import { buyersTexts, type Choice, ValuesInput, withAddedValues } from '../catalogue/option-schema.ts';
+import { textThatMayBeList, TEXT_SHARES, valuesByUnit } from '../catalogue/listed-texts.ts';
 import { isIgnoredSku } from './lookup.ts';
 import { shareOf } from './price.ts';
 import { personalise, withOwnPart } from './own-parts.ts';
@@ -98,7 +98,7 @@ export function withLines(items: readonly OrderItem[], lines: readonly OrderLine
 const newItem = (draft: Draft, choice: PartChoice, fields: Pick<OrderItem, 'line' | 'name' | 'perUnit'>) => ({
   ...NO_PROGRESS,
   ...choiceOf(choice),
-  ...fixedBy(libraryOf(draft), choice, draft.settings.anyColour),
+  ...fixedColoursOf(libraryOf(draft), choice, draft.settings.anyColour),
   ...fields,
 });
 
@@ -297,7 +297,7 @@ function splitByText(
   { texts, values: given }: LineInput,
 ): LineInput[] | Refusal | undefined {
   if (!old || texts !== 'oneEach' || !hasUnknownSku(old)) return undefined;
-  const entries = listingText(old)?.entries.length;
+  const entries = textThatMayBeList(old)?.entries.length;
   if (entries === undefined) return undefined;
   if (entries !== old.quantity) return { code: 'textCount', params: { entries, quantity: old.quantity } };
   // The same edit may give the line a value that it lacked, which every new line then gets.
@@ -311,7 +311,7 @@ function splitByText(
   const common = { sku, name, priceCents, colours, quantity: 1, ...(contains && { contains }) };
   return valuesByUnit(old).map((values, unit) => ({
     ...common,
-    values: withAdded(values, added),
+    values: withAddedValues(values, added),
     discountCents: shareOf(old.discountCents, unit, unit + 1, old.quantity),
   }));
 }

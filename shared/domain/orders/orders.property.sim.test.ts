@@ -23,7 +23,7 @@ import { metaOf } from '../testing/meta.ts';
 import { hasUnknownSku, isActive, neededParts, type OrderItem } from './schema.ts';
 import { settle } from './settle.ts';
 import { minimumsOf } from '../inventory/stock.ts';
-import { isUndecided, usableBy } from '../catalogue/colours.ts';
+import { isColourUndecided, usableBy } from '../catalogue/colours.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
@@ -61,7 +61,7 @@ function checkItem(shop: OrderShop, order: Order, item: OrderItem): void {
   expect(shared.every(isOnPrinter)).toBe(true);
   expect(sumBy(shared, partsOn)).toBeGreaterThanOrEqual(job.coveredParts);
   const usable = covering(
-    isUndecided(shop, item, false) ? lacks : 0,
+    isColourUndecided(shop, item, false) ? lacks : 0,
     usableBy(shop, item, false, shop.products.values()),
   );
   const part = findPart(shop, item.part);

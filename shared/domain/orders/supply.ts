@@ -8,7 +8,7 @@ import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { viewIn } from '../jobs/figures.ts';
 import type { Draft } from '../state/draft.ts';
-import { isUndecided } from '../catalogue/colours.ts';
+import { isColourUndecided } from '../catalogue/colours.ts';
 import { addJob, asShop, colouredAs } from '../inventory/add-job.ts';
 import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
 import { restock, takeStock, usableIn } from '../inventory/stock.ts';
@@ -47,7 +47,7 @@ export function trySupplyItem(draft: Draft, order: Order, given: OrderItem, meta
 function withStock(draft: Draft, order: Order, item: OrderItem, meta: Meta): OrderItem {
   if (awaitsVersionAnswer(getPart(draft, item.part))) return item;
   const count = neededParts(order, item);
-  const atLeast = isUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
+  const atLeast = isColourUndecided(libraryOf(draft), item, draft.settings.anyColour) ? count : 0;
   const taken = takeStock(draft, item.part, count, covering(atLeast, usableIn(draft, item)));
   if (taken.length === 0) return item;
   restock(draft, item.part, meta);

@@ -42,8 +42,8 @@ export function putMember(draft: Draft, id: Id, plate: FilePlate, member: Member
 }
 
 /**
- * A part's objects on a plate. `amount` is their filament or volume, in any unit that is the same for all parts of the
- * plate.
+ * A part's objects on a plate. `amount` measures them in the same unit for all parts: their filament, or just their
+ * number.
  */
 type Contents = Readonly<{ part: Part; objects: readonly string[]; amount: number }>;
 

@@ -2,7 +2,7 @@
 import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
 import { compareMaterials } from '../filaments/materials.ts';
-import { isOpenTo, type JobPlate } from '../jobs/plates.ts';
+import { mayStartMixedPlate, type JobPlate } from '../jobs/plates.ts';
 import type { Job, Printer } from '../model.ts';
 import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
 import type { Machine } from '../machines/schema.ts';
@@ -44,7 +44,7 @@ export function compatibilityBlockers(
   ];
   const { member } = requirements.jobPlate;
   // The job's own hold has a blocker of its own.
-  if (member && !isOpenTo(member, job) && member.heldBy !== job.id)
+  if (member && !mayStartMixedPlate(member, job) && member.heldBy !== job.id)
     blockers.push({ code: 'mixedPlate', job: member.heldBy });
   if (requirements.isSent && machine.unknownPart)
     blockers.push({ code: 'unknownPart', part: machine.unknownPart });

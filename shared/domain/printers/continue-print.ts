@@ -7,7 +7,7 @@ import { accept, command, isResult, notFound, refuse, retired } from '../handler
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
-import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { insufficientFilament, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { AnyMaterial, checkMaterial, chooseFilament } from './print-filament.ts';
 import { linkSpool } from './slot-handlers.ts';
@@ -78,7 +78,7 @@ export const changeSpool = command(
         return slotOf(draft, to.id, print.printer);
       },
     });
-    return shortMg > 0 ? insufficient(to.id, freeMg, remainderMg) : accept(job.id);
+    return shortMg > 0 ? insufficientFilament(to.id, freeMg, remainderMg) : accept(job.id);
   },
 );
 

@@ -14,7 +14,7 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields, reservationsOf } from './schema.ts';
-import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
+import { insufficientFilament, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
 import { awaitsApproval, isCovered, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
@@ -29,7 +29,7 @@ import { load, mount, slotOf, unload } from '../slots/slots.ts';
 import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { summarise } from './usage.ts';
-import { countingFor } from '../jobs/files.ts';
+import { countingPartsFor } from '../jobs/files.ts';
 import type { JobPlate } from '../jobs/plates.ts';
 import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
 import { isSubstitute } from './substitutes.ts';
@@ -206,7 +206,7 @@ export function checkStart(
     return refuse({ code: 'choiceRequired', params: { job: job.id, detail: 'spool' } });
   const [short] = left;
   if (short?.code === 'grams' && left.every(({ code }) => code === 'grams'))
-    return insufficient(short.spool, short.freeMg, short.wantsMg);
+    return insufficientFilament(short.spool, short.freeMg, short.wantsMg);
   return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
 }
 
@@ -267,7 +267,7 @@ function createPrint(
   const substitute = isSubstitute(job, checked.blockers) && !(acceptance.acceptParts && job.order !== null);
   const kept = viewIn(draft, isFromV1(meta) ? job : keepColours(job, jobPlate, id, contentOf));
   const started: Job = {
-    ...countingFor(draft, kept, jobPlate),
+    ...countingPartsFor(draft, kept, jobPlate),
     status: 'Running',
     print: id,
     running: job.running + 1,

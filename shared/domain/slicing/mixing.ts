@@ -1,6 +1,6 @@
 /** What PrintRaft puts on one plate by itself. See docs/development/orders-and-parts.md#mixed-plates. */
 import type { BedArea } from '../ejection/reach.ts';
-import { asksTheSame, mustWait } from '../jobs/mixing.ts';
+import { canSharePlate, isHeldOrPending } from '../jobs/mixing.ts';
 import type { Job, LibraryFile } from '../model.ts';
 import { canBeNamed } from '../parts/object-names.ts';
 import { findPart, type Library, type LibraryPlate, platesOf } from '../parts/plates.ts';
@@ -41,7 +41,7 @@ function restOf(slices: readonly LibraryPlate[], waiting: number): number {
 export function mixableOf(library: Library, job: Job, waiting: number, profile: Id): Mixable | null {
   const part = job.order === null || job.completedAt !== null ? undefined : findPart(library, job.part);
   const model = part?.model;
-  if (!model || mustWait(job) || !canBeNamed(part) || hasMixedPlate(part, job)) return null;
+  if (!model || isHeldOrPending(job) || !canBeNamed(part) || hasMixedPlate(part, job)) return null;
   const mesh = meshOf(library, part);
   // The slicer closes holes only in a model that it reads alone.
   if (mesh === null || mesh.isOpen) return null;
@@ -66,7 +66,7 @@ export function mixableOf(library: Library, job: Job, waiting: number, profile: 
 export const canMix = (a: Mixable, b: Mixable): boolean =>
   a.part.model.settings.supports === b.part.model.settings.supports &&
   a.part.model.settings.infillPercent === b.part.model.settings.infillPercent &&
-  asksTheSame(a.job, b.job);
+  canSharePlate(a.job, b.job);
 
 /** The part of a profile's bed that its printers can clear. */
 export function bedOf({ plates: [plate] }: LibraryFile, area: BedArea | null): Size {

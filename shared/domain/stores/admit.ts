@@ -10,30 +10,36 @@ import type { StoreLine, StoreOrder } from './schema.ts';
 import { isHidden } from './values.ts';
 import { bySku } from '../state/keys.ts';
 
-/** A hidden field counts only if the product names it with its `_`, since an app's `_name` need not be the buyer's "Name". */
+/**
+ * Drops the line's hidden fields and withholds its private values. A hidden field is kept only if the product names it
+ * with its `_`, since an app's `_name` need not be the buyer's "Name".
+ */
 function admittedLine(draft: Draft, line: StoreLine): StoreLine {
   const isNamed = (field: string) =>
     productOf(draft, line)?.options.some(({ name, aliases }) =>
-      [name, ...aliases].some((own) => sameText(own, field)),
+      [name, ...aliases].some((spelling) => sameText(spelling, field)),
     );
   const values = line.values.filter(({ option }) => !isHidden(option) || isNamed(option));
   return withKeptValues(draft, { ...line, values });
 }
 
-/** An order keeps its `pendingMethod` only while nobody has said whether that is printed before its payment. */
+/**
+ * The store's order as it may enter the log. An order whose payment is pending has no lines, unless its method is
+ * printed unpaid. It keeps its `pendingMethod` only while nobody has answered that question.
+ */
 export function admitted(draft: Draft, { pendingMethod, cartFields = [], ...given }: StoreOrder): StoreOrder {
   const ignored = new Set(draft.settings.ignoredOptions.map(nameKey));
   const hasCartNote = cartFields.some((name) => !isHidden(name) && !ignored.has(nameKey(name)));
   const order = { ...given, ...(hasCartNote && { hasNote: true }) };
-  const isDue = pendingMethod === undefined || printsUnpaid(draft.settings, pendingMethod);
-  if (isDue) return { ...order, lines: order.lines.map((line) => admittedLine(draft, line)) };
+  const isPrinted = pendingMethod === undefined || printsUnpaid(draft.settings, pendingMethod);
+  if (isPrinted) return { ...order, lines: order.lines.map((line) => admittedLine(draft, line)) };
   const unpaid: StoreOrder = { ...order, status: 'unpaid', lines: [], payment: undefined };
-  return isDue === undefined ? { ...unpaid, pendingMethod } : unpaid;
+  return isPrinted === undefined ? { ...unpaid, pendingMethod } : unpaid;
 }
 
 /**
- * Names each answer by which `admitted` now lets through more than it may have: a payment method that is printed unpaid,
- * and a withheld value that its product has come to ask for. A new one is a reason to read the store's orders again.
+ * A key for each answer that makes `admitted` keep more than before: a payment method that is printed unpaid, or a
+ * withheld value that its product now asks for. When a new key appears, the store's orders are read again.
  */
 export function admissionsFor(draft: Draft, store: Id): string[] {
   const values = [...draft.all('orders')]

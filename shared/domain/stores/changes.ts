@@ -24,8 +24,8 @@ import { commonValues } from './values.ts';
 const checksumOf = (texts: readonly (string | null)[]) => (fnv1a(texts.join('\n')) >>> 0).toString(36);
 
 /**
- * A store shows today's SKU and title in old orders too, so they do not say whether a line has changed. Null if the
- * store has deleted the product, and no longer knows.
+ * A checksum of what a line orders: its listing and its values. SKU and title are left out, because a store shows
+ * today's in old orders too. Null if the store has deleted the product.
  */
 function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
   if (sku === null && listing === null) return null;
@@ -35,7 +35,10 @@ function fingerprintOf({ sku, listing, values }: StoreLine): string | null {
 /** A store may show a choice by its name or by its slug. */
 const comparable = ({ option, value }: OrderedValue) => (mayBeText(option) ? value : lowerCase(value));
 
-/** Only the product knows that an option such as "Dog" is a text, in which `REX` is not `rex`. */
+/**
+ * Whether the store now spells a buyer's text differently. The fingerprint misses that for an option such as "Dog",
+ * which only the product knows to be a text, where `REX` is not `rex`.
+ */
 const isRespelt = (line: OrderLine, { values }: StoreLine) =>
   line.values.some(
     ({ option, value, isText }) =>
@@ -50,32 +53,36 @@ export function awaitedValues(
   line: OrderLine,
 ): OrderedValue[] {
   const withheld = line.values.filter(isWithheld);
-  const own = withheld.length > 0 ? ownItems(libraryOf(draft), items, line) : [];
-  const isWaiting = hasUnknownSku(line) || (own.length > 0 && own.every(({ part }) => awaitsFile(part)));
+  const personalised = withheld.length > 0 ? ownItems(libraryOf(draft), items, line) : [];
+  const isWaiting =
+    hasUnknownSku(line) || (personalised.length > 0 && personalised.every(({ part }) => awaitsFile(part)));
   return isWaiting ? withheld : [];
 }
 
 /** Whether the store now gives a value that was withheld, since the product has come to ask for it. */
-const gives = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =>
+const givesAwaited = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =>
   awaited.some(({ option }) =>
     values.some((given) => nameKey(given.option) === nameKey(option) && !isWithheld(given)),
   );
 
 function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
-  const own = [...line.values.map(({ value }) => value), colourText(line)];
-  const has = ({ value }: OrderedValue) => own.some((ownValue) => sameText(ownValue, value));
-  return wanted.length === 0 ? own.join('') === '' : wanted.every(has);
+  const lineValues = [...line.values.map(({ value }) => value), colourText(line)];
+  const has = ({ value }: OrderedValue) => lineValues.some((ownValue) => sameText(ownValue, value));
+  return wanted.length === 0 ? lineValues.join('') === '' : wanted.every(has);
 }
 
-/** Shopify's file lacks the buyer's text, so its line has none. */
+/** Whether the store has a text that our line lacks, as it does after an import of Shopify's file. */
 const lacksText = (line: OrderLine, { values }: StoreLine) =>
   line.sku !== null &&
   !line.values.some(({ option, value }) => value !== '' && mayBeText(option)) &&
   buyersTexts(line).every(({ value }) => value === '') &&
   values.some(({ option }) => mayBeText(option));
 
-/** Units that were shipped before PrintRaft heard of a line are never made. Later ones are those that it has made. */
-function see(line: StoreLine, before?: SeenLine): SeenLine {
+/**
+ * What to remember of a store's line. Units that the store had shipped before PrintRaft first read the line are never
+ * made: of 5 with 2 shipped, 3 count.
+ */
+function toSeenLine(line: StoreLine, before?: SeenLine): SeenLine {
   const { key, quantity, priceCents } = line;
   const shipped = before?.shipped ?? line.shipped;
   const item = fingerprintOf(line) ?? before?.item ?? null;
@@ -84,15 +91,15 @@ function see(line: StoreLine, before?: SeenLine): SeenLine {
 }
 
 /**
- * Pairs the lines of an order that came from a file with the store's. Returns them with their keys, and as if the store had
- * said so before.
+ * Pairs the lines of an order that came from a file with the store's. Returns them with their store keys, and a
+ * `SeenLine` for each, as if the store had been read before.
  */
 export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine[]) {
   type Wanted = ReturnType<typeof toOrderLine>;
   const hasItem = (line: OrderLine, { sku }: Wanted) =>
     sameText(line.sku ?? '', sku) || draft.find('products', bySku(sku)).some(({ id }) => id === line.product);
   // A person may have given a line another SKU since, or replaced a personalised one.
-  const likenesses: ((line: OrderLine, wanted: Wanted, from: StoreLine) => boolean)[] = [
+  const matchers: ((line: OrderLine, wanted: Wanted, from: StoreLine) => boolean)[] = [
     (line, wanted) => hasItem(line, wanted) && hasValues(line, wanted.values),
     (line, { name, values }) => line.name === name && hasValues(line, values),
     (line, { name, values }) => line.name === `${name} - ${values.map(({ value }) => value).join(' / ')}`,
@@ -102,14 +109,14 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
   ];
   const pairs = new Map<OrderLine, StoreLine>();
   let unpaired = given.map((from) => ({ from, wanted: toOrderLine(draft, from) }));
-  for (const isLike of likenesses)
+  for (const isLike of matchers)
     unpaired = unpaired.filter(({ from, wanted }) => {
       const line = order.lines.find((candidate) => !pairs.has(candidate) && isLike(candidate, wanted, from));
       if (line !== undefined) pairs.set(line, from);
       return line === undefined;
     });
   const seen = [...pairs].map(([line, from]) => ({
-    ...see(from),
+    ...toSeenLine(from),
     ...(lacksText(line, from) && { item: '' }),
     quantity: line.quantity,
     shipped: Math.min(from.shipped, Math.max(0, from.quantity - line.quantity)),
@@ -122,15 +129,21 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
 }
 
 /** Whether the store now asks for something else. Without a fingerprint, only a line that still waits is taken to have changed. */
-function isOtherItem(own: readonly OrderLine[], last: SeenLine, now: SeenLine, line: StoreLine): boolean {
-  if (last.item !== now.item) return last.item !== null || own.some(hasUnknownSku);
-  return (last.spelling ?? now.spelling) !== now.spelling && own.some((unit) => isRespelt(unit, line));
+function isOtherItem(
+  ourLines: readonly OrderLine[],
+  last: SeenLine,
+  now: SeenLine,
+  line: StoreLine,
+): boolean {
+  if (last.item !== now.item) return last.item !== null || ourLines.some(hasUnknownSku);
+  return (last.spelling ?? now.spelling) !== now.spelling && ourLines.some((unit) => isRespelt(unit, line));
 }
 
 /**
+ * Works out what the store's changes mean for an order's lines.
  * @param before the store's lines when they were last read
- * @returns the lines for `resolveLines`, the changes for `cancelRefundedUnits`, what to remember as `before`, and whether
- * the store has made a change that the order cannot follow
+ * @returns the lines for `resolveLines`, the changes for `cancelRefundedUnits`, the next `before`, and whether the
+ * store has made a change that the order cannot follow
  */
 export function followLines(
   draft: Draft,
@@ -150,22 +163,22 @@ export function followLines(
     const last = before.find((listed) => listed.key === key);
     const line = given.find((listed) => listed.key === key);
     // There are several if a person has given each unit its own text.
-    const own = order.lines.filter(({ storeKey }) => storeKey === key);
-    const [first] = own;
+    const ourLines = order.lines.filter(({ storeKey }) => storeKey === key);
+    const [first] = ourLines;
     const wanted = line && toOrderLine(draft, line, given);
     if (first === undefined && wanted && isIgnoredSku(draft, wanted.sku)) continue;
-    const now = line && see(line, last);
+    const now = line && toSeenLine(line, last);
     if (now) seen.push(now);
     const from = last?.quantity ?? 0;
     const to = now?.quantity ?? 0;
-    const awaited = hasShipped ? [] : own.flatMap((unit) => awaitedValues(draft, order, unit));
+    const awaited = hasShipped ? [] : ourLines.flatMap((unit) => awaitedValues(draft, order, unit));
     const isReplaced =
-      last && now ? to > 0 && (isOtherItem(own, last, now, line) || gives(line, awaited)) : false;
+      last && now ? to > 0 && (isOtherItem(ourLines, last, now, line) || givesAwaited(line, awaited)) : false;
     if (now && now.priceCents !== last?.priceCents && !hasShipped)
-      for (const { id, quantity } of own) lines.set(id, { id, quantity, priceCents: now.priceCents });
+      for (const { id, quantity } of ourLines) lines.set(id, { id, quantity, priceCents: now.priceCents });
     if (from === to && !isReplaced) continue;
     isChanged = true;
-    const hasOwnTexts = own.length > 1 || (to < from && own.some(listsTexts));
+    const hasOwnTexts = ourLines.length > 1 || (to < from && ourLines.some(listsTexts));
     if (hasShipped || (hasOwnTexts && to > 0 && !isReplaced)) {
       const isPartlyShipped = line !== undefined && line.shipped > (now?.shipped ?? 0);
       quantityChanges.push({
@@ -174,12 +187,12 @@ export function followLines(
         to,
         ...(isPartlyShipped && { unshipped: line.quantity - line.shipped }),
       });
-      hasConflict ||= isReplaced || to > Math.max(from, sumBy(own, soldUnits));
+      hasConflict ||= isReplaced || to > Math.max(from, sumBy(ourLines, soldUnits));
     } else if (first === undefined && from > 0) hasConflict = true;
     else if (first !== undefined && to > 0 && !isReplaced)
       lines.set(first.id, { ...lines.get(first.id), quantity: to + first.cancelled });
     else {
-      for (const { id } of own) lines.delete(id);
+      for (const { id } of ourLines) lines.delete(id);
       if (wanted && to > 0) lines.set(key, { ...wanted, quantity: to, storeKey: key });
     }
   }

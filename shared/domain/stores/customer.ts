@@ -5,7 +5,10 @@ const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d
 
 /** A house number before a street. A class such as "5 B" has too few letters. */
 const HOUSE = /^ ?(?!20[2-4]\d \p{L}+ ?$)\d{1,5}[a-z]? \p{L}{2}/iu;
-/** Five digits, or four before a town or after a state. A year at the end, as in "Class of 2031", is none. */
+/**
+ * A postcode: five digits, or four before a town or after a state. A year at the end, as in "Class of 2031", does not
+ * match.
+ */
 const POSTCODE =
   /(?<![#\d-])\d{5}(?!\d)|(?:^|[,\d] ?|[A-Z]-)(?<!\d)(?!20[2-4]\d)\d{4} \p{L}|\b(?:NSW|VIC|QLD|TAS|ACT|NT|[SW]A) \d{4}\b|\b[A-Z]{1,2}\d[A-Z\d]? \d[A-Z]{2}\b/u;
 const STREET = /(?:str\.|straße|strasse|gasse|weg|platz|straat|laan) ?\d/i;

@@ -31,7 +31,10 @@ import {
 
 export const noSuchStore = (id: Id) => refuse({ code: 'notFound', params: { kind: 'store', id } });
 
-/** Early enough to hear what has become of the orders that came from a file, and to allow for a wrong clock. */
+/**
+ * The time from which a new store is read: a day before its oldest open order that came from a file, or else a day ago.
+ * The day allows for a wrong clock.
+ */
 function firstCursor(draft: Draft, kind: Store['kind'], at: number): number {
   let oldest = at;
   for (const order of draft.all('orders'))
@@ -44,7 +47,7 @@ function removeSecret(draft: Draft, { secretName }: Store): void {
   if (draft.get('secrets', secretName) !== undefined) draft.remove('secrets', secretName);
 }
 
-function choose(store: Store, refs: readonly string[]): Store {
+function withOrdersToImport(store: Store, refs: readonly string[]): Store {
   const chosen = new Set([...(store.orderRefsToImport ?? []), ...refs]);
   return {
     ...store,
@@ -53,7 +56,7 @@ function choose(store: Store, refs: readonly string[]): Store {
   };
 }
 
-/** Connects a store, or changes it. New keys or a new address keep its place among the orders. */
+/** Connects a store, or changes it. With new keys or a new address, reading continues where it was. */
 export const saveStore = command(
   { permission: 'settings.manage' },
   ById.extend({
@@ -77,7 +80,7 @@ export const saveStore = command(
       store = newRecord(storeFields, { ...start, kind, url, secretName: secret.id, problem: null });
     }
     if (store === undefined) return noSuchStore(id);
-    if (orderRefsToImport !== undefined) store = choose(store, orderRefsToImport);
+    if (orderRefsToImport !== undefined) store = withOrdersToImport(store, orderRefsToImport);
     draft.put('stores', { ...store, settings: { ...store.settings, ...omitUndefined(settings) } });
     logAccessEvent(draft, meta, 'store.save', hostOf(store));
     return accept(id);

@@ -1,18 +1,18 @@
 /** Turns a line from a store or a file into the line of an order. Its product's options then say what its values mean. */
-import { assign, optionContextIn, PERSONALISATION } from '../catalogue/configure.ts';
+import { assignOptions, optionContextIn, PERSONALISATION } from '../catalogue/configure.ts';
 import { MAX_SKU, type Product } from '../catalogue/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { bySku } from '../state/keys.ts';
 import type { StoreLine } from './schema.ts';
 import { type AskedFor, keptValues } from './values.ts';
 
-const fit = (text: string) => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SKU).toWellFormed().trim();
+const toSkuText = (text: string) => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SKU).toWellFormed().trim();
 
 const hasProduct = (draft: Draft, sku: string) => draft.find('products', bySku(sku)).length > 0;
 
-/** Without a SKU, the listing serves as one, unless a product goes by the title. */
+/** The line's SKU. Without one, its listing serves as the SKU, or its title if a product has that as its SKU. */
 const skuOf = (draft: Draft, { sku, listing, title }: StoreLine) =>
-  fit(sku ?? (listing === null || hasProduct(draft, fit(title)) ? title : listing));
+  toSkuText(sku ?? (listing === null || hasProduct(draft, toSkuText(title)) ? title : listing));
 
 export const productOf = (draft: Draft, line: StoreLine): Product | undefined =>
   draft.find('products', bySku(skuOf(draft, line)))[0];
@@ -21,12 +21,12 @@ export const askedBy =
   (draft: Draft, product: Product | undefined): AskedFor =>
   (values) =>
     new Map(
-      [...(product ? assign(optionContextIn(draft), product, values).found : [])]
+      [...(product ? assignOptions(optionContextIn(draft), product, values).found : [])]
         .filter(([, option]) => option.kind !== 'nothing' && option !== PERSONALISATION)
         .map(([value, { kind }]) => [value, kind]),
     );
 
-/** Call this before a line goes into a command. */
+/** Withholds the private values that the line's product does not ask for. Call it before a line goes into a command. */
 export const withKeptValues = (draft: Draft, line: StoreLine): StoreLine => ({
   ...line,
   values: keptValues(line.values, (values) => askedBy(draft, productOf(draft, line))(values)),
@@ -42,7 +42,7 @@ export function toOrderLine(draft: Draft, line: StoreLine, others: readonly Stor
     .map((component) => skuOf(draft, component));
   return {
     sku: skuOf(draft, line),
-    name: fit(line.title) || undefined,
+    name: toSkuText(line.title) || undefined,
     values: line.values,
     quantity: line.quantity - line.shipped,
     priceCents: line.priceCents,

@@ -8,7 +8,10 @@ import type { PaidLine, Payment } from './schema.ts';
 const CASH_ON_DELIVERY =
   /\b(cod|(cash|pay|payment) (on|upon) delivery|nachnahme|paiement [àa] la livraison|contra ?(entrega|r?reembolso)|contrassegno|rembours|za pobraniem|dob[íi]rk[au]|pagamento na entrega)\b/i;
 
-/** Such an order stays unpaid until it has been delivered, so it must be printed without waiting. */
+/**
+ * Whether a method is cash on delivery. Such an order stays unpaid until it is delivered, so it is printed without
+ * waiting.
+ */
 export const isCashOnDelivery = (method: string): boolean =>
   CASH_ON_DELIVERY.test(method.replaceAll('_', ' '));
 
@@ -33,7 +36,7 @@ export const NOTHING_PAID: Payment = {
   refundedCents: 0,
 };
 
-/** `part` of `whole` of an amount, or all of it if there is no whole. */
+/** An amount times `part / whole`, or all of it if `whole` is 0. */
 export const scaled = (cents: number, part: number, whole: number): number =>
   whole > 0 ? Math.round((cents * part) / whole) : cents;
 
@@ -63,7 +66,7 @@ export const refundsIn = ({ lines, refundedChargesCents, refundedCents }: Paymen
  * and a vase cost 20.00 each and 10.00 is off the order, the vase brings in 15.00.
  * @param unitsOf how many of a line's units count
  */
-export function withOnly(payment: Payment, unitsOf: (line: PaidLine) => number): Payment {
+export function withOnlyUnits(payment: Payment, unitsOf: (line: PaidLine) => number): Payment {
   const lines = payment.lines.flatMap((line) => {
     const quantity = unitsOf(line);
     const cents = scaled(line.cents, quantity, line.quantity);

@@ -11,18 +11,21 @@ import { type Order, type OrderLine, refundedCentsOf, soldUnits } from '../order
 import { undecidedOf } from '../orders/undecided.ts';
 import type { Draft } from '../state/draft.ts';
 import { fnv1a } from '../state/fnv.ts';
-import { chargesEarned, earnedOf, goodsEarned, refundsIn, withOnly } from './payment.ts';
+import { chargesEarned, earnedOf, goodsEarned, refundsIn, withOnlyUnits } from './payment.ts';
 import type { PaidLine, Payment } from './schema.ts';
 
 const linesByKey = ({ lines }: Order) => Map.groupBy(lines, ({ storeKey }) => storeKey);
 
-/** What a line was sold for. If 1 of 3 at 10.00 is refunded and has left the order, that is 20.00, and no refund is left. */
+/**
+ * What a line was sold for. If 1 of 3 units at 10.00 was refunded and has left the order, that is 20.00, with no refund
+ * left to record.
+ */
 function saleOf(
   { quantity, refundedUnits, cents, refundedCents }: PaidLine,
-  own: readonly OrderLine[],
+  ourLines: readonly OrderLine[],
 ): number {
-  const gone = clamp(quantity - sumBy(own, soldUnits), 0, refundedUnits);
-  return cents - Math.min(refundedCents, Math.round((cents * gone) / Math.max(1, quantity)));
+  const removedUnits = clamp(quantity - sumBy(ourLines, soldUnits), 0, refundedUnits);
+  return cents - Math.min(refundedCents, Math.round((cents * removedUnits) / Math.max(1, quantity)));
 }
 
 /** Gives a line the discount at which the units that are not cancelled bring in `cents`. */
@@ -33,16 +36,20 @@ function withSale(line: OrderLine, cents: number): OrderLine {
   return { ...line, priceCents, discountCents: priceCents * line.quantity - whole };
 }
 
-/** The order's own discount makes up for the work and the lines that a person has added or removed. */
+/**
+ * Gives the order the store's prices. Its discount offsets any work or lines that a person has added or removed, so
+ * that it earns what was paid.
+ */
 function withPrices(order: Order, payment: Payment): Order {
   const byKey = linesByKey(order);
   const priced = new Map<OrderLine, OrderLine>();
   let salesCents = 0;
   for (const paid of payment.lines) {
-    const own = byKey.get(paid.key) ?? [];
-    const sale = saleOf(paid, own);
-    const shares = splitCents(sale, own.map(soldUnits));
-    for (const [position, line] of own.entries()) priced.set(line, withSale(line, shares[position] ?? 0));
+    const ourLines = byKey.get(paid.key) ?? [];
+    const sale = saleOf(paid, ourLines);
+    const shares = splitCents(sale, ourLines.map(soldUnits));
+    for (const [position, line] of ourLines.entries())
+      priced.set(line, withSale(line, shares[position] ?? 0));
     salesCents += sale;
   }
   const { currency, shippingCents, setupCents } = payment;
@@ -57,8 +64,10 @@ function withPrices(order: Order, payment: Payment): Order {
 
 /** The price of the units that a person has yet to cancel. It will leave the order with them. */
 const undecidedCents = (order: Order, key?: string) =>
-  sumBy(undecidedOf(order), ({ key: own, units, lines }) =>
-    (key ?? own) === own ? Math.round((units * sumBy(lines, linePriceOf)) / sumBy(lines, 'quantity')) : 0,
+  sumBy(undecidedOf(order), ({ key: undecidedKey, units, lines }) =>
+    (key ?? undecidedKey) === undecidedKey
+      ? Math.round((units * sumBy(lines, linePriceOf)) / sumBy(lines, 'quantity'))
+      : 0,
   );
 
 /** Puts a refund on the lines that earn more here than in the store. The rest is for the whole order. */
@@ -66,13 +75,13 @@ function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[]
   const undiscounted = { ...order, discountCents: 0 };
   const earned = new Map(payment.lines.map((paid) => [paid.key, paid.cents - paid.refundedCents]));
   const refunds = Map.groupBy(order.refunds, ({ line }) => line);
-  const leftOf = (line: OrderLine) =>
+  const earnedOn = (line: OrderLine) =>
     paidFor(undiscounted, line) - sumBy(refunds.get(line.id) ?? [], 'cents');
-  const gaps = [...linesByKey(order)].flatMap(([key, own]) => {
+  const gaps = [...linesByKey(order)].flatMap(([key, ourLines]) => {
     if (key === undefined) return [];
-    const gap = sumBy(own, leftOf) - undecidedCents(order, key) - (earned.get(key) ?? 0);
-    const shares = splitCents(gap, own.map(soldUnits));
-    return own.map(({ id }, position) => ({ line: id, gap: shares[position] ?? 0 }));
+    const gap = sumBy(ourLines, earnedOn) - undecidedCents(order, key) - (earned.get(key) ?? 0);
+    const shares = splitCents(gap, ourLines.map(soldUnits));
+    return ourLines.map(({ id }, position) => ({ line: id, gap: shares[position] ?? 0 }));
   });
   const places = [...gaps, { line: null, gap: cents - sumBy(gaps, 'gap') }].filter(
     ({ gap }) => gap * cents > 0,
@@ -85,16 +94,16 @@ function placeRefund(order: Order, payment: Payment, cents: number): NewRefund[]
 }
 
 /**
- * The refunds that an order lacks, if its prices may differ from the store's. They never exceed what the store has paid
- * back, so tax in an old price is not taken for a refund, and they never take an earlier refund back.
+ * The refunds to add to an order whose prices may differ from the store's. They never exceed what the store has paid
+ * back, so tax in an old price is not taken for a refund. They never reverse an earlier refund.
  */
 export function missingRefunds(order: Order, payment: Payment): NewRefund[] {
   const paid = paidOf(order) - undecidedCents(order);
   const charges = order.shippingCents + order.setupCents;
   const excess =
     Math.max(0, paid - charges - goodsEarned(payment)) + Math.max(0, charges - chargesEarned(payment));
-  const isWhole = earnedOf(payment) === 0 && (payment.lines.length === 0 || refundsIn(payment) > 0);
-  const refunded = isWhole ? paid : Math.min(paid, excess, refundsIn(payment));
+  const isFullyRefunded = earnedOf(payment) === 0 && (payment.lines.length === 0 || refundsIn(payment) > 0);
+  const refunded = isFullyRefunded ? paid : Math.min(paid, excess, refundsIn(payment));
   return placeRefund(order, payment, Math.max(0, refunded - refundedCentsOf(order)));
 }
 
@@ -105,17 +114,20 @@ function balancingRefunds(order: Order, payment: Payment): NewRefund[] {
 }
 
 /** Leaves out the items that are not printed, and the units that were shipped before PrintRaft heard of them. */
-function ownShare({ source }: Order, payment: Payment): Payment {
+function paymentForOurUnits({ source }: Order, payment: Payment): Payment {
   if (!source?.lines.length) return payment;
   const seen = new Map(source.lines.map(({ key, shipped }) => [key, shipped]));
-  return withOnly(payment, ({ key, quantity }) => quantity - (seen.get(key) ?? quantity));
+  return withOnlyUnits(payment, ({ key, quantity }) => quantity - (seen.get(key) ?? quantity));
 }
 
-/** A person's own amounts stay until the store's change. */
+/**
+ * Brings an order's prices and refunds in line with the store's payment. Amounts that a person has typed stay until
+ * that payment changes.
+ */
 export function followPayment(draft: Draft, order: Order, given: Payment, modifiedAt: number): void {
   const { id, source, shipments, state } = order;
   if (state === 'cancelled' && shipments.length === 0) return;
-  const payment = ownShare(order, given);
+  const payment = paymentForOurUnits(order, given);
   const undecidedUnits = sumBy(undecidedOf(order), 'units');
   const paymentChecksum = fnv1a(JSON.stringify([payment, undecidedUnits])).toString(36);
   if (source?.paymentChecksum === paymentChecksum) return;

@@ -1,6 +1,6 @@
 /** Follows a store's lower quantity where a line cannot simply shrink: after a shipment, or if its units differ. */
 import { distinctBy, sumBy } from '../../lib/arrays.ts';
-import { listingText } from '../catalogue/listed-texts.ts';
+import { textThatMayBeList } from '../catalogue/listed-texts.ts';
 import { edit } from '../handler.ts';
 import { type NewRefund, withRefunds } from '../orders/refunds.ts';
 import { dueUnits, hasUnknownSku, type Order, type OrderLine, soldUnits } from '../orders/schema.ts';
@@ -12,14 +12,14 @@ export type QuantityChange = Readonly<{ key: string; from: number; to: number; u
 
 /** Whether the line waits to be split, like 3 tags with the text "Emma, Liam, Noah". */
 export const listsTexts = (line: OrderLine): boolean =>
-  hasUnknownSku(line) && !line.sameOnAll && listingText(line)?.entries.length === line.quantity;
+  hasUnknownSku(line) && !line.sameOnAll && textThatMayBeList(line)?.entries.length === line.quantity;
 
 const haveOwnTexts = (lines: readonly OrderLine[]) =>
   lines.some(listsTexts) || distinctBy(lines, ({ values }) => JSON.stringify(values)).length > 1;
 
 /**
  * Cancels refunded units that have not been shipped. With 4 of 10 shipped, a refund of 7 cancels 6. Units that a person
- * has cancelled already count, and so do those that the store has taken back from the buyer.
+ * has cancelled already are not cancelled twice, and a refund for units that the buyer sent back cancels nothing.
  */
 export function cancelRefundedUnits(draft: Draft, id: Id, changes: readonly QuantityChange[]): void {
   const order = draft.get('orders', id) as Order;
@@ -28,9 +28,9 @@ export function cancelRefundedUnits(draft: Draft, id: Id, changes: readonly Quan
   const undecided = new Map(source.undecided?.map(({ key, keptUnits }) => [key, keptUnits]));
   const refunds: NewRefund[] = [];
   for (const { key, from, to, unshipped } of changes) {
-    const own = order.lines.filter(({ storeKey }) => storeKey === key);
-    const due = own.filter((line) => dueUnits(order, line) > 0);
-    const sold = sumBy(own, soldUnits);
+    const ourLines = order.lines.filter(({ storeKey }) => storeKey === key);
+    const due = ourLines.filter((line) => dueUnits(order, line) > 0);
+    const sold = sumBy(ourLines, soldUnits);
     const shipped = sold - sumBy(due, (line) => dueUnits(order, line));
     const keptUnits = Math.max(to, (undecided.get(key) ?? sold) - (from - to), shipped + (unshipped ?? 0));
     let left = Math.max(0, sold - keptUnits);

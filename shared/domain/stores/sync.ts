@@ -47,21 +47,23 @@ export function findOrder(
   store: Pick<Store, 'id' | 'kind'>,
   { ref, number, customer, paidAt, placedAt = 0 }: StoreOrder,
 ) {
-  const plain = shopsExternalId(draft, `${store.kind}:${number}`);
-  // Every Shopify store starts at #1001, but no file had an order before it was placed. A store that has been removed may
-  // be this one at its former address.
+  const plainId = shopsExternalId(draft, `${store.kind}:${number}`);
+  // Every Shopify store starts at #1001, so the number is not enough. An order from a file cannot be this one if it was
+  // imported over a day before this was placed. An order from a removed store may be, if that was this store at its
+  // former address.
   const isSame = ({ source, storeRef, createdAt }: Order) =>
     source === null
       ? storeRef === ref || (storeRef === null && placedAt <= createdAt + DAY_MS)
       : source.ref === ref && source.paidAt === paidAt && !draft.get('stores', source.store);
   const { orders } = ordersWithSameNumber(draft, `${store.kind}:${number}`);
   const candidates = orders.filter(isSame);
-  const same =
+  const match =
     candidates.find((order) => order.storeRef === ref) ??
     candidates.find((order) => sameText(order.customer, customer)) ??
     candidates[0];
   const externalId =
-    same?.externalId ?? (orders.length === 0 ? plain : shopsExternalId(draft, `${plain}@${store.id}/${ref}`));
+    match?.externalId ??
+    (orders.length === 0 ? plainId : shopsExternalId(draft, `${plainId}@${store.id}/${ref}`));
   const [linked] = draft.find('orders', bySource(store.id, ref));
   return { externalId, order: linked ?? findByExternalId(draft, externalId) };
 }
@@ -83,13 +85,16 @@ function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
     : null;
 }
 
-/** The store knows nothing of replacements, so they wait to be packed. `settle` ships an order that is ready only later. */
+/**
+ * Ships an order that its store has shipped, if all its due units are ready. Otherwise it returns a notice, and
+ * `settle` ships the order later. The store knows nothing of replacements, so those wait to be packed.
+ */
 function followShipped(draft: Draft, id: Id): NoticeReason | null {
   const order = draft.get('orders', id) as Order;
   const parcel = { ...readyParcel(order), replacements: [] };
-  const isWhole = order.lines.every((line) => readyUnits(order, line) === dueUnits(order, line));
-  if (isWhole && parcel.lines.length > 0) ship(draft, order, parcel);
-  return isWhole ? null : 'shipped';
+  const isAllReady = order.lines.every((line) => readyUnits(order, line) === dueUnits(order, line));
+  if (isAllReady && parcel.lines.length > 0) ship(draft, order, parcel);
+  return isAllReady ? null : 'shipped';
 }
 
 /** A shipped order comes without its lines, so only its payment shows units that were refunded before they were made. */
@@ -112,8 +117,11 @@ function followRefundedUnits(draft: Draft, { id, source }: Order, { payment }: S
   );
 }
 
-/** Stores what the store has said. A later time alone is not worth a write, and one in the future would hide later changes. */
-function remember(
+/**
+ * Records the store's version in the order's `source`. A newer `modifiedAt` alone is not worth a write. It is capped at
+ * now, since a time in the future would hide later changes.
+ */
+function updateSource(
   draft: Draft,
   store: Store,
   order: Order,
@@ -127,7 +135,13 @@ function remember(
     edit(draft, 'orders', order.id, { source: { ...source, modifiedAt: Math.min(modifiedAt, draft.at) } });
 }
 
-function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
+function createFromStore(
+  draft: Draft,
+  store: Store,
+  given: StoreOrder,
+  externalId: string,
+  meta: Meta,
+): Outcome {
   if (given.lines.length === 0 && given.payment?.lines.length === 0) return 'noItems';
   if (followLines(draft, { lines: [], items: [], shipments: [] }, [], given.lines).lines.length === 0)
     return null;
@@ -158,13 +172,13 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
   const facts = { customer: given.customer, lines: seen };
   if (lines.length === 0) {
-    // The order keeps its lines, and so does what they are compared with.
-    remember(draft, store, stored, given, { status: 'cancelled' });
+    // The cancelled order keeps its lines, so the store's lines that they are compared with are kept too.
+    updateSource(draft, store, stored, given, { status: 'cancelled' });
     return wasWithdrawn ? null : cancel(draft, stored, meta.at);
   }
   if (!isActive(order) && !isReinstated) {
     edit(draft, 'orders', order.id, { lines: order.lines });
-    remember(draft, store, order, given, facts);
+    updateSource(draft, store, order, given, facts);
     const differs = order.shipments.length > 0 ? hasConflict : isChanged;
     return differs || source === null ? 'conflict' : null;
   }
@@ -192,23 +206,23 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   }
   // A line that has changed needs its discount again, and a reinstated order its refunds, even if the payment is the same.
   const isEdited = isReinstated || !isSameValue(edited.lines, stored.lines);
-  remember(draft, store, stored, given, { ...facts, ...(isEdited && { paymentChecksum: '' }) });
+  updateSource(draft, store, stored, given, { ...facts, ...(isEdited && { paymentChecksum: '' }) });
   cancelRefundedUnits(draft, order.id, quantityChanges);
   if (hasConflict || adopted?.hasOthers) return 'conflict';
   const after = draft.get('orders', order.id) ?? edited;
-  return isChanged && hasSurplus(draft, after) && hasLess(order, after) ? 'printed' : null;
+  return isChanged && hasSurplus(draft, after) && wantsFewerParts(order, after) ? 'printed' : null;
 }
 
-const hasLess = (before: Order, after: Order) =>
+const wantsFewerParts = (before: Order, after: Order) =>
   before.items.some(({ wanted }, position) => (after.items[position]?.wanted ?? 0) < wanted);
 
-function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outcome {
+function followOrder(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outcome {
   const { status, ref, modifiedAt, limit = 'unreadable' } = given;
   const { order, externalId } = findOrder(draft, store, given);
   if (order === undefined) {
     if (store.preexistingOrderRefs?.includes(ref) !== false) return null;
     if (status === 'other') return given.paidAt >= store.connectedAt ? 'otherStatus' : null;
-    if (status === 'paid') return create(draft, store, given, externalId, meta);
+    if (status === 'paid') return createFromStore(draft, store, given, externalId, meta);
     if (given.pendingMethod !== undefined) return 'paymentMethod';
     return status === 'unreadable' ? limit : null;
   }
@@ -220,7 +234,7 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
   if (state === 'delivered' && (source === null || status === 'shipped')) return null;
   if (status === 'paid') return followPaid(draft, store, order, given, meta);
   if (status === source?.status && status !== 'shipped') return null;
-  remember(draft, store, order, given, {});
+  updateSource(draft, store, order, given, {});
   if (status === 'shipped') {
     if (isActive(order)) followRefundedUnits(draft, draft.get('orders', order.id) ?? order, given);
     return status === source?.status ? null : 'shipped';
@@ -229,8 +243,8 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
   return source === null && status === 'unpaid' ? null : cancel(draft, order, meta.at);
 }
 
-/** A lasting notice ends once the store's order no longer gives cause for it. */
-function notify(draft: Draft, store: Store, given: StoreOrder, reason: NoticeReason | null): void {
+/** Adds the order's notice, and removes a lasting one whose cause has gone. */
+function updateNotices(draft: Draft, store: Store, given: StoreOrder, reason: NoticeReason | null): void {
   const { ref, number, pendingMethod: method } = given;
   const notices = store.notices.filter(
     (notice) =>
@@ -250,13 +264,18 @@ export const syncOrder = command(
   (draft, { store: id, order }, meta) => {
     const store = draft.get('stores', id);
     if (store === undefined) return noSuchStore(id);
-    const outcome = follow(draft, store, order, meta);
+    const outcome = followOrder(draft, store, order, meta);
     if (outcome !== null && typeof outcome === 'object') return refuse(outcome);
-    const own = findOrder(draft, store, order).order;
-    if (own && order.payment && order.modifiedAt >= (own.source?.modifiedAt ?? 0))
-      followPayment(draft, own, order.payment, order.modifiedAt);
+    const ourOrder = findOrder(draft, store, order).order;
+    if (ourOrder && order.payment && order.modifiedAt >= (ourOrder.source?.modifiedAt ?? 0))
+      followPayment(draft, ourOrder, order.payment, order.modifiedAt);
     // A shipment fixes the prices, so it comes after the payment.
-    notify(draft, store, order, own && outcome === 'shipped' ? followShipped(draft, own.id) : outcome);
+    updateNotices(
+      draft,
+      store,
+      order,
+      ourOrder && outcome === 'shipped' ? followShipped(draft, ourOrder.id) : outcome,
+    );
     return accept(id);
   },
 );

@@ -14,14 +14,16 @@ import {
 
 const MESSAGE =
   /^(?:your |add an? )?(?:gift (?:card )?(?:message|note|text)|(?:order|delivery|shipping) (?:note|comment|instruction)|(?:note|message) (?:to|for) (?:the )?recipient|geschenk(?:nachricht|botschaft|text)|gru(?:ß|ss)(?:text|karte|botschaft)|bestell(?:notiz|hinweis))/;
-/** It may say what to make, or where to leave the parcel. */
+/** The name of a note, which may say what to make, or where to leave the parcel. */
 const NOTE =
   /\b(?:notes?|comments?|instructions|requests?|seller|notiz|anmerkung(?:en)?|kommentar|hinweise?)\b/;
 const ADDRESS =
   /add?ress|anschrift|street|straße|strasse|post ?code|postal|\bzip code|\bplz\b|(?:ship|deliver) to/;
 const PHONE = /phone|telefon|mobile?\b|handy|whatsapp|\btel\b|contact/;
 
-/** A guess from the field's name. "Phone: iPhone 15" is a choice. */
+/**
+ * Guesses from its name and value whether a field has contact details or a note. "Phone: iPhone 15" is only a choice.
+ */
 function isPrivate({ option, value }: OrderedValue): boolean {
   const name = nameKey(option);
   if (ADDRESS.test(name) || (NOTE.test(name) && !/personn?ali[sz]|engrav|gravur/.test(name))) return true;
@@ -36,7 +38,10 @@ const isMessage = ({ option }: OrderedValue) => MESSAGE.test(nameKey(option));
 
 const isSensitive = (given: OrderedValue) => isPrivate(given) || isMessage(given);
 
-/** A store's own field stays if it is blank, since nothing else may show that the product takes a text. */
+/**
+ * Whether the buyer left a field out. The store's own personalisation field is kept even if it is blank, since nothing
+ * else may show that the product takes a text.
+ */
 const isUnused = ({ option, value }: OrderedValue) =>
   (value.trim() === '' && !isPersonalisation(option)) || /^not requested on this item\.?$/i.test(value);
 
@@ -52,8 +57,8 @@ const tidy = ({ option, value }: OrderedValue): OrderedValue => ({
 export type AskedFor = (values: readonly OrderedValue[]) => ReadonlyMap<OrderedValue, OptionKind>;
 
 /**
- * The values that may enter the log. A contact detail, a note or a message leaves its name, so that its line waits. What the
- * product asks for outranks those guesses: a pet's tag keeps its phone number.
+ * The values that may enter the log. Of a contact detail, a note or a message only the field's name is kept, so that
+ * its line waits. What the product asks for outranks those guesses: a pet's tag keeps its phone number.
  */
 export function keptValues(given: readonly OrderedValue[], askedFor?: AskedFor): OrderedValue[] {
   const values = given.filter((field) => !isUnused(field)).map(tidy);

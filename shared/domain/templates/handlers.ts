@@ -23,10 +23,10 @@ import { Id } from '../text.ts';
 import { sourceOfRecipe } from './recipe.ts';
 import { isHarmless, trialsOf } from './trial.ts';
 
-const lacksZip = (draft: Draft, zip: string | null | undefined): CommandResult | null =>
+const checkZip = (draft: Draft, zip: string | null | undefined): CommandResult | null =>
   zip && draft.get('files', zip)?.format !== 'zip' ? notFound('files', zip) : null;
 
-/** Deletes the models of the samples that it replaces. */
+/** Stores a template's samples, and deletes the models of those that they replace. */
 function saveSamples(draft: Draft, template: Part, samples: readonly TemplateSample[]): CommandResult {
   edit(draft, 'parts', template.id, { samples });
   for (const { fileId } of template.samples)
@@ -55,7 +55,7 @@ export const addTemplate = command(
   ) => {
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
-    const refusal = lacksZip(draft, templateZip);
+    const refusal = checkZip(draft, templateZip);
     if (refusal) return refusal;
     const id = requestedId ?? draft.newId('parts');
     draft.put(
@@ -82,7 +82,7 @@ export const setTemplate = command(
     const part = requirePart(draft, id);
     if (isResult(part)) return part;
     if (part.template === null) return refuse({ code: 'noTemplate', params: { name: part.name } });
-    const refusal = lacksZip(draft, zip);
+    const refusal = checkZip(draft, zip);
     if (refusal) return refusal;
     saveSamples(draft, part, []);
     return edit(
@@ -100,7 +100,7 @@ const Rendered = OfTask.extend({
   warnings: TemplateWarnings.optional(),
 });
 
-/** Keeps what OpenSCAD has drawn of a trial's text with the template. */
+/** Stores the model that OpenSCAD has made of a trial's text as a sample of the template. */
 export const finishSample = command(
   { permission: null },
   Rendered,
@@ -136,7 +136,7 @@ export const finishRender = command(
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
     saveSlicing(draft, id, { attempts: [] });
-    // The product may have replaced the part that the line was sold with by a template.
+    // Since the line was sold, its product may have replaced the original part with a template.
     const templates = [personal.of, ...(product?.parts.map(({ part }) => part) ?? [])].flatMap(
       (part) => draft.get('parts', part) ?? [],
     );

@@ -8,7 +8,7 @@ export type ParameterValue = string | number | boolean;
 
 export type Parameter = Readonly<{
   name: string;
-  /** The template's own. Its type is the parameter's. */
+  /** The template's default value. Its type is the parameter's. */
   value: ParameterValue;
   /** Null if any value will do. */
   choices: readonly Readonly<{ value: ParameterValue; label: string }>[] | null;
@@ -37,20 +37,20 @@ export function literalIn(text: string): ParameterValue | undefined {
 /** A comment after a parameter is a range such as `[4:0.5:20]`, a list such as `[10:Small, 20:Large]`, or a text's length. */
 function limitsIn(comment: string, value: ParameterValue): Pick<Parameter, 'choices' | 'min' | 'max'> {
   const isText = typeof value === 'string';
-  const open = { choices: null, min: -Infinity, max: isText ? MAX_TEMPLATE_TEXT : Infinity };
-  if (isText && /^\d+$/.test(comment)) return { ...open, max: Math.min(open.max, Number(comment)) };
+  const unlimited = { choices: null, min: -Infinity, max: isText ? MAX_TEMPLATE_TEXT : Infinity };
+  if (isText && /^\d+$/.test(comment)) return { ...unlimited, max: Math.min(unlimited.max, Number(comment)) };
   const list = /^\[(.+)\]$/.exec(comment)?.[1];
-  if (list === undefined || typeof value === 'boolean') return open;
+  if (list === undefined || typeof value === 'boolean') return unlimited;
   const range = list.split(':').map((bound) => bound.trim());
   if (!isText && range.every((bound) => NUMBER.test(bound)))
-    return { ...open, min: range.length > 1 ? Number(range[0]) : 0, max: Number(range.at(-1)) };
+    return { ...unlimited, min: range.length > 1 ? Number(range[0]) : 0, max: Number(range.at(-1)) };
   const choices = (list.match(/(?:"[^"]*"|[^,"])+/g) ?? []).map((entry) => {
     const [first = '', second = first] = (entry.match(/(?:"[^"]*"|[^:"])+/g) ?? []).map((half) =>
       half.trim().replace(/^"(.*)"$/, '$1'),
     );
     return { value: isText ? first : Number(first), label: second };
   });
-  return { ...open, choices };
+  return { ...unlimited, choices };
 }
 
 /** The variables with a plain value that come before the first brace, except for those in the group `Hidden`. */
@@ -119,7 +119,7 @@ const SWITCH = new Map(
 );
 
 /** Turns a text into a parameter's value. OpenSCAD itself would ignore a wrong one, or use it beyond its limits. */
-export function valueFor({ value: own, choices, min, max }: Parameter, given: string): Checked {
+export function valueFor({ value: defaultValue, choices, min, max }: Parameter, given: string): Checked {
   const text = given.trim();
   if (/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return { fault: 'control' };
   // A store may say "12,5" or "90 mm". A comma before three digits may separate thousands.
@@ -132,8 +132,9 @@ export function valueFor({ value: own, choices, min, max }: Parameter, given: st
       choices.find(({ value, label }) => isNamed(label) || isNamed(value));
     return choice ? { value: choice.value } : { fault: 'notListed' };
   }
-  if (typeof own === 'string') return Array.from(text).length > max ? { fault: 'tooLong' } : { value: text };
-  if (typeof own === 'boolean') {
+  if (typeof defaultValue === 'string')
+    return Array.from(text).length > max ? { fault: 'tooLong' } : { value: text };
+  if (typeof defaultValue === 'boolean') {
     const value = SWITCH.get(lowerCase(text));
     return value === undefined ? { fault: 'notSwitch' } : { value };
   }

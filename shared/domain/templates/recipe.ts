@@ -31,13 +31,14 @@ export const recipeOf = (
 
 const hashOf = memoize(fnv1a);
 
-/** Identifies what is made. Another template or other values make another task, so correcting either leaves a failure behind. */
+/** A checksum of the recipe. A failure is stored under it, so correcting the template or a value makes a new task. */
 export const sourceOfRecipe = ({ source, ...rest }: Recipe): string =>
   `${hashOf(source)}/${fnv1a(JSON.stringify(rest))}`;
 
 /**
- * It follows the product and the template as they are now, so that correcting either helps the lines that wait. A text that
- * the buyer left out is empty, and never the template's sample.
+ * The recipe for a line's part, or why there is none. It uses the product and the template as they are now, so that
+ * correcting either helps the lines that wait. A text that the buyer left out is empty, and never the template's
+ * default.
  */
 export function recipeFor(
   context: OptionContext,

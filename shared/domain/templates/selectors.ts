@@ -20,7 +20,10 @@ function rankOf(value: Value): number {
   return LIKE_THE_BASE.test(word) ? 0 : LIKE_THE_TEXT.test(word) ? 1 : 2;
 }
 
-/** Those with a list, and those that the template compares with values, also if they are hidden. */
+/**
+ * The template's possible selectors: its parameters with a list of choices, and the variables that it compares with
+ * several values, even hidden ones.
+ */
 export const selectorsOf = memoize((source): readonly Selector[] => {
   const listed = parametersOf(source).flatMap(({ name, choices }) =>
     (choices ?? []).map(({ value }) => ({ name, value })),

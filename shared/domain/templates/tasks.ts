@@ -1,4 +1,7 @@
-/** What has to be made from templates follows from the templates and the open orders, like what has to be sliced. */
+/**
+ * Works out which models have to be made from templates. Like slicing tasks, they follow from the templates and the
+ * open orders, and are not stored.
+ */
 import { distinct } from '../../lib/arrays.ts';
 import type { Order, Part, Shop } from '../model.ts';
 import { byUrgency } from '../inventory/booking.ts';
@@ -40,7 +43,10 @@ const rendering = (part: Part, order: Id | null, recipe: Recipe): Rendering => (
 
 export const templateIdOf = ({ part }: Rendering): Id => part.personal?.of ?? part.id;
 
-/** If the product has replaced the part that a line was sold with by a template, the line's part is made from that. */
+/**
+ * If the product has replaced a line's original part with a template since the sale, the line's part is made from that
+ * template.
+ */
 function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part {
   const { personal } = part;
   const product = shop.products.get(line.product);

@@ -33,7 +33,7 @@ export function trialsOf(template: Part, products: Iterable<Product>): Trial[] {
   const guessed = bound.length === 0 ? likelyText(source) : undefined;
   const filled = guessed ? [{ ...guessed, option: guessed.name }] : bound;
   // Until a product says which texts are the buyer's, the others may show their samples.
-  const kept = parameters.filter(
+  const atDefault = parameters.filter(
     ({ name }) =>
       !filled.some((text) => text.name === name) &&
       (bound.length === 0 || options.some(({ parameter }) => parameter === name)),
@@ -41,7 +41,7 @@ export function trialsOf(template: Part, products: Iterable<Product>): Trial[] {
   const trials = [SHORT_TEXT, LONG_TEXT].map((text): Trial => {
     const recipe = recipeOf(template, [
       ...filled.map(({ name, max, option }) => ({ parameter: name, value: text.slice(0, max), option })),
-      ...kept.map(({ name, value }) => ({ parameter: name, value })),
+      ...atDefault.map(({ name, value }) => ({ parameter: name, value })),
     ]);
     return {
       text: text.slice(0, Math.max(0, ...filled.map(({ max }) => max))),
@@ -52,7 +52,10 @@ export function trialsOf(template: Part, products: Iterable<Product>): Trial[] {
   return distinctBy(trials, ({ text }) => text);
 }
 
-/** One place in a template warns about other values for each text, so only its words and its line count. */
+/**
+ * A warning without its quoted texts and its numbers, except the line number. The same warning has other values for
+ * each text.
+ */
 const gistOf = (warning: string) => warning.replace(/"[^"]*"|(?<!line \d*)-?\d[\d.e+-]*/g, '');
 
 /** Whether the admin has been shown this warning beside a sample that came out right. */

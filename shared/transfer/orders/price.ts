@@ -2,7 +2,7 @@
 import type { OrderPreset } from '../../contract/import-export.ts';
 import { isSameValue } from '../../domain/canonical.ts';
 import { splitCents } from '../../domain/orders/price.ts';
-import { feesAs, NOTHING_PAID, withOnly, withoutTax } from '../../domain/stores/payment.ts';
+import { feesAs, NOTHING_PAID, withOnlyUnits, withoutTax } from '../../domain/stores/payment.ts';
 import type { Payment } from '../../domain/stores/schema.ts';
 import { sum, sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
@@ -173,7 +173,7 @@ export function priceInputs(rows: readonly OrderRow[], wanted: ReadonlySet<numbe
   const { payment: whole, netPriceOf } = readPayment(rows, origin);
   // Units that were refunded before the order arrived are neither a sale nor a refund.
   const gone = origin === 'woocommerce' ? clamp(goneCents(rows), 0, whole.refundedCents) : 0;
-  const payment = withOnly(
+  const payment = withOnlyUnits(
     { ...whole, discountCents: whole.discountCents + gone, refundedCents: whole.refundedCents - gone },
     ({ key, quantity }) => (wanted.has(Number(key)) ? quantity : 0),
   );

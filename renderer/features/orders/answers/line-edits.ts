@@ -2,7 +2,7 @@
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Order, Shop } from '#shared/domain/model.ts';
 import type { TextShare } from '#shared/domain/catalogue/listed-texts.ts';
-import { type OrderedValue, withAdded } from '#shared/domain/catalogue/option-schema.ts';
+import { type OrderedValue, withAddedValues } from '#shared/domain/catalogue/option-schema.ts';
 import type { Question } from '#shared/domain/orders/questions.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
 import { getOrAdd } from '#shared/lib/maps.ts';
@@ -56,7 +56,7 @@ export class LineEdits {
           return {
             id: line.id,
             quantity: line.quantity,
-            ...(added && { values: withAdded(line.values, added) }),
+            ...(added && { values: withAddedValues(line.values, added) }),
             ...(texts && { texts }),
           };
         });

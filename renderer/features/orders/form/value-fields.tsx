@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useController, useFormContext } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
-import { assign, type Configurable, optionContext } from '#shared/domain/catalogue/configure.ts';
+import { assignOptions, type Configurable, optionContext } from '#shared/domain/catalogue/configure.ts';
 import { isSpelt, nameAt } from '#shared/domain/catalogue/option-names.ts';
 import { MAX_VALUE, type OrderedValue, type ProductOption } from '#shared/domain/catalogue/option-schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -41,7 +41,7 @@ export function ValueFields({ name, product, options, values, onChange }: ValueF
   const error = useFieldError(name);
   const context = useOptionContext();
   const colours = useShopColours(product?.parts ?? []);
-  const found = product && assign(context, product, values).found;
+  const found = product && assignOptions(context, product, values).found;
   const offered = options.flatMap((option) => {
     const own = values.filter((value) => found?.get(value)?.name === option.name);
     return option.kind === 'nothing'
