@@ -4,7 +4,8 @@ import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { formatActionParts, type ActivityLookup } from './format-activity.ts';
+import { formatActionParts } from './format-activity.ts';
+import type { ActivityLookup } from './action-formatter.ts';
 
 /** Looks up the activity that an undo entry reverted. */
 export const OriginalsContext = createContext<ActivityLookup>(() => undefined);

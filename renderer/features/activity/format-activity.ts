@@ -1,30 +1,48 @@
 /** Formats an activity as a sentence: `Ada weighed spool PLA Red: 412 g → 398 g`. */
-import { isPrinterAction, type LoggedTable } from '#shared/domain/activity/activity.ts';
+import { isPrinterAction } from '#shared/domain/activity/activity.ts';
 import { runName } from '#shared/domain/prints/names.ts';
-import { ENTITIES } from '#shared/domain/entities.ts';
-import type { Activity, PrintMaterial } from '#shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { activity as catalogue } from '#shared/i18n/en/activity.ts';
-import { en } from '#shared/i18n/en/index.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Task } from '#shared/domain/maintenance/schema.ts';
-import { distinct, sumBy } from '#shared/lib/arrays.ts';
-import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
+import { formatFieldChanges, primaryChanges, withDetail } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
-import {
-  filamentName,
-  filamentOn,
-  jobName,
-  jobView,
-  partName,
-  printName,
-} from '../../store/replica/names.ts';
+import { filamentOn, jobName, jobView } from '../../store/replica/names.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '#shared/domain/results.ts';
-import type { PrinterAction } from '#shared/domain/printers/connection-schema.ts';
+import {
+  type ActionFormatter,
+  type ActivityLookup,
+  added,
+  asText,
+  changeIn,
+  edited,
+  type FormatContext,
+  fromCatalogue,
+  idOf,
+  jobOf,
+  listChanges,
+  nameIn,
+  valueAfter,
+} from './action-formatter.ts';
+import {
+  assigned,
+  corrected,
+  ended,
+  formatPrinterEvent,
+  partsRejected,
+  started,
+} from './format-print-activity.ts';
+import {
+  addedSpools,
+  backdated,
+  changedSpool,
+  moved,
+  replacedSpool,
+  updatedByClient,
+  weighed,
+} from './format-spool-activity.ts';
 
-/** Looks up an undone activity, if it is loaded. */
-export type ActivityLookup = (id: string) => Activity | undefined;
 const NO_LOOKUP: ActivityLookup = () => undefined;
 
 /** Returns the full sentence, including the actor. */
@@ -87,13 +105,6 @@ export function formatActionParts(
     .map((part) => (part.startsWith(BEGIN) ? { printer: part.slice(1, -1) } : part));
 }
 
-type FormatContext = Readonly<{
-  translator: Translator;
-  printer: (id: string) => string;
-  original: ActivityLookup;
-}>;
-type ActionFormatter = (context: FormatContext, activity: Activity) => string;
-
 function phrase(context: FormatContext, activity: Activity): string {
   const { t } = context.translator;
   const own =
@@ -108,86 +119,10 @@ function phrase(context: FormatContext, activity: Activity): string {
   const formatter = Object.hasOwn(FORMATTERS, activity.action) ? FORMATTERS[activity.action] : undefined;
   const message = (formatter ?? fromCatalogue)(context, activity);
   // The note of a file's or task's activity is its name.
-  return activity.note === '' || find(activity, 'files') || find(activity, 'tasks')
+  return activity.note === '' || changeIn(activity, 'files') || changeIn(activity, 'tasks')
     ? message
     : t('activity.noted', { phrase: message, note: activity.note });
 }
-
-const find = ({ changes }: Activity, table: LoggedTable) => changes.find((change) => change.table === table);
-const idOf = (activity: Activity, table: LoggedTable) => find(activity, table)?.id ?? '';
-const after = (activity: Activity, table: LoggedTable, field: string) =>
-  find(activity, table)?.after?.[field];
-const text = (value: unknown) => (typeof value === 'string' ? value : '');
-
-function nameOf({ printer }: FormatContext, table: LoggedTable, id: string): string {
-  if (table === 'printers') return printer(id);
-  if (table === 'spools') return filamentOn(id);
-  if (table === 'filaments') return filamentName(id);
-  if (table === 'prints') return printName(id);
-  if (table === 'parts') return partName(id);
-  return table === 'jobs' ? jobName(id) : id;
-}
-
-/** Names the activity's first record in a table. */
-const named = (context: FormatContext, activity: Activity, table: LoggedTable) =>
-  nameOf(context, table, idOf(activity, table));
-
-const jobOf = (activity: Activity) => jobName(idOf(activity, 'jobs'));
-
-const changes = (context: FormatContext, activity: Activity) =>
-  formatChanges(context.translator, activity.changes, ({ table, id }) =>
-    table === 'files' || table === 'tasks' ? activity.note : nameOf(context, table, id),
-  );
-
-/** The catalogue key of each command type that a feature lists under `activityPhrases`. */
-const PHRASE_KEYS = new Map(
-  Object.entries(en).flatMap(([feature, texts]) =>
-    Object.keys('activityPhrases' in texts ? texts.activityPhrases : {}).map((type) => [
-      type,
-      `${feature}.activityPhrases.${type}`,
-    ]),
-  ),
-);
-
-/**
- * Fills in the command's phrase with the `id` of its record and the `changes` to that record's fields. An action
- * without a phrase, such as one from a newer version, gets a list of all its changes.
- */
-const fromCatalogue: ActionFormatter = (context, activity) => {
-  const { translator } = context;
-  const key = PHRASE_KEYS.get(activity.action);
-  const change = activity.changes.find(({ table }) => activity.action.startsWith(`${ENTITIES[table].kind}.`));
-  if (key === undefined || change === undefined)
-    return translator.t('activity.phrases.changed', { changes: changes(context, activity) });
-  const params = {
-    id: named(context, activity, change.table),
-    changes: formatFieldChanges(translator, change),
-  };
-  // The key comes from the catalogue, but its type is lost on the way.
-  return (translator.t as (key: string, params: object) => string)(key, params);
-};
-
-const edited =
-  (table: 'filaments' | 'spools' | 'printers' | 'jobs'): ActionFormatter =>
-  (context, activity) => {
-    const { translator } = context;
-    const change = find(activity, table);
-    const message = translator.t(`activity.phrases.edited.${table}`, { id: named(context, activity, table) });
-    return withDetail(translator, message, change ? formatFieldChanges(translator, change) : '');
-  };
-
-const added =
-  (table: 'filaments' | 'printers'): ActionFormatter =>
-  (context, activity) =>
-    context.translator.t(`activity.phrases.added.${table}`, { id: named(context, activity, table) });
-
-const addedSpools: ActionFormatter = ({ translator: { t, number } }, { changes }) => {
-  const spools = changes.filter(({ table, before }) => table === 'spools' && before === null);
-  const id = filamentOn(spools[0]?.id ?? '');
-  return spools.length > 1
-    ? t('activity.phrases.addedSpools', { number: number(spools.length), id })
-    : t('activity.phrases.added.spools', { id });
-};
 
 const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { changes }) => {
   const jobs = changes.flatMap(({ table, id, before }) =>
@@ -196,167 +131,18 @@ const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { c
   return jobs.length > 0 ? t('folder.imported', { jobs: andList(jobs) }) : t('folder.exportedAgain');
 };
 
-const weighed: ActionFormatter = ({ translator }, activity) => {
-  const change = find(activity, 'spools');
-  const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
-    formatFieldValue(translator, 'remainingMg', side?.remainingMg),
-  );
-  const id = filamentOn(change?.id ?? '');
-  const message =
-    change?.after?.remainingMg === undefined
-      ? translator.t('usage.phrases.sameWeight', { id })
-      : translator.t('activity.phrases.weighed', { id, was, is });
-  // In earlier releases, a weighing could change a print's grams.
-  return after(activity, 'prints', 'usage') === undefined
-    ? message
-    : translator.t('usage.phrases.settled', { phrase: message, id: printName(idOf(activity, 'prints')) });
-};
-
-const backdated: ActionFormatter = ({ translator }, activity) => {
-  const prints = activity.changes.filter(({ table, after }) => table === 'prints' && after?.usage);
-  const [was = [], is = []] = [prints[0]?.before, prints[0]?.after].map((side) => spoolsOf(side?.usage));
-  const id = is.find((spool, index) => spool !== was[index]) ?? idOf(activity, 'spools');
-  return translator.t('usage.phrases.backdated', { id: filamentOn(id), count: prints.length });
-};
-
-const corrected: ActionFormatter = ({ translator }, activity) => {
-  const change = find(activity, 'prints');
-  const detail = change ? formatFieldChanges(translator, change) : '';
-  const verb = detail !== '' ? 'corrected' : change?.after?.reviewed === false ? 'reopened' : 'accepted';
-  return withDetail(
-    translator,
-    translator.t(`usage.phrases.${verb}`, { id: printName(change?.id ?? '') }),
-    detail,
-  );
-};
-
-const assigned: ActionFormatter = ({ translator: { t } }, activity) => {
-  const change = find(activity, 'prints');
-  const id = printName(change?.id ?? '');
-  const job = text(change?.after?.job);
-  return job === ''
-    ? t('usage.phrases.unassigned', { id, job: jobName(text(change?.before?.job)) })
-    : t('usage.phrases.assigned', { id, job: jobName(job) });
-};
-
-const updatedByClient: ActionFormatter = (context, activity) => {
-  const fields = find(activity, 'spools')?.after ?? {};
-  if (fields.retired) return fromCatalogue(context, { ...activity, action: 'spool.retire' });
-  const isWeighing =
-    'weighedAt' in fields &&
-    Object.keys(fields).every((name) => ['weighedAt', 'remainingMg', 'openedAt'].includes(name));
-  return (isWeighing ? weighed : edited('spools'))(context, activity);
-};
-
-const moved: ActionFormatter = ({ translator, printer }, activity) => {
-  const { t } = translator;
-  const change = find(activity, 'spools');
-  const was = change?.before ?? {};
-  const is = change?.after ?? {};
-  const id = filamentOn(change?.id ?? '');
-  // A move within a printer does not list it, and the spool may have left it since.
-  const holder = text(is.printer) || (find(activity, 'printers')?.id ?? '');
-  const number = Number(is.slot ?? was.slot ?? 1);
-  const slot = translator.slotName(holder, number) ?? String(number);
-  if (text(is.printer) !== '')
-    return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
-  if (is.printer === undefined && 'slot' in is) return t('activity.phrases.toSlot', { id, slot });
-  const from = text(was.printer);
-  const place = text(is.location);
-  if (from === '')
-    return place === ''
-      ? t('activity.phrases.toNoPlace', { id })
-      : t('activity.phrases.toPlace', { id, place });
-  return place === ''
-    ? t('activity.phrases.unloaded', { id, printer: printer(from) })
-    : t('activity.phrases.unloadedTo', { id, printer: printer(from), place });
-};
-
 const maintained: ActionFormatter = (context, activity) => {
-  const into = after(activity, 'printers', 'state') === 'maintenance';
-  const printer = named(context, activity, 'printers');
+  const into = valueAfter(activity, 'printers', 'state') === 'maintenance';
+  const printer = nameIn(context, activity, 'printers');
   return context.translator.t(`activity.phrases.${into ? 'maintenanceStarted' : 'maintenanceEnded'}`, {
     printer,
   });
 };
 
-/** The spools in a print's logged `materials` or `usage`. */
-const spoolsOf = (materials: unknown = []) =>
-  (materials as readonly PrintMaterial[]).map(({ spool }) => spool);
-
-const started: ActionFormatter = ({ translator, printer }, activity) => {
-  const spools = distinct(spoolsOf(after(activity, 'prints', 'materials')));
-  return translator.t(
-    spools.some(Boolean) ? 'activity.phrases.started' : 'activity.phrases.startedWithoutSpool',
-    {
-      // Starting another copy of a running job changes no job field.
-      id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
-      printer: printer(text(after(activity, 'prints', 'printer'))),
-      spool: translator.andList(spools.map((id) => filamentOn(id) || translator.t('materials.unknownSpool'))),
-    },
-  );
-};
-
-const changedSpool: ActionFormatter = ({ translator, printer }, activity) => {
-  const { t } = translator;
-  const change = find(activity, 'prints');
-  const old = spoolsOf(change?.before?.materials);
-  const current = spoolsOf(change?.after?.materials);
-  const position = old.findIndex((spool, index) => spool !== current[index]);
-  const was = text(old[position]);
-  const is = text(current[position]);
-  // The new spool takes the old one's slot unless it was already loaded.
-  const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
-  const spools = { was: filamentOn(was), is: filamentOn(is) };
-  return text(into) === ''
-    ? t('activity.phrases.changedSpool', spools)
-    : t('activity.phrases.changedSpoolOn', { ...spools, printer: printer(text(into)) });
-};
-
-const replacedSpool: ActionFormatter = (context, activity) => {
-  const spools = activity.changes.filter(({ table }) => table === 'spools');
-  const loaded = spools.find((change) => text(change.after?.printer) !== '');
-  const old = spools.find(({ after }) => after?.printer === null || after?.retired === true);
-  if (loaded === undefined)
-    return (after(activity, 'prints', 'materials') ? changedSpool : edited('spools'))(context, activity);
-  if (old === undefined) return moved(context, { ...activity, changes: [loaded] });
-  const printer = context.printer(text(loaded.after?.printer));
-  const [was = '', is = ''] = [old, loaded].map(({ id }) => filamentOn(id));
-  return context.translator.t('activity.phrases.replacedSpool', { was, is, printer });
-};
-
-function partsRejected(activity: Activity): number {
-  const change = find(activity, 'jobs');
-  return Number(change?.after?.rejectedParts ?? 0) - Number(change?.before?.rejectedParts ?? 0);
-}
-
-/** Includes the total filament used by the prints that ended. */
-const ended =
-  (outcome: 'finished' | 'failed' | 'cancelled'): ActionFormatter =>
-  ({ translator, printer }, activity) => {
-    const { t } = translator;
-    const printChanges = activity.changes.filter(({ table }) => table === 'prints');
-    const used = sumBy(printChanges, (change) => Number(change.after?.usedMg ?? 0));
-    const id = jobOf(activity) || idOf(activity, 'prints');
-    const printerNames = activity.changes.flatMap((change) =>
-      change.table === 'printers' ? [printer(change.id)] : [],
-    );
-    const message =
-      outcome === 'cancelled' || printerNames.length === 0
-        ? t(`activity.phrases.${outcome}`, { id })
-        : t(`activity.phrases.${outcome}On`, { id, printers: printerNames.join(', ') });
-    const count = partsRejected(activity);
-    const details = [
-      ...(used > 0 ? [t('activity.used', { grams: translator.grams(used) })] : []),
-      ...(count > 0 ? [t('parts.badCount', { count })] : []),
-    ];
-    return withDetail(translator, message, details.join(', '));
-  };
-
 const fileChange =
   (verb: 'added' | 'edited' | 'deleted'): ActionFormatter =>
   ({ translator }, activity) => {
-    const change = find(activity, 'files');
+    const change = changeIn(activity, 'files');
     const message = translator.t(`activity.phrases.file.${verb}`, { name: activity.note });
     return withDetail(translator, message, change?.before ? formatFieldChanges(translator, change) : '');
   };
@@ -364,7 +150,7 @@ const fileChange =
 const taskChange =
   (verb: 'create' | 'edit' | 'complete' | 'retire' | 'restore'): ActionFormatter =>
   ({ translator }, activity) => {
-    const change = find(activity, 'tasks');
+    const change = changeIn(activity, 'tasks');
     const { log }: Partial<Task> = change?.after ?? {};
     const detail =
       verb === 'edit' && change ? formatFieldChanges(translator, change) : (log?.[0]?.note ?? '');
@@ -395,32 +181,10 @@ export function accessActionKey({ action }: Activity): AccessActionKey | null {
   return Object.hasOwn(catalogue.phrases.access, key) ? (key as AccessActionKey) : null;
 }
 
-function formatPrinterEvent(context: FormatContext, activity: Activity, action: PrinterAction): string {
-  const { t, grams } = context.translator;
-  const printer = named(context, activity, 'printers');
-  const [control = '', values = ''] = action === 'printer.control' ? activity.note.split(/ (.*)/s) : [];
-  const key = control === 'set-light' || control === 'set-power' ? `${control.slice(4)}-${values}` : control;
-  if (Object.hasOwn(en.controls.log, key))
-    return t(`controls.log.${key as keyof typeof en.controls.log}`, { printer, values });
-  const formatNote =
-    action === 'printer.confirmSpool' ? filamentOn : action.startsWith('printer.run') ? runName : String;
-  const message = t(`activity.phrases.connected.${action}`, {
-    printer,
-    name: formatNote(activity.note) || t('activity.phrases.connected.unnamed'),
-  });
-  if (action === 'print.fail' || action === 'print.cancel')
-    return withDetail(context.translator, message, activity.note);
-  const used = activity.changes.reduce(
-    (sum, change) => sum + Number(change.before?.remainingMg ?? 0) - Number(change.after?.remainingMg ?? 0),
-    0,
-  );
-  return withDetail(context.translator, message, used > 0 ? t('activity.used', { grams: grams(used) }) : '');
-}
-
 /** An archived job is not in the replica, but the activity has the name of its file. */
 const newJobOf = (activity: Activity) =>
   jobView(useReplica.getState().tables.jobs.get(idOf(activity, 'jobs')))?.name ??
-  runName(text(after(activity, 'jobs', 'file')));
+  runName(asText(valueAfter(activity, 'jobs', 'file')));
 
 /** Longer chains of undos are not followed. */
 const MAX_UNDOS = 50;
@@ -438,14 +202,14 @@ const undone: ActionFormatter = (context, activity) => {
   }
   return t('activity.phrases.undone', {
     id: activity.undoes ?? '',
-    changes: changes(context, { ...activity, changes: primaryChanges(activity.changes) }),
+    changes: listChanges(context, { ...activity, changes: primaryChanges(activity.changes) }),
   });
 };
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'settings.correctPrice': (context, activity) =>
-    context.translator.t('reports.correct.activity', { changes: changes(context, activity) }),
+    context.translator.t('reports.correct.activity', { changes: listChanges(context, activity) }),
   'settings.deleteOrderFiles': ({ translator: { t } }) => t('personalised.oldFiles.activity'),
   'filament.create': added('filaments'),
   'filament.edit': edited('filaments'),
@@ -481,7 +245,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
     t('activity.phrases.repeated', { file: newJobOf(activity) }),
   'job.edit': edited('jobs'),
   'job.hold': ({ translator: { t } }, activity) =>
-    t(`activity.phrases.${after(activity, 'jobs', 'held') === true ? 'held' : 'resumed'}`, {
+    t(`activity.phrases.${valueAfter(activity, 'jobs', 'held') === true ? 'held' : 'resumed'}`, {
       id: jobOf(activity),
     }),
   'job.start': started,
