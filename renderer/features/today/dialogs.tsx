@@ -3,7 +3,9 @@ import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx'
 import { FailureDialog, FaultDialog } from './failure.tsx';
 import { PlateDialog } from './plate.tsx';
 import { RepeatJob } from './repeat-job.tsx';
-import { ChangeSpool, ChooseSpools, Load, LoadSpools } from './spool-dialogs.tsx';
+import { ChangeSpool } from './change-spool.tsx';
+import { ChooseSpools } from './choose-spools.tsx';
+import { Load, LoadSpools } from './load-spools.tsx';
 
 export const TASK_DIALOGS = {
   'printer.clear': recordDialog('printer', PlateDialog, { after: z.string().nullable() }),

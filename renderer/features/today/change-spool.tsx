@@ -1,18 +1,13 @@
-/** The dialogs that say what a slot holds. */
+/** The dialog that replaces the spool in one slot, between prints or during one. */
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { type Feed, feedsOf, runOutFeed, wrongMaterial } from '#shared/contract/run-out.ts';
-import type { SingleInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
-import { emptyToolsOf } from '#shared/domain/machines/status.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { recordedSlots, slotLabel } from '#shared/domain/machines/slot-states.ts';
-import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
-import type { PrintFilament } from '#shared/domain/prints/schema.ts';
-import type { Translator } from '#shared/i18n/translator.ts';
+import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -20,7 +15,6 @@ import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fi
 import { grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
-import { jobView } from '../../store/replica/names.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useClients } from '../../store/clients.ts';
 import { controlTargetOf, type LivePrinter, livePrinter } from '../../store/live/live-state.ts';
@@ -28,85 +22,20 @@ import { getLiveShop, useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useAgenda } from '../dispatch/plan-store.ts';
-import { isReadyAfter } from '../dispatch/selectors.ts';
-import { MaterialField } from '../filament/forms/product-fields.tsx';
-import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './spool-picker.tsx';
-import { changeValues, filamentFor, isDescribed, mismatchOf, replacementsFor } from './spool-change.ts';
-import { rankedIds } from './spool-ranking.ts';
-import { allOf, isWholeChange, type Loaded, type Start } from './direct-start.ts';
-import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
+import { changeValues, filamentFor, mismatchOf, replacementsFor } from './spool-change.ts';
+import { allOf, type Start } from './direct-start.ts';
+import { NO_RECORD } from './slot-choices.ts';
 import { AlreadyDone } from './already-done.tsx';
 import { NEW_FILAMENT, resolveSpool } from '../filament/new-spool.ts';
-
-const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
-
-/** Requires the `FilamentFields` that are shown. */
-function requireFilaments(values: Readonly<Record<string, unknown>>, context: z.RefinementCtx): void {
-  for (const [name, value] of Object.entries(values)) {
-    const slot = /^(?:material|colour)(\d*)$/.exec(name)?.[1];
-    if (slot !== undefined && isDescribed(String(values[`spool${slot}`])) && String(value).trim() === '')
-      context.addIssue({ code: 'custom', path: [name], params: { reason: 'empty' } });
-  }
-}
-
-const inWords = (translator: Translator, { material, colour }: PrintFilament) => ({
-  material,
-  colour: formatMaterial(translator, { colour }),
-});
-
-/** The values of `FilamentFields`: what the running print takes from the slot, or else what that is known to hold. */
-function filamentValues(
-  translator: Translator,
-  shop: Shop,
-  printer: Printer,
-  feed: Pick<Feed, 'slot' | 'from'>,
-) {
-  const printed = filamentFor(shop, printer, feed);
-  if (printed) return inWords(translator, printed);
-  const { content } = recordedSlots(shop, printer).find(({ slot }) => slot === feed.slot) ?? {};
-  // A guess could continue a print in the wrong material.
-  const usual = currentPrintId(printer) === null ? 'PLA' : '';
-  return { material: content?.material ?? usual, colour: content?.colour ?? '' };
-}
-
-/** Asks for the material and colour, if the choice has none. */
-function FilamentFields({ slot = '' }: Readonly<{ slot?: number | '' }>) {
-  const { t } = useTranslator();
-  if (!isDescribed(useWatch<Values>({ name: `spool${slot}` }))) return null;
-  return (
-    <>
-      <MaterialField name={`material${slot}`} label={t('forms.fields.material')} width={3} />
-      <TextField name={`colour${slot}`} label={t('forms.fields.colour')} width={3} />
-    </>
-  );
-}
-
-/** Whether the printer only waits for filament, so that a recorded spool may start a print at once. */
-function useWaitsForSpool(printer: string): boolean {
-  const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('spool', live, tables));
-  return isReady === true;
-}
-
-/**
- * Returns the start of the job that a spool was suggested for. A printer that reports its filament has yet to confirm
- * the change, so its start is left to dispatch.
- */
-function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
-  const change = useAgenda(({ spoolChanges }) =>
-    spoolChanges.find((candidate) => candidate.printer === printer),
-  );
-  const isDelayed = useAgenda(({ delay }) => delay !== null);
-  const waits = useWaitsForSpool(printer);
-  const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
-    const reports = Boolean(connection?.machine.trays.length) || (status && emptyToolsOf(status).length > 0);
-    return status?.state === 'idle' && !reports ? jobView(jobs.get(change?.job))?.name : undefined;
-  });
-  return (loaded) =>
-    change && name && waits && !isDelayed && isWholeChange(change.loads, loaded)
-      ? { name, command: { type: 'job.start', id: change.job, printer } }
-      : null;
-}
+import { useSpoolStart, useWaitsForSpool } from './spool-start.ts';
+import {
+  FILAMENT_FIELDS,
+  FilamentFields,
+  filamentValues,
+  formatFilament,
+  requireFilaments,
+} from './filament-fields.tsx';
 
 type ChangeProps = Readonly<{
   printer: Printer;
@@ -172,7 +101,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       const loaded = [current.loaded[(feed.slot ?? 0) - 1] ?? '', spool].find(isLoaded);
       return {
         ...initial,
-        ...inWords(translator, wrong.has),
+        ...formatFilament(translator, wrong.has),
         spool: loaded ?? (isUnrecorded ? NO_RECORD : NEW_FILAMENT),
       };
     };
@@ -360,130 +289,3 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
 const isReplaced = (occupant: string | null, { from, next }: Feed, spools: Shop['spools']) =>
   spools.get(from)?.retired === true ||
   (occupant !== null && occupant !== from && occupant !== next && spools.get(occupant)?.tag === '');
-
-export const Load = z.object({ spool: z.string(), slot: z.int(), replaces: z.string().nullable() });
-type LoadProps = Readonly<{ printer: Printer; loads: readonly z.output<typeof Load>[] }>;
-
-/** Loads several slots for the next job. It holds the suggestion still while a person fetches the spools. */
-export function LoadSpools({ printer, loads }: LoadProps) {
-  const { t } = useTranslator();
-  const { id } = printer;
-  const tables = useReplica((replica) => replica.tables);
-  const field = (slot: number) => `slot${slot}`;
-  const choicesFor = (spool: string) =>
-    rankedIds(
-      tables,
-      { first: [spool], like: tables.filaments.get(tables.spools.get(spool)?.filament) },
-      (choice) => !choice.spool.retired && choice.spool.printingMg === 0,
-    );
-  return (
-    <CommandForm
-      title={t('tasks.spool.titleSeveral', { printer: id })}
-      description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
-      submit={t('tasks.spool.loaded', { count: loads.length })}
-      schema={z.object(Object.fromEntries(loads.map(({ slot }) => [field(slot), Id])))}
-      defaults={Object.fromEntries(loads.map(({ slot, spool }) => [field(slot), spool]))}
-      command={(values) => {
-        const spools = loads.map(({ slot }) => values[field(slot)] ?? '');
-        const commands = loads.map(({ slot, replaces }, position): SingleInput => {
-          const hasMoved = replaces !== null && spools.slice(0, position).includes(replaces);
-          const from = hasMoved ? null : replaces;
-          return { type: 'printer.changeSpool', id, slot, from, spool: spools[position] ?? '' };
-        });
-        return { type: 'batch', commands };
-      }}
-    >
-      {loads.map(({ slot, spool }) => (
-        <SpoolPicker
-          key={slot}
-          name={field(slot)}
-          label={t('materials.slot', { slot: slotLabel(printer, slot) })}
-          hint={tables.spools.get(spool)?.location}
-          values={() => choicesFor(spool)}
-        />
-      ))}
-    </CommandForm>
-  );
-}
-
-/** Says what the slots hold already, where the printer's report and the records leave that open. */
-export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slot?: number | undefined }>) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const { id } = printer;
-  // The command names what the person saw, so that it is refused if someone else was quicker.
-  const [rows] = useState(() => slotChoices(useReplica.getState().tables, printer, slot));
-  const tables = useReplica((replica) => replica.tables);
-  const answers = (values: Partial<Values>) =>
-    rows.flatMap((row) => {
-      const [spool = '', material = '', colour = ''] = ['spool', 'material', 'colour'].map(
-        (name) => values[`${name}${row.slot}`],
-      );
-      return spool === '' ? [] : { ...row, spool, material, colour };
-    });
-  return (
-    <CommandForm
-      title={t('tasks.choose.title', { printer: id, count: rows.length })}
-      description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
-      submit={t('forms.save')}
-      schema={z.record(z.string(), z.string()).superRefine(requireFilaments)}
-      defaults={Object.fromEntries(
-        rows.flatMap(({ slot, from, preselected }) =>
-          Object.entries({
-            spool: preselected,
-            ...filamentValues(translator, tables, printer, { slot, from }),
-          }).map(([name, value]) => [`${name}${slot}`, value]),
-        ),
-      )}
-      isBlocked={(values) => answers(values).length === 0}
-      command={(values) =>
-        allOf(
-          ...answers(values).flatMap((answer) => {
-            const { material, colour } = answer;
-            const { spool, add } = resolveSpool(tables, answer.spool, answer.from, { material, colour });
-            return [add, answerCommand(id, { ...answer, spool })];
-          }),
-        )
-      }
-    >
-      <AlreadyDone when={rows.every(({ slot, from }) => (printer.loaded[slot - 1] ?? null) !== from)} />
-      {rows.map((row) => (
-        <SlotField key={row.slot} row={row} isOnly={rows.length === 1} />
-      ))}
-    </CommandForm>
-  );
-}
-
-function SlotField({ row, isOnly }: Readonly<{ row: SlotChoice; isOnly: boolean }>) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const { slot, label, tray, offered } = row;
-  const name = `spool${slot}`;
-  const taken = Object.entries(useWatch<Values>()).flatMap(([other, value]) =>
-    other !== name && other.startsWith('spool') && !OTHER_CHOICES.has(value ?? '') ? value : [],
-  );
-  const reported = tray?.loaded === false ? t('materials.emptySlot') : formatReported(translator, tray);
-  return (
-    <>
-      <SpoolPicker
-        inline={isOnly}
-        replaces={row.from}
-        name={name}
-        label={t('printers.slots.about', { slot: label, text: reported })}
-        others={(value) => ({
-          value,
-          title: t(OTHER_CHOICES.get(value) ?? 'tasks.choose.later'),
-          icon: value === ADD && <Swatch hex={tray?.colourHex} />,
-        })}
-        values={() => [...offered.filter((value) => !taken.includes(value)), ...(isOnly ? [] : [''])]}
-      />
-      <FilamentFields slot={slot} />
-    </>
-  );
-}
-
-const OTHER_CHOICES = new Map<string, 'printers.slots.add' | 'tasks.choose.empty' | 'tasks.spool.noRecord'>([
-  [ADD, 'printers.slots.add'],
-  [UNLOAD, 'tasks.choose.empty'],
-  [NO_RECORD, 'tasks.spool.noRecord'],
-]);
