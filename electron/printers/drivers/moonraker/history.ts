@@ -5,7 +5,8 @@ import { ageOf } from '../host-records.ts';
 import { type HttpClient, parseJson } from '../http.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { History, type Job } from './messages.ts';
-import { type Tracker, pastRun } from './tracker.ts';
+import type { Tracker } from './tracker.ts';
+import { pastRun } from './outcomes.ts';
 
 const PAGE = 50;
 const MAX_PAGE_BYTES = 8 * 1024 * 1024;

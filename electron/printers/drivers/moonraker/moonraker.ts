@@ -30,7 +30,8 @@ import {
 } from './messages.ts';
 import { excludeCommand, readLayout } from './objects.ts';
 import { type Expectation, sendChecked } from './refusals.ts';
-import { Tracker, pastRun, shutdownFault } from './tracker.ts';
+import { Tracker } from './tracker.ts';
+import { pastRun, shutdownFault } from './outcomes.ts';
 import { upload } from './upload.ts';
 import { optional, watch } from './watch.ts';
 

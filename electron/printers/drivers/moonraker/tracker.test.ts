@@ -4,7 +4,8 @@ import { Equipment } from './changers/equipment.ts';
 import type { ConsoleLine } from './console.ts';
 import { Job, type RawStatus } from './messages.ts';
 import { type Supply, supplyOf } from './power.ts';
-import { Tracker, pastRun } from './tracker.ts';
+import { Tracker } from './tracker.ts';
+import { pastRun } from './outcomes.ts';
 
 const ERROR = 'Move out of range: 999.000 0.000 0.400 [12.000]';
 const IDLE = {

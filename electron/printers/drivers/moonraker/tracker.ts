@@ -1,11 +1,5 @@
 /** Turns Klipper's objects, its console and Moonraker's history into reports. It does no I/O. */
-import {
-  OFFLINE_REPORT,
-  type PrinterFault,
-  type PrinterReport,
-  type Temperature,
-} from '#shared/contract/printer-status.ts';
-import type { PastRun } from '../driver.ts';
+import { OFFLINE_REPORT, type PrinterFault, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
@@ -15,17 +9,10 @@ import type { Fittings } from './fittings.ts';
 import type { Host, StoredConsole } from './host.ts';
 import { FIELDS, type Job, type RawStatus, Status } from './messages.ts';
 import { PrintComplaints } from './print-complaints.ts';
-import { SteadyReading, toTenths } from './sensors.ts';
-
-/** The endings in `print_stats.state` and in the history. */
-const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
-  ['complete', 'done'],
-  ['completed', 'done'],
-  ['cancelled', 'cancelled'],
-  ['error', 'failed'],
-  ['klippy_shutdown', 'failed'],
-  ['klippy_disconnect', 'failed'],
-]);
+import { SteadyReading } from './sensors.ts';
+import { commandFault, faultOf, firstLine } from './faults.ts';
+import { OUTCOMES } from './outcomes.ts';
+import { isActive, isHalted, positionOf, stateOf, temperaturesOf } from './status.ts';
 
 /** The statuses of a job during which Moonraker stopped. */
 const ORPHANED = ['interrupted', 'server_exit'];
@@ -47,29 +34,8 @@ const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
 const BOARD_LOST = /^Lost communication with MCU|^MCU '.*' spontaneous restart/;
 const BOARD_MISSING = /Unable to connect/;
 const MAIN_BOARD_MISSING = /^mcu 'mcu': Unable to connect/;
-const HEATER_FAULT = /not heating at expected rate|thermal runaway|\bADC\b/i;
+
 const COLD_CELSIUS = 50;
-
-/** A job that outlived Moonraker keeps the status and length from that moment, however it ended. */
-export function pastRun(job: Job, { lines, toLocal }: StoredConsole): PastRun | 'interrupted' {
-  const outcome = OUTCOMES.get(job.status);
-  if (outcome === undefined) return 'interrupted';
-  const run = { outcome, filamentUsedMm: job.filament_used };
-  if (outcome === 'done' || job.end_time === null) return run;
-  // Moonraker notes the start a moment late.
-  const fault = storedCause(lines, toLocal(job.end_time), toLocal((job.start_time ?? 0) - 1));
-  return fault === null ? run : { ...run, outcome: 'failed', fault };
-}
-
-/** Why Klipper shut down during a job, if the console still tells. */
-export function shutdownFault(job: Job, stored: StoredConsole): PrinterFault {
-  const run = pastRun(job, stored);
-  return faultOf(run === 'interrupted' ? null : (run.fault ?? null), 'firmware');
-}
-
-const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
-const isActive = ({ print_stats }: Status) =>
-  print_stats?.state === 'printing' || print_stats?.state === 'paused';
 
 type HostState = Readonly<Pick<Host, 'supply' | 'hasSwitch' | 'switchedOnAt' | 'storage'>>;
 
@@ -474,52 +440,4 @@ export class Tracker {
     const total = sliced === null ? elapsed / progress : elapsed + sliced * (1 - progress);
     return Number.isFinite(total) ? Math.round(total * (1 - progress)) : null;
   }
-}
-
-function positionOf({ virtual_sdcard: card }: Status): PrinterReport['filePosition'] {
-  const byte = card?.file_position ?? null;
-  const sizeBytes = card?.file_size ?? null;
-  // Klipper counts a line ending after the last line, even if there is none.
-  return byte === null || sizeBytes === null ? null : { byte: Math.min(byte, sizeBytes), sizeBytes };
-}
-
-function stateOf(state: string | null | undefined): PrinterReport['state'] {
-  if (state === 'printing' || state === 'paused') return state;
-  return state === 'standby' || OUTCOMES.has(state) ? 'idle' : 'busy';
-}
-
-/** Klipper follows the cause with paragraphs of advice. */
-const firstLine = (message: string | null | undefined) => message?.trim().split('\n')[0] ?? '';
-
-function faultOf(message: string | null, otherwise: PrinterFault['kind']): PrinterFault {
-  const text = firstLine(message);
-  return {
-    kind: /heater|temp\b|temperature|thermal|\bADC\b/i.test(text) ? 'temperature' : otherwise,
-    code: '',
-    text,
-  };
-}
-
-/**
- * An error that Klipper survived, and keeps until the next print. Most that mention a temperature are the file's
- * mistakes, such as "Extrude below minimum temp".
- */
-function commandFault(message: string | null): PrinterFault {
-  const text = firstLine(message);
-  return HEATER_FAULT.test(text)
-    ? { kind: 'temperature', code: '', text, past: true }
-    : { kind: 'other', code: '', text };
-}
-
-function temperaturesOf(status: Status): Temperature[] {
-  const sensors = [
-    ['bed', status.heater_bed],
-    ['chamber', status['heater_generic chamber']],
-    ['chamber', status['temperature_sensor chamber']],
-  ] as const;
-  return sensors.flatMap(([heater, sensor]) =>
-    typeof sensor?.temperature === 'number'
-      ? [{ heater, actual: toTenths(sensor.temperature), target: sensor.target }]
-      : [],
-  );
 }
