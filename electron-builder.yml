@@ -1,5 +1,5 @@
 # Installer configuration, used by `npm run dist`.
-# electron/desktop/app.ts repeats this ID.
+# electron/desktop/run.ts repeats this ID.
 appId: example.printraft.desktop
 productName: PrintRaft
 copyright: Copyright © 2026 The PrintRaft authors

@@ -5,7 +5,7 @@ import { formatAddress } from '#shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { writeCrashReport } from './node/crash.ts';
 import { commandArguments, parseDesktopArguments } from './node/config/desktop-options.ts';
-import { runDesktop } from './desktop/app.ts';
+import { runDesktop } from './desktop/run.ts';
 import { systemKeychain } from './desktop/keychain.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';

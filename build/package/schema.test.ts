@@ -67,7 +67,7 @@ describe('electron-builder.yml', () => {
 
 describe('Windows installer', () => {
   it('gives its shortcut the ID under which the app sends notifications', async () => {
-    const source = await readFile(join(ROOT, 'electron/desktop/app.ts'), 'utf8');
+    const source = await readFile(join(ROOT, 'electron/desktop/run.ts'), 'utf8');
     expect(source).toContain(`setAppUserModelId('${config.appId}')`);
   });
 

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, Menu, powerMonitor, powerSaveBlocker, session } from 'electron';
 import type { PageActionId } from '#shared/contract/actions.ts';
-import { errorMessage } from '#shared/contract/error-message.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
@@ -19,10 +18,9 @@ import { createMenuBar } from './menu-bar.ts';
 import { createProtocolHandler } from './protocol.ts';
 import { SCHEME } from './origin.ts';
 import { secureSession } from './security-policy.ts';
-import { watchPowerEvents, type Suspendable } from './power.ts';
+import { type Suspendable, watchPowerEvents } from './power.ts';
 import { createStatusIndicators } from './status-indicators.ts';
-import { ensureProfileDir } from './profile.ts';
-import { type QuitState, installQuitHandlers } from './quit.ts';
+import { installQuitHandlers, type QuitState } from './quit.ts';
 import { createDesktopServices } from './services.ts';
 import { handleDeepLinks } from './deep-links/handler.ts';
 import { HIDDEN_FLAG } from './login-item/login-item.ts';
@@ -30,15 +28,14 @@ import type { LogFile } from './logs/log-file.ts';
 import { openSettings } from './settings/settings.ts';
 import { createTranslatorStore } from './settings/translator-store.ts';
 import { createSaveAs } from './save-as.ts';
-import { registerScheme } from './scheme.ts';
 import { renderErrorPage } from './error-page.ts';
 import {
   describeLockedFile,
-  describeUpgrade,
   describeStartupError,
+  describeUpgrade,
   type ErrorDescription,
 } from './startup-error.ts';
-import { type RendererConnection, connectRenderer } from './ipc/renderer-connection.ts';
+import { connectRenderer, type RendererConnection } from './ipc/renderer-connection.ts';
 import { type AppWindow, openWindow } from './window.ts';
 import type { WindowSession } from '../api/client-session.ts';
 import { allowsFor } from '#shared/contract/requirements.ts';
@@ -109,57 +106,13 @@ const NO_ERROR: ErrorDescription = { message: '', help: '' };
 const USABLE_WAIT_MS = 3_000;
 
 /** Deep links from macOS, which can arrive before the window exists. */
-type LinkInbox = { readonly early: string[]; open: (link: string) => void };
+export type LinkInbox = { readonly early: string[]; open: (link: string) => void };
 
-/**
- * Runs the app until it quits. Must be called before Electron is ready.
- * @returns a function that exits immediately with the given code, in any state
- */
-export function runDesktop(options: DesktopOptions): (code: number) => void {
-  const quitState: QuitState = { quitting: false };
-  const exit = (code: number) => {
-    quitState.quitting = true;
-    options.logs.flush();
-    app.exit(code);
-  };
-  if (!registerScheme()) {
-    app.relaunch({ args: ['--require', options.early, ...process.argv.slice(1)] });
-    exit(0);
-    return exit;
-  }
-  app.setName('PrintRaft');
-  // Windows shows notifications only under the ID of the installer's shortcut.
-  if (process.platform === 'win32') app.setAppUserModelId('example.printraft.desktop');
-  app.setPath('userData', ensureProfileDir(options.profileRoot));
-  // Defence in depth: the pages never use the network, so disable name resolution.
-  app.commandLine.appendSwitch('host-resolver-rules', 'MAP * ~NOTFOUND');
-  app.commandLine.appendSwitch('disable-background-networking');
-  // The main thread blocks on this cache, which would stall the workstation if the disk hangs.
-  app.commandLine.appendSwitch('disable-gpu-shader-disk-cache');
-  // Format date inputs in the page's language instead of the system's.
-  app.commandLine.appendSwitch('enable-blink-features', 'LangAttributeAwareFormControlUI');
-  if (!app.requestSingleInstanceLock()) {
-    options.log.info('PrintRaft is already running; showing its window.');
-    exit(0);
-    return exit;
-  }
-  const early: string[] = [];
-  const linkInbox: LinkInbox = { early, open: (link) => early.push(link) };
-  app.on('open-url', (event, link) => {
-    event.preventDefault();
-    linkInbox.open(link);
-  });
-  app
-    .whenReady()
-    .then(() => open(options, quitState, linkInbox))
-    .catch((cause: unknown) => {
-      options.log.fatal(errorMessage(cause));
-      exit(1);
-    });
-  return exit;
-}
-
-async function open(options: DesktopOptions, quitState: QuitState, linkInbox: LinkInbox): Promise<void> {
+export async function openApp(
+  options: DesktopOptions,
+  quitState: QuitState,
+  linkInbox: LinkInbox,
+): Promise<void> {
   const { log, build, profileRoot } = options;
   const settings = await openSettings(join(profileRoot, 'desktop', 'settings.json'));
   const translatorStore = createTranslatorStore(settings, () => app.getPreferredSystemLanguages());
