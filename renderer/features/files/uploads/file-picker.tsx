@@ -4,7 +4,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { addFiles } from './upload-context.ts';
-import { lineOf, takesAttachments, type UploadTarget } from './uploader.ts';
+import { lineOf, takesAttachments, type UploadTarget } from './upload-target.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 

@@ -11,7 +11,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { usePickFiles } from './file-picker.tsx';
 import { UploadRow } from './upload-panel.tsx';
-import { draftOf, type Upload } from './uploader.ts';
+import { draftOf } from './upload-target.ts';
+import type { Upload } from './upload.ts';
 
 /** The uploads that the open form has not taken yet. */
 export function useFormUploads(): readonly Upload[] {

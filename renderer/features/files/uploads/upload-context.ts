@@ -2,16 +2,9 @@ import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import type { LibraryClient } from '../library-client.ts';
-import {
-  addToOf,
-  attachmentsIn,
-  copiesIn,
-  draftOf,
-  printerOf,
-  type Upload,
-  type Uploader,
-  type UploadTarget,
-} from './uploader.ts';
+import { addToOf, draftOf, printerOf, type UploadTarget } from './upload-target.ts';
+import { attachmentsIn, copiesIn, type Upload } from './upload.ts';
+import type { Uploader } from './uploader.ts';
 import { getOperator } from '../../../store/access/auth-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { partsOfFile } from '../parts.ts';

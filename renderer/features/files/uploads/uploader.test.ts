@@ -9,7 +9,9 @@ import { file, fileId, fileRecord, model, plate } from '#shared/domain/testing/f
 import { CLIP, ModelShop } from '#shared/domain/testing/slicing.ts';
 import { withChanges } from '../../../store/replica/tables.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { createUploader, type Upload, type UploadTarget } from './uploader.ts';
+import { createUploader } from './uploader.ts';
+import type { Upload } from './upload.ts';
+import type { UploadTarget } from './upload-target.ts';
 import { partsOfFile } from '../parts.ts';
 import { mixedFile, MixedShop } from '#shared/domain/testing/mixed.ts';
 import { tagOrder, TagShop } from '#shared/domain/testing/personalised.ts';

@@ -1,6 +1,6 @@
 /** Uploads files one at a time, tracks their progress and queues their jobs. */
 import { createStore, type StoreApi } from 'zustand';
-import { isPrintableName, MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import type { Attachment } from '#shared/domain/files/attachment-schema.ts';
 import type { Attach, TransferError } from '#shared/contract/uploads.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
@@ -17,74 +17,20 @@ import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 import type { FillTarget } from '../../personalised/fill-target.ts';
 import { plateFor, questionByName, questionOnPart } from './version-question.ts';
 import { linesNamedIn } from '#shared/domain/orders/named-line.ts';
-import { type ReturnedPlate, returnedPlates } from '#shared/domain/parts/returned-plates.ts';
+import { returnedPlates } from '#shared/domain/parts/returned-plates.ts';
 import { waitingModels } from '#shared/domain/slicing/downloads.ts';
-
-/**
- * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
- * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads. With
- * `attaches`, that form also takes attachments.
- * `part` adds it to the library as a plate of that part, or as its model.
- * `addTo` adds it to the library, and then to the form of that order. An attachment goes straight to the order.
- * `customer` is like `queue`, but also orders one of each model in that name.
- * `line` makes it the file of that order line.
- */
-export type UploadTarget =
-  | 'library'
-  | 'queue'
-  | FillTarget
-  | Readonly<
-      | { printer: string }
-      | { draft: string; attaches?: boolean }
-      | { part: string }
-      | { addTo: string }
-      | { customer: string }
-    >;
-
-export const printerOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'printer' in target ? target.printer : undefined;
-
-export const draftOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'draft' in target ? target.draft : undefined;
-
-export const lineOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'line' in target ? target : undefined;
-
-export const addToOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'addTo' in target ? target.addTo : undefined;
-
-const recordsOf = (uploads: readonly Upload[]): LibraryFile[] =>
-  uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
-
-/** The ids of the library files, once for each copy. */
-export const copiesIn = (uploads: readonly Upload[]): string[] =>
-  uploads.flatMap(({ status, copies = 1 }) =>
-    'record' in status ? Array<string>(copies).fill(status.record.id) : [],
-  );
-
-export const attachmentsIn = (uploads: readonly Upload[]): Attachment[] =>
-  uploads.flatMap(({ status }) => (status.state === 'attachment' ? status.attachment : []));
-
-export const isModelOrZip = ({ name }: File) => /\.(?:stl|obj|ste?p|zip)$|(?<!\.gcode)\.3mf$/i.test(name);
-
-export const takesAttachments = (target: UploadTarget) =>
-  typeof target === 'object' && ('addTo' in target || ('draft' in target && target.attaches === true));
-
-const isQueue = (target: UploadTarget) =>
-  target === 'queue' || (printerOf(target) ?? customerOf(target)) !== undefined;
-
-/** Drawings and notes are kept if they are dropped on an order, or along with models, which become one. */
-function attachOf(file: File, target: UploadTarget, dropped: readonly File[]): Attach | undefined {
-  if (!takesAttachments(target) && !(isQueue(target) && dropped.some(isModelOrZip))) return undefined;
-  if (/\.zip$/i.test(file.name)) return 'rest';
-  return isPrintableName(file.name) ? undefined : 'file';
-}
-
-const partIdOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'part' in target ? target.part : undefined;
-
-const customerOf = (target: UploadTarget) =>
-  typeof target === 'object' && 'customer' in target ? target.customer : undefined;
+import {
+  addToOf,
+  attachOf,
+  customerOf,
+  draftOf,
+  isQueue,
+  lineOf,
+  partIdOf,
+  printerOf,
+  type UploadTarget,
+} from './upload-target.ts';
+import { attachmentsIn, recordsOf, type Upload, type UploadStatus } from './upload.ts';
 
 /** The question whether a sliced file is that of a model that work waits for, if there is one. */
 export function offerFor(shop: Shop, { id }: LibraryFile): ItemOf<'samePart'> | undefined {
@@ -104,47 +50,6 @@ function mayBeMixed(shop: Shop, { plates: [plate, another] }: LibraryFile): bool
   const isByHand = shop.slicers.size === 0 || profilesOf(shop).length === 0;
   return !another && plate?.partCount === undefined && isByHand && waitingModels(shop).length > 1;
 }
-
-export type UploadStatus = Readonly<
-  | { state: 'waiting' }
-  | { state: 'sending'; sentBytes: number }
-  | { state: 'failed'; error: TransferError }
-  /** It was in a ZIP file. */
-  | { state: 'skipped'; error: TransferError }
-  /** `attachment`: it is stored, and waits for its order. */
-  | { state: 'attachment' | 'attached'; attachment: Attachment }
-  /** Its objects have PrintRaft's names, so its orders have it already. It has `strays` if anything is wrong with it. */
-  | { state: 'returned' | 'strays'; plates: readonly ReturnedPlate[] }
-  /**
-   * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
-   * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
-   * `offered`: it has an `offerFor`, which a person answers. `filled`: it is now the file of an order line.
-   * `unnamed`: it may make models that wait to be sliced, which a person chooses.
-   */
-  | {
-      state:
-        | 'added'
-        | 'known'
-        | 'uploaded'
-        | 'queued'
-        | 'filled'
-        | 'notQueued'
-        | 'incomplete'
-        | 'model'
-        | 'offered'
-        | 'unnamed';
-      record: LibraryFile;
-    }
->;
-
-export type Upload = Readonly<{
-  key: number;
-  file: File;
-  target: UploadTarget;
-  status: UploadStatus;
-  /** How often a ZIP file held these contents. */
-  copies?: number;
-}>;
 
 export type Uploader = Readonly<{
   store: StoreApi<Readonly<{ uploads: readonly Upload[] }>>;

@@ -20,7 +20,7 @@ import {
 } from '../../personalised/fill-target.ts';
 import { useLibrary, useShownPart } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
-import { isModelOrZip, type UploadTarget } from './uploader.ts';
+import { isModelOrZip, type UploadTarget } from './upload-target.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
