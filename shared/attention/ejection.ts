@@ -1,7 +1,7 @@
 /** What a printer needs whose ejection or cancellation does not end, or whose ejection nobody has described. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import { ejectingSince, ejectionLimitMs } from '../domain/ejection/duration.ts';
-import { isReachOpen, stopsShort } from '../domain/ejection/reach.ts';
+import { needsReachAnswer, stopsShort } from '../domain/ejection/reach.ts';
 import { obstacleOf } from '../domain/ejection/rules.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { MINUTE_MS } from '../lib/time.ts';
@@ -53,6 +53,6 @@ export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach' | '
   const last = shop.prints.get(printer.connection.lastPrint);
   const isAwaited = printer.clears === null && last !== undefined && obstacleOf(last) === 'reachUnknown';
   const isAssumed = printer.clears === 'assumed' && printer.ejectSnippet === '';
-  if (!isReachOpen(printer) && !isAwaited && !isAssumed) return null;
+  if (!needsReachAnswer(printer) && !isAwaited && !isAssumed) return null;
   return { ...about('reach', 'task', subject), action: 'describeEjection' };
 }

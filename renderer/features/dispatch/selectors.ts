@@ -1,5 +1,5 @@
 import { type KeyedStatus, statusKey } from '#shared/dispatch/status-key.ts';
-import { isHeld, printerBlock } from '#shared/domain/preflight/automatic.ts';
+import { isHeldByFailures, printerBlock } from '#shared/domain/preflight/automatic.ts';
 import { isAutomatic, newConfirmation } from '#shared/domain/machines/confirmation.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { asIfOn, isOnStandby } from '#shared/domain/machines/power.ts';
@@ -34,7 +34,7 @@ export const printOnPlate = ({ prints }: Shop, { id, state }: Printer) =>
 export function clearCommand(live: LivePrinter, shop: Shop) {
   const { printer, status } = live;
   const after = printer.connection ? printer.connection.lastPrint : printOnPlate(shop, printer)?.id;
-  const resume = isAutomatic(printer) && isHeld(printer, settingsOf(shop));
+  const resume = isAutomatic(printer) && isHeldByFailures(printer, settingsOf(shop));
   const isIdle = printer.state === 'ready' && printer.print === null && status?.state === 'idle';
   if (!canClearPlate(live) && !(resume && isIdle)) return null;
   return {

@@ -1,6 +1,6 @@
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { isFollowed } from '#shared/domain/ejection/reach.ts';
+import { hasKnownPath } from '#shared/domain/ejection/reach.ts';
 import { printerEjectionFields } from '#shared/domain/ejection/schema.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -98,7 +98,7 @@ const AREA_EDGES = ['clearsFromXMm', 'clearsToXMm', 'clearsFromYMm', 'clearsToYM
 function ReachFields({ printer }: PrinterProps) {
   const { t } = useTranslator();
   const { ejectSnippet = '', stackSize = '', clears } = useWatch<Record<string, string>>();
-  if (isFollowed({ ...printer, ejectSnippet, stackSize: Number(stackSize) || null }))
+  if (hasKnownPath({ ...printer, ejectSnippet, stackSize: Number(stackSize) || null }))
     return (
       <TextField
         name="pusherWidthMm"

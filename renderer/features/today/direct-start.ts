@@ -5,7 +5,7 @@ import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import { shutdownOf } from '#shared/domain/machines/power.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { isHeld } from '#shared/domain/preflight/automatic.ts';
+import { isHeldByFailures } from '#shared/domain/preflight/automatic.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { viewJob } from '#shared/domain/jobs/figures.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
@@ -37,7 +37,7 @@ export function directStart(
   const job = shop.jobs.get(jobId);
   const printer = shop.printers.get(printerId);
   if (!job || !printer || job.completedAt !== null || waitingCopies(job) === 0) return null;
-  if (isHeld(printer, settingsOf(shop)) || (job.printer ?? printerId) !== printerId) return null;
+  if (isHeldByFailures(printer, settingsOf(shop)) || (job.printer ?? printerId) !== printerId) return null;
   const plan = planStart(shop, job, { printer: printerId });
   if (!plan?.canStart) return null;
   const { command, warnings, loads, mapping } = plan.shown;

@@ -18,7 +18,10 @@ import { Decision, ObservedBy } from './schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { hasSettingChanged } from '../settings/handlers.ts';
 
-/** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
+/**
+ * Starts a job for the planner: `job.start`, under stricter conditions. `after` is the printer's `lastPrint` when the
+ * plan was made, so that an outdated plan is refused.
+ */
 export const dispatchJob = command(
   { permission: null },
   ById.extend({ printer: Id, after: Id.nullable(), decision: Decision }),
@@ -41,7 +44,7 @@ export const dispatchJob = command(
     );
     if (!result.ok) return result;
     const print = draft.get('printers', printer.id)?.print ?? '';
-    // No person has looked at the printer, so the start renews neither of these.
+    // No person has looked at the printer, so the start renews neither the confirmation nor the consent.
     editConnection(draft, printer.id, {
       confirmation: confirmation && { ...confirmation, usedBy: print },
       consent,
@@ -54,8 +57,9 @@ export const dispatchJob = command(
 const Ids = z.array(Id).readonly();
 
 /**
- * Renews the confirmations of the printers that were `seen` at `at`. Those in `lost` went unobserved for too long.
- * `ejecting` are prints that were seen running and will eject their part. That shows what is on the plate, even after a gap.
+ * Renews the plate confirmations of the printers that were `seen` at `at`, and voids those of the `lost` ones, which
+ * went unobserved for too long. `ejecting` lists running prints that will eject their part. Seeing such a print shows
+ * what is on the plate, so it renews the confirmation even after a gap.
  */
 export const observePrinters = command(
   { permission: null },
@@ -115,8 +119,8 @@ export const pauseDispatch = command(
 );
 
 /**
- * Called whenever a printer has restarted or gone unobserved for 60 s, possibly more than once for the same gap. Either
- * can hide a print from its panel, so it voids the confirmation, whether or not a start rests on it.
+ * Voids a printer's plate confirmation after a restart or 60 s unobserved, since either can hide a print that someone
+ * started at its panel. It may be called more than once for the same gap.
  */
 export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
   doubtIdentity(draft, id);

@@ -26,7 +26,10 @@ export function ejectionMs({ ejectSeconds, ejectSnippet }: Printer, source: Ejec
   return 1_000 * (ejectSeconds[source] ?? (source === 'snippet' ? statedSeconds(ejectSnippet) : 0));
 }
 
-/** How long an ejection may take before it is an alarm. One that has never been timed may wait for the bed to cool. */
+/**
+ * How long an ejection may take before it raises an alarm: 1.5 times as long as usual, plus 10 minutes. One that has
+ * never been timed gets at least 30 minutes, since it may wait for the bed to cool.
+ */
 export function ejectionLimitMs(printer: Printer, source: Ejection['source']): number {
   const expectedMs = ejectionMs(printer, source);
   const isTimed = source !== null && printer.ejectSeconds[source] !== null;
@@ -54,7 +57,10 @@ export function timeLeftMs(
   return Math.max(0, (since === null ? printingMs : since - now) + ejectMs);
 }
 
-/** Returns `ejectSeconds` after another ejection. The latest counts half, since cooling follows the room's temperature. */
+/**
+ * Returns `ejectSeconds` after another ejection. The latest has half the weight, since cooling follows the room's
+ * temperature: 600 s so far and then 800 s gives 700 s.
+ */
 export function withEjection({ ejectSeconds }: Printer, source: Ejection['source'], seconds: number) {
   if (source === null) return ejectSeconds;
   return { ...ejectSeconds, [source]: Math.round(((ejectSeconds[source] ?? seconds) + seconds) / 2) };

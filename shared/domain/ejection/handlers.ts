@@ -21,7 +21,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
 import { withEjection } from './duration.ts';
-import { isFollowed, statedObstacle } from './reach.ts';
+import { hasKnownPath, statedObstacle } from './reach.ts';
 import { ejectionObstacle, ejectionsLeft, type FilePlate, hasSkipped, planEjection } from './rules.ts';
 import { KnownCommands, type Obstacle } from './schema.ts';
 import { snippetFault } from './snippet.ts';
@@ -47,13 +47,14 @@ export const refillPrinter = command(
 );
 
 /**
- * Returns a refusal unless the sender may give the printer its snippet, that is safe, and the area that it is said to
- * clear exists. A snippet runs unattended after every print.
+ * Checks an edit of a printer's ejection. The cleared area must not be empty. A changed snippet must be safe and come
+ * from an admin, since it runs unattended after every print.
+ * @param oldSnippet the snippet before the change
  * @param printer as it would be after the change
  */
 export function checkEjection(
   draft: Draft,
-  from: string,
+  oldSnippet: string,
   printer: Printer,
   meta: Meta,
 ): CommandResult | null {
@@ -64,7 +65,7 @@ export function checkEjection(
       (printer[`clearsFrom${axis}Mm`] ?? 0) >= (printer[`clearsTo${axis}Mm`] ?? Infinity)
     )
       return refuse({ code: 'emptyArea', params: { axis } });
-  if (printer.ejectSnippet === from) return null;
+  if (printer.ejectSnippet === oldSnippet) return null;
   if (principal !== undefined && (usesV1(principal) || !can(draft.access, principal, 'settings.manage')))
     return forbidden('settings.manage');
   const fault = snippetFault(printer);
@@ -110,8 +111,9 @@ function reviewNextStart(draft: Draft, id: Id): void {
   const last = draft.get('prints', printer.connection?.lastPrint);
   // The last print's own ending is already in both counts, so it is added back.
   const left = { cycles: printer.maxCycles - printer.cycles + 1, plates: 1 };
-  const isVoid = last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
-  if (isVoid || !printer.selfClearing) withdrawConfirmation(draft, id);
+  const noLongerCounts =
+    last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
+  if (noLongerCounts || !printer.selfClearing) withdrawConfirmation(draft, id);
   const next = draft.get('prints', printer.print);
   const addedText = next?.attempt?.state === 'uploading' && next.attempt.ejection?.addedText;
   if (addedText && addedText !== planEjection(printer, plateOf(draft, next))?.addedText)
@@ -129,7 +131,7 @@ function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left =
   if (print.attempt?.ejection?.source === 'file' && !file?.ejects) return 'notMarked';
   // A snippet has been sent as it was, but a person may since have said that it clears less.
   const isSnippet = print.attempt?.ejection?.source === 'snippet';
-  const isNarrowed = isSnippet && printer.clears === 'area' && !isFollowed(printer);
+  const isNarrowed = isSnippet && printer.clears === 'area' && !hasKnownPath(printer);
   const marked = file && { ...file, ejects: true, inheritsEjection: !isSnippet && file.inheritsEjection };
   const obstacle = ejectionObstacle(printer, { file: marked, plate }, left);
   return obstacle ?? (isNarrowed ? statedObstacle(printer, plate) : null);
@@ -142,8 +144,9 @@ export function takePlate(draft: Draft, id: Id): void {
 }
 
 /**
- * Call once the printer's report has ended a print as done. The confirmation that permitted
- * its start has been renewed ever since (`printer.observe`), and now permits the next.
+ * Counts an ejection as a confirmation that the plate is clear. Call it once the printer's report has ended a print as
+ * done. The confirmation that permitted the print's start has been renewed ever since (`printer.observe`), and now
+ * permits the next start.
  * @param printer as it was before the ending, like `running`
  * @param ending as in `print.end`
  */
@@ -199,7 +202,10 @@ function followMark(draft: Draft, file: Id): void {
   for (const id of printers.map((printer) => printer.id).sort(byId)) reviewNextStart(draft, id);
 }
 
-/** Call after each command. After a print has counted, it may turn out to have failed or skipped an object, or lose its mark. */
+/**
+ * Call after each command. It takes back the confirmation from an ejection if the print turns out to have failed or
+ * skipped an object, or its file is no longer marked as ejecting.
+ */
 export function reviewEjections(draft: Draft): void {
   for (const { table, id, before } of draft.touched())
     if (table === 'files' && before && before.ejects !== draft.get(table, id)?.ejects) followMark(draft, id);
@@ -208,13 +214,16 @@ export function reviewEjections(draft: Draft): void {
     if (!print?.attempt?.ejection?.cleared || (print.outcome === 'done' && !hasSkipped(print))) continue;
     const printer = draft.get('printers', print.printer);
     if (printer?.connection?.lastPrint !== id) continue;
-    // A person's verdict on the parts must stay undoable, and no undo clears a plate.
+    // After a rejection, the plate is not marked as occupied, because undoing the rejection could not clear it again.
     if (hasSkipped(print) && printer.print === null && printer.cycles > 0) occupyPlate(draft, printer.id, id);
     else withdrawConfirmation(draft, printer.id);
   }
 }
 
-/** Withdraws a confirmation that came from an ejection, unless its start may have been sent. A person's stays. */
+/**
+ * Withdraws a confirmation that came from an ejection, unless the start that it permitted may have been sent. A
+ * person's confirmation stays.
+ */
 function withdrawConfirmation(draft: Draft, id: Id): void {
   const confirmation = draft.get('printers', id)?.connection?.confirmation;
   const state = draft.get('prints', confirmation?.usedBy)?.attempt?.state ?? 'uploading';

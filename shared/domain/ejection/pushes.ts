@@ -1,4 +1,7 @@
-/** Follows plain G-code to the moves that push parts off the bed. It runs in `apply`, so it uses no trigonometry. */
+/**
+ * Finds the moves in plain G-code that push parts off the bed. It runs in `apply`, so it uses no trigonometry, which
+ * runtimes round differently.
+ */
 import type { PlateObject } from '../files/schema.ts';
 import { commandsIn, effectsOf, type GcodeCommand, Toolhead } from './gcode.ts';
 import type { KnownCommands } from './schema.ts';
@@ -11,7 +14,10 @@ type Point = readonly [x: number, y: number];
 /** A straight move with the nozzle no higher than `heightMm`. */
 export type Push = Readonly<{ from: Point; to: Point; heightMm: number }>;
 
-/** A push has to end at the bed's edge, since one that ends at Y25 leaves a small part standing. Many scripts stop at Y1. */
+/**
+ * A push has to end within this distance of the bed's edge. Many scripts stop at Y1, but one that stops at Y25 leaves a
+ * small part standing.
+ */
 const EDGE_MM = 2;
 /** Footprints are rounded outwards. */
 const ROUNDING_MM = 1;
@@ -56,7 +62,7 @@ export function movesBelow(gcode: string, topMm: number, known?: KnownCommands):
     const step = minus(to, move.from);
     if (!(dot(step, step) > 0 && move.heightMm < topMm)) continue;
     const last = moves.at(-1);
-    // The way back meets nothing.
+    // A move back along the same line meets no part.
     if (last && retraces(last, move)) continue;
     if (last === undefined || !continues(last, move)) moves.push(move);
     else moves.splice(-1, 1, { from: last.from, to, heightMm: Math.max(last.heightMm, move.heightMm) });
@@ -84,8 +90,8 @@ export function endsOnBed(moves: readonly Push[], bed: Rectangle): boolean {
 export function reaches(push: Push, { x, y, heightMm }: PlateObject, widthMm: number): boolean {
   const step = minus(push.to, push.from);
   const length = lengthOf(push);
-  const ahead = x.flatMap((pointX) =>
-    y.map((other) => dot(minus([pointX, other], push.from), step) / length),
+  const ahead = x.flatMap((cornerX) =>
+    y.map((cornerY) => dot(minus([cornerX, cornerY], push.from), step) / length),
   );
   const middle = minus([(x[0] + x[1]) / 2, (y[0] + y[1]) / 2], push.from);
   return (
@@ -108,7 +114,8 @@ export function sweptAreas(pushes: readonly Push[], widthMm: number, roomMm = 0)
         .filter(({ from, to }) => from[across] === to[across] && sign * (to[along] - from[along]) > 0)
         .map(({ from }) => ({ at: from[across], start: sign * from[along] + roomMm }))
         .sort((a, b) => a.at - b.at);
-      // Each beginning is tried as the area's, so that a short push does not shorten the long ones beside it.
+      // Each lane's start is tried as the start of the area, so that a short push does not shorten the long ones beside
+      // it.
       return [...new Set(lanes.map(({ start }) => start))].flatMap((start) => {
         const bands: [number, number][] = [];
         for (const { at } of lanes.filter((lane) => lane.start <= start)) {

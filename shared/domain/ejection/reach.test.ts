@@ -3,7 +3,7 @@ import type { Plate, PlateObject } from '../files/schema.ts';
 import type { Printer } from '../model.ts';
 import { automaticShop } from '../testing/dispatch.ts';
 import { fileRecord, plate } from '../testing/files.ts';
-import { clearedArea, isReachOpen, reachObstacle } from './reach.ts';
+import { clearedArea, needsReachAnswer, reachObstacle } from './reach.ts';
 import { snippetFor } from './snippet.ts';
 
 const BASE = automaticShop('P1').printer('P1');
@@ -128,7 +128,7 @@ describe.each<[string, string, Partial<Printer>?]>([
 
   it('is asked about until a person answers, and goes on meanwhile if it did before', () => {
     const answers = [null, 'assumed', 'plate', 'area'] as const;
-    expect(answers.map((clears) => isReachOpen(saying({ clears })))).toEqual([true, true, false, false]);
+    expect(answers.map((clears) => needsReachAnswer(saying({ clears })))).toEqual([true, true, false, false]);
     expect(judge(saying({ clears: 'assumed' }), COLUMNS)).toBeNull();
   });
 });
@@ -146,7 +146,7 @@ describe('the cleared area', () => {
     ],
   ])('of %s leaves room for the head', (_, snippet, area) => {
     expect(clearedArea(printerWith(snippet))).toEqual(area);
-    expect(isReachOpen(printerWith(snippet))).toBe(false);
+    expect(needsReachAnswer(printerWith(snippet))).toBe(false);
   });
 
   it('is no limit if the whole plate is cleared, or if a person clears it', () => {

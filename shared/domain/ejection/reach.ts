@@ -1,6 +1,6 @@
 /**
- * Whether an ejection reaches every part. Plain moves are followed. Of anything else, such as a macro or a plate
- * changer, only a person can say what it clears.
+ * Whether an ejection reaches every part. The path of plain moves is worked out. For anything else, such as a macro or
+ * a plate changer, a person has to say what it clears.
  */
 import type { Plate } from '../files/schema.ts';
 import type { LibraryFile, Printer } from '../model.ts';
@@ -31,13 +31,13 @@ const bedOf = (printer: Printer, plate?: Plate): Rectangle => [
 const movesOf = (printer: Printer, gcode: string, topMm: number) =>
   movesBelow(gcode, topMm, printer.connection?.commands);
 
-/** Records are immutable, and the planner asks about every job. */
+/** Caches each printer's sample moves, because the planner asks about every job. Records are immutable. */
 const samples = new WeakMap<Printer, readonly Push[]>();
 
 /** The snippet's moves through a tall part that covers the bed. Empty if it clears the plate in a way that cannot be seen. */
 function sampleMoves(printer: Printer): readonly Push[] {
-  const known = samples.get(printer);
-  if (known) return known;
+  const cached = samples.get(printer);
+  if (cached) return cached;
   const paths = SAMPLE_HEIGHTS_MM.map((mm) => movesOf(printer, sampleSnippet(printer, mm), mm));
   const moves = printer.stackSize !== null || paths.includes(null) ? [] : (paths[0] ?? []);
   samples.set(printer, moves);
@@ -45,21 +45,21 @@ function sampleMoves(printer: Printer): readonly Push[] {
 }
 
 /** Whether the printer's snippet is plain moves that push, so that nobody has to say what it clears. */
-export const isFollowed = (printer: Printer): boolean => sampleMoves(printer).length > 0;
+export const hasKnownPath = (printer: Printer): boolean => sampleMoves(printer).length > 0;
 
 /** Whether the snippet's pushes stop before the bed's edge, so that it clears no plate. */
 export const stopsShort = (printer: Printer): boolean => endsOnBed(sampleMoves(printer), bedOf(printer));
 
 /** Whether it matters to the printer's ejection where the parts stand. */
 export const dependsOnPlaces = (printer: Printer): boolean =>
-  printer.selfClearing && (printer.clears === 'area' || isFollowed(printer));
+  printer.selfClearing && (printer.clears === 'area' || hasKnownPath(printer));
 
 /** Whether a person has yet to say what the printer's snippet or plate changer clears. */
-export const isReachOpen = (printer: Printer): boolean =>
+export const needsReachAnswer = (printer: Printer): boolean =>
   printer.selfClearing &&
   (printer.clears ?? 'assumed') === 'assumed' &&
   printer.ejectSnippet !== '' &&
-  !isFollowed(printer);
+  !hasKnownPath(printer);
 
 const statedArea = (printer: Printer): Rectangle => [
   [printer.clearsFromXMm ?? -Infinity, printer.clearsToXMm ?? Infinity],
@@ -68,7 +68,7 @@ const statedArea = (printer: Printer): Rectangle => [
 
 /** Equal for two printers with one snippet and size that reach the same parts. */
 export const reachKey = (printer: Printer) => [
-  isFollowed(printer) && printer.pusherWidthMm,
+  hasKnownPath(printer) && printer.pusherWidthMm,
   printer.clears === 'area' ? statedArea(printer) : printer.clears !== null,
 ];
 
@@ -91,21 +91,21 @@ export function statedObstacle(printer: Printer, plate: Plate | undefined): Obst
 /** Why the snippet, filled in for the plate as `gcode`, may leave a part behind, or null. */
 export function reachObstacle(printer: Printer, plate: Plate | undefined, gcode: string): Obstacle | null {
   const { heightMm = null, objects = [] } = plate?.scan ?? {};
-  const moves = isFollowed(printer) ? movesOf(printer, gcode, heightMm ?? Infinity) : null;
+  const moves = hasKnownPath(printer) ? movesOf(printer, gcode, heightMm ?? Infinity) : null;
   if (moves === null) return statedObstacle(printer, plate);
   if (heightMm === null) return 'heightUnknown';
   const bed = bedOf(printer, plate);
   const pushes = moves.filter((move) => leavesBed(move, bed));
   const places = placesOf(plate);
-  const [whole = bed] = places ?? [];
+  const [footprint = bed] = places ?? [];
   // Without its objects, a plate counts as one part if it has only one, and otherwise as full.
-  const [x, y] = whole;
-  const known = objects.length === 0 && places && plate?.objectCount === 1 ? [{ x, y, heightMm }] : objects;
+  const [x, y] = footprint;
+  const parts = objects.length === 0 && places && plate?.objectCount === 1 ? [{ x, y, heightMm }] : objects;
   const isCleared =
-    known.length > 0
-      ? known.every((object) => pushes.some((push) => reaches(push, object, printer.pusherWidthMm)))
-      : sweptAreas(pushes, printer.pusherWidthMm).some((area) => contains(area, whole));
-  return isCleared ? null : known.length > 0 ? 'outOfReach' : 'placeUnknown';
+    parts.length > 0
+      ? parts.every((object) => pushes.some((push) => reaches(push, object, printer.pusherWidthMm)))
+      : sweptAreas(pushes, printer.pusherWidthMm).some((area) => contains(area, footprint));
+  return isCleared ? null : parts.length > 0 ? 'outOfReach' : 'placeUnknown';
 }
 
 /**
@@ -123,7 +123,7 @@ export function clearedArea(printer: Printer, profile?: LibraryFile): BedArea | 
   const stated = printer.clears === 'area' ? [statedArea(printer)] : [];
   // The head comes down behind the parts.
   const areas =
-    isFollowed(printer) && !profile?.ejects ? sweptAreas(pushes, pusherWidthMm, pusherWidthMm / 2) : stated;
+    hasKnownPath(printer) && !profile?.ejects ? sweptAreas(pushes, pusherWidthMm, pusherWidthMm / 2) : stated;
   const size = ({ minX, maxX, minY, maxY }: BedArea) => Math.max(0, maxX - minX) * Math.max(0, maxY - minY);
   const [largest] = areas
     .map(([x, y]) => ({

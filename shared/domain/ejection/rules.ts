@@ -11,7 +11,10 @@ export type FilePlate = Readonly<{ file: LibraryFile | undefined; plate: Plate |
 
 export const heightOf = ({ plate }: FilePlate): number | null => plate?.scan?.heightMm ?? null;
 
-/** How many more prints may clear the plate, including a running one. `plates` is Infinity without a plate changer. */
+/**
+ * How many more prints may clear the plate before a person has to, including a running one. `plates` is Infinity
+ * without a plate changer.
+ */
 export function ejectionsLeft(printer: Printer): Readonly<{ cycles: number; plates: number }> {
   return {
     cycles: Math.max(0, printer.maxCycles - printer.cycles),
@@ -36,14 +39,15 @@ export function ejectionObstacle(
   if (heightMm === null && maxEjectHeightMm !== null) return 'heightUnknown';
   if ((heightMm ?? 0) > (maxEjectHeightMm ?? Infinity)) return 'tooTall';
   if (!file.ejects) return prepare(printer, subject).obstacle ?? limitReached(left);
-  // A person's mark speaks for the file's own plates, but not for other parts that are sliced with its end code.
+  // A person who marked a file as ejecting has vouched for its own plates, but not for other parts that are sliced with
+  // its end code.
   return (file.inheritsEjection ? statedObstacle(printer, subject.plate) : null) ?? limitReached(left);
 }
 
 const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
   plates <= 0 ? 'stackEmpty' : cycles <= 0 ? 'cycleLimit' : null;
 
-/** Returns what a new attempt stores, or undefined if ejection has nothing to do with it. */
+/** How a new attempt will eject its part, or undefined if neither the printer nor the file ejects. */
 export function planEjection(printer: Printer, subject: FilePlate): Ejection | undefined {
   const obstacle = ejectionObstacle(printer, subject);
   // A marked file runs its ejection, and takes a plate, even if that does not count as clearing the plate.

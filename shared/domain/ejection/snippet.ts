@@ -19,7 +19,8 @@ export const buildSize = (printer: Printer, plate: Plate | undefined, size: Size
 
 /**
  * The values of the slicers' placeholders, by name.
- * @param otherwise stands for each length that is not known. Unless it is NaN, parts in unknown places cover the bed.
+ * @param otherwise the value for each length that is not known. Unless it is NaN, a part whose place is unknown is
+ * taken to cover the bed.
  */
 function variablesOf(printer: Printer, plate: Plate | undefined, heightMm: number, otherwise: number) {
   const variables = new Map<string, number>();
@@ -74,12 +75,16 @@ const endMacroMoves = (known: KnownCommands = {}) =>
       effects.some((effect) => effect.startsWith('move')),
   );
 
-/** Follows the snippet from the lowest place at which it can start. `heightMm` is NaN if it is unknown. */
+/**
+ * Runs through the snippet from the lowest height at which it can start, and returns its first unsafe command.
+ * `heightMm` is NaN if it is unknown.
+ */
 function findHazard(filled: string, printer: Printer, heightMm: number): SnippetFault | null {
   const known = printer.connection?.commands;
   const head = new Toolhead();
   head.position.Z = (heightMm || 0) + CLEARANCE_MM;
-  // This knows the height only once the snippet has stated it, since the end code may have lifted the head any distance.
+  // This second head knows its height only once the snippet has set it, since the end code may have lifted the nozzle
+  // any distance.
   const stated = new Toolhead();
   let isPushedOff = false;
   let motorsOffBy: string | null = null;

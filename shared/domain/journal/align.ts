@@ -1,6 +1,7 @@
 /**
- * Says whether a sighting is a run that the journal already has, and otherwise where it belongs. Ids decide first, and
- * then the order in which its witness saw things. Times only choose between what is left, since clocks get set. Pure.
+ * Matches a sighting, which is one report of a run, to a print that is on record, or else finds where a new one
+ * belongs. Ids decide first, and then the order in which the witness (the workstation or history that reports it) saw
+ * things. Times only choose among what is left, since clocks get set.
  */
 import type { LiveState, Print } from '../model.ts';
 import type { Connection, RunIdentity } from '../printers/connection-schema.ts';
@@ -33,11 +34,16 @@ export const toShown = (run: Result): Connection['shown'] => ({
   ...((run.outcome ?? 'done') !== 'done' && { wasStopped: true }),
 });
 
-/** A run that was stopped does not succeed later, so without an id such a result is that of a reprint. */
+/**
+ * Whether a result is that of a reprint. A stopped run does not succeed later, so if the printer showed clip.gcode as
+ * stopped and now shows it as done, without a run id, it was printed again.
+ */
 export const isReprintOf = (shown: Connection['shown'], run: Result): boolean =>
   shown !== 'nothing' && shown?.wasStopped === true && run.outcome === 'done' && !run.runId;
 
-/** Whether the records have a run as the one that its printer shows. A file name that they lack is news. */
+/**
+ * Whether the records already have this run as the one that the printer shows. They do not if they lack its file name.
+ */
 export function isShown({ shown }: Connection, run: Result): boolean {
   if (shown === null || shown === 'nothing' || isReprintOf(shown, run)) return false;
   return mayBeSameRun(shown, identityOf(run)) && (shown.file !== null || run.file === null);
@@ -46,7 +52,7 @@ export function isShown({ shown }: Connection, run: Result): boolean {
 const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
 const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
 
-const mayBe = (print: Print, run: Identity) =>
+const mayBeRun = (print: Print, run: Identity) =>
   mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, run);
 
 /** Whether the printer has said how a run ended. Any other run may have been interrupted and repeated. */
@@ -82,26 +88,31 @@ type Evidence = Readonly<{
 }>;
 
 /**
+ * Finds the print for a sighting, or else the print that a new run precedes.
  * @param runs from `runsOn`
  * @param now epoch ms
  * @param live given if the printer's owner is reporting what the printer shows now
  */
 export function align(
   runs: readonly Print[],
-  told: Sighting,
+  reported: Sighting,
   now: number,
   live?: Readonly<{ connection: Connection; isActive: boolean }>,
 ): Alignment {
-  const { historyKey, endedAt = now, startedAt = endedAt } = told;
-  const sighting = { ...told, startedAt, endedAt };
-  const candidates = runs.filter((print) => mayBe(print, told) && agree(print.run?.historyKey, historyKey));
+  const { historyKey, endedAt = now, startedAt = endedAt } = reported;
+  const sighting = { ...reported, startedAt, endedAt };
+  const candidates = runs.filter(
+    (print) => mayBeRun(print, reported) && agree(print.run?.historyKey, historyKey),
+  );
   const evidence = { runs, candidates, open: openRuns(runs, sighting), sighting };
   const print =
     candidates.find(({ id }) => id === live?.connection.external?.print) ??
     (live?.isActive
-      ? resumed(evidence, live.connection)
-      : (identified(evidence) ??
-        (historyKey ? listed(evidence) : (lastResult(evidence, live?.connection) ?? witnessed(evidence)))));
+      ? matchRunning(evidence, live.connection)
+      : (matchById(evidence) ??
+        (historyKey
+          ? matchHistoryEntry(evidence)
+          : (matchShownResult(evidence, live?.connection) ?? matchWitnessed(evidence)))));
   const next = live || print ? undefined : evidence.open.find((other) => isLater(other, sighting, now));
   return { print, next };
 }
@@ -113,7 +124,7 @@ export const isLastRun = (runs: readonly Print[], { id }: Print): boolean =>
 function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): readonly Print[] {
   if (historyKey) return runs.slice(runs.findLastIndex(({ run }) => run?.historyKey) + 1);
   const known = runs.findIndex(({ id }) => id === order?.after);
-  // An archived print has lost its place, but not its number.
+  // An archived print is not among the runs, but its id still says which came later.
   return known >= 0 ? runs.slice(known + 1) : runs.filter(({ id }) => byId(id, order?.after ?? '') > 0);
 }
 
@@ -129,17 +140,19 @@ function isLater(print: Print, sighting: Evidence['sighting'], now: number): boo
   return startedAt > sighting.startedAt && startedAt <= now && (!sighting.newest || outcome === 'running');
 }
 
-function identified({ candidates, sighting: { print, historyKey, runId } }: Evidence): Print | undefined {
+function matchById({ candidates, sighting: { print, historyKey, runId } }: Evidence): Print | undefined {
   const hasId = (candidate: Print) =>
     (Boolean(historyKey) && candidate.run?.historyKey === historyKey) ||
     (Boolean(runId) && runIdOf(candidate) === runId);
   return candidates.find(({ id }) => id === print) ?? candidates.findLast(hasId);
 }
 
-/** A run that is under way may be one that a person records by hand, or one that was given up for lost. */
-function resumed(evidence: Evidence, { owedFiles, history, shown }: Connection): Print | undefined {
+/**
+ * Matches a run that is under way. It may be a print that a person records by hand, or one that was given up for lost.
+ */
+function matchRunning(evidence: Evidence, { owedFiles, history, shown }: Connection): Print | undefined {
   const { file, startedAt } = evidence.sighting;
-  const known = identified(evidence);
+  const known = matchById(evidence);
   return evidence.candidates.findLast((print) => {
     const { attempt, run, outcome, endedAt } = print;
     if (attempt === null && run === null) return outcome === 'running';
@@ -155,12 +168,15 @@ function resumed(evidence: Evidence, { owedFiles, history, shown }: Connection):
   });
 }
 
-/** A printer goes on showing the result of its last run, until that is dismissed. */
-function lastResult({ runs, candidates, sighting }: Evidence, connection?: Connection): Print | undefined {
+/** Matches a result on the printer's screen, where the last run stays until someone dismisses it. */
+function matchShownResult(
+  { runs, candidates, sighting }: Evidence,
+  connection?: Connection,
+): Print | undefined {
   if (sighting.seen !== 'result' || sighting.file === null) return undefined;
   const print = candidates.findLast((candidate) => fileOf(candidate) === sighting.file);
   if (print === undefined) return undefined;
-  // Another workstation may tell late of an upload's result, and no other run has that name.
+  // Another workstation may report an upload's result late. No other run has an upload's name.
   if (connection === undefined && print.attempt !== null) return print;
   const shown = connection?.shown ?? null;
   const isReplaced = (shown === 'nothing' && !sighting.runId) || isReprintOf(shown, sighting);
@@ -170,7 +186,10 @@ function lastResult({ runs, candidates, sighting }: Evidence, connection?: Conne
   return print.endedAt === null || isNewest || isLastRun(runs, print) ? print : undefined;
 }
 
-/** A start or an end that is dated after the run's end was recorded is from a clock that was ahead. */
+/**
+ * Whether the print had begun when the sighted run ended. A start that is dated after the print's end was recorded
+ * comes from a clock that was ahead, so the earlier time counts.
+ */
 const hasBegun = ({ run, startedAt }: Print, { endedAt }: Evidence['sighting']) =>
   run?.seen === 'result' || endedAt > Math.min(startedAt, run?.recordedAt ?? Infinity);
 
@@ -183,16 +202,24 @@ function nearest(prints: readonly Print[], at: number): Print | undefined {
   return prints.toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** A workstation that was cut off or asleep may be wrong about the time, but has counted the runs of each file. */
-function witnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
+/**
+ * Matches a run that a workstation saw while it was cut off. Its clock may be wrong, but it has counted each file's
+ * runs: its second run of clip.gcode is the second on record since.
+ */
+function matchWitnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
   const { file, order, previous, endedAt } = sighting;
-  const same = order && file !== null ? open.filter((print) => fileOf(print) === file) : [];
-  const told = same.slice(0, Math.max(order?.index ?? 0, 1 + same.findIndex(({ id }) => id === previous)));
+  const runsOfFile = order && file !== null ? open.filter((print) => fileOf(print) === file) : [];
+  const accountedFor = runsOfFile.slice(
+    0,
+    Math.max(order?.index ?? 0, 1 + runsOfFile.findIndex(({ id }) => id === previous)),
+  );
   const found = nearest(
-    candidates.filter((print) => !told.includes(print) && print.id !== previous && overlaps(print, sighting)),
+    candidates.filter(
+      (print) => !accountedFor.includes(print) && print.id !== previous && overlaps(print, sighting),
+    ),
     endedAt,
   );
-  const next = same.slice(told.length).find((print) => candidates.includes(print));
+  const next = runsOfFile.slice(accountedFor.length).find((print) => candidates.includes(print));
   if (found !== undefined || next === undefined) return found;
   // One of the clocks was wrong if the printer was busy with another print at that time.
   const isMisdated = runs.some(
@@ -205,8 +232,11 @@ function witnessed({ runs, candidates, open, sighting }: Evidence): Print | unde
     : undefined;
 }
 
-/** A history's entries come in order, and a run with a result must have one, however a clock was set in between. */
-function listed({ candidates, open, sighting }: Evidence): Print | undefined {
+/**
+ * Matches an entry of the printer's history. Entries come in order, and every run with a result has one, even if a
+ * clock was set in between.
+ */
+function matchHistoryEntry({ candidates, open, sighting }: Evidence): Print | undefined {
   const { file, runId, outcome, startedAt, endedAt } = sighting;
   const fits = (print: Print) => {
     if (fileOf(print) === null) return overlaps(print, sighting);
@@ -218,7 +248,7 @@ function listed({ candidates, open, sighting }: Evidence): Print | undefined {
     const recordedAt = print.run?.recordedAt ?? print.endedAt;
     return endedAt <= recordedAt + (hasResult(print) ? CLOCK_TOLERANCE_MS : HISTORY_TOLERANCE_MS);
   };
-  const isDue = (print: Print) =>
+  const awaitsEntry = (print: Print) =>
     hasResult(print)
       ? open.includes(print) && Boolean(outcome) && (print.outcome === 'done') === (outcome === 'done')
       : // A printer that has ids or lists interruptions lists every run, so its first entry for an upload is that upload's.
@@ -230,6 +260,6 @@ function listed({ candidates, open, sighting }: Evidence): Print | undefined {
   return (
     nearest(earlier, endedAt) ??
     fitting[0] ??
-    candidates.find((candidate) => fileOf(candidate) === file && isDue(candidate))
+    candidates.find((candidate) => fileOf(candidate) === file && awaitsEntry(candidate))
   );
 }

@@ -20,9 +20,9 @@ export const enterGap = command(
     if (printer === undefined) return STALE_REPORT;
     draft.event = 'unlogged';
     const { rows, readUpTo } = journalOf(draft, id);
-    const shown = rows.findLast(({ kind }) => kind === 'gap')?.at ?? 0;
+    const lastGapAt = rows.findLast(({ kind }) => kind === 'gap')?.at ?? 0;
     const at = Math.round(Math.min(to, draft.at));
-    const ms = at - Math.max(from, shown, printer.createdAt, draft.at - MAX_GAP_MS);
+    const ms = at - Math.max(from, lastGapAt, printer.createdAt, draft.at - MAX_GAP_MS);
     const gap = { at, from: readUpTo, seconds: Math.max(0, Math.round(ms / SECOND_MS)) };
     putGap(draft, rows, { ...newRow(draft, id, null), kind: 'gap', ...gap });
     for (const spool of spoolsBetween(draft, id, readUpTo))

@@ -65,7 +65,7 @@ export function putRow(draft: Draft, row: Row): void {
   if (ledger !== undefined) putLedger(draft, { ...ledger, rows: withRow(ledger.rows, row) });
 }
 
-/** Corrects what a spool held before its first row. Nobody has weighed it, so its doubts stay. */
+/** Corrects what a spool held before its first row. That is no weighing, so the doubts about its weight stay. */
 export function shiftOpening(draft: Draft, spool: Id, byMg: number): void {
   const ledger = ledgerOf(draft, spool);
   if (ledger && byMg !== 0) putLedger(draft, { ...ledger, openingMg: ledger.openingMg + byMg });
@@ -111,7 +111,7 @@ export function trimJournals(draft: Draft): void {
 export const lastRow = (rows: readonly Row[] = []): Row | undefined =>
   rows.findLast((row) => !isRunning(row));
 
-/** Reported use with shorter pauses shares a row. */
+/** Reports of use that are less than this far apart share one row. */
 export const PAUSE_MS = 10 * MINUTE_MS;
 
 /** Deducts reported use, or puts it back if `mg` is negative. With a `doubt`, it marks the spool. */

@@ -27,8 +27,8 @@ export const WeightDoubt = z.enum(['unwatched', 'estimated', 'spool', 'reported'
 export type WeightDoubt = z.output<typeof WeightDoubt>;
 
 /**
- * The print with this `id`, at the entry that ended it. It is last while it runs. A ledger's row has what it took from
- * that spool.
+ * The print with this `id`. Its position is where it ended, and while it runs it is the last row. In a ledger, `mg` is
+ * what it took from that spool.
  */
 const Run = Base.extend({
   kind: z.literal('run'),

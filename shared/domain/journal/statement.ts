@@ -19,7 +19,9 @@ export type Statement = Readonly<{
 const precedes = (row: RunRow, weighing: LastWeighing) =>
   weighing !== null && !row.isRunning && row.position <= weighing.position;
 
-/** The part of a run that came after a weighing. If the weighing lies inside the run, this is a guess. */
+/**
+ * What a run used after a weighing. If a print of 100 g had used about 40 g when its spool was weighed, that is 60 g.
+ */
 export function mgAfter(weighing: LastWeighing, row: RunRow): number {
   if (precedes(row, weighing)) return 0;
   if (weighing === null || row.from >= weighing.position) return row.mg;
@@ -66,7 +68,10 @@ export const openingLedger = (spool: Spool): Ledger => ({
   rows: [],
 });
 
-/** The position of the last load or weighing that a run which is not recorded yet may have preceded, or null. */
+/**
+ * The position of the last load, unload or weighing since the owner last read the printer, or null. A run that is not
+ * recorded yet may have come before it.
+ */
 export function unreadUpTo(journal: Journal | undefined): number | null {
   const last = journal?.rows.findLast(({ kind }) => ['load', 'unload', 'weigh'].includes(kind));
   return journal && last && last.position > journal.readUpTo ? last.position : null;

@@ -9,20 +9,22 @@ import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import type { Requirements, ToolNeed } from './requirements.ts';
 
-export type Part = Readonly<{ spool: Spool; mg: number }>;
+export type SpoolPortion = Readonly<{ spool: Spool; mg: number }>;
 /** A material's spools in order of use. */
-export type Supply = Readonly<{ parts: readonly Part[]; blockers: readonly Blocker[] }>;
+export type Supply = Readonly<{ parts: readonly SpoolPortion[]; blockers: readonly Blocker[] }>;
 
 /** The most spools that are planned to follow one that runs out. */
 const MAX_NEXT_SPOOLS = 8;
 
-/** Each material is checked against what the ones before it have left. */
+/**
+ * Plans the spools for each material of one print. Each material is checked against what the ones before it have left.
+ */
 export class Amounts {
   readonly #facts: ShopFacts;
   readonly #requirements: Requirements;
   readonly #job: Job;
   readonly #printer: Printer;
-  readonly #parts: Part[] = [];
+  readonly #parts: SpoolPortion[] = [];
 
   constructor(facts: ShopFacts, requirements: Requirements, job: Job, printer: Printer) {
     this.#facts = facts;
@@ -31,40 +33,45 @@ export class Amounts {
     this.#printer = printer;
   }
 
-  take(parts: readonly Part[]): void {
+  take(parts: readonly SpoolPortion[]): void {
     this.#parts.push(...parts);
   }
 
   supply(need: ToolNeed, found: SpoolWithFilament): Supply {
     const { spool } = found;
     const { weightMg } = need.entry;
-    const whole = [{ spool, mg: weightMg }];
+    const fromOneSpool = [{ spool, mg: weightMg }];
     const tooLittle = (freeMg: number): Supply => ({
-      parts: whole,
+      parts: fromOneSpool,
       blockers: [{ code: 'grams', spool: spool.id, wantsMg: weightMg, freeMg }],
     });
     const leftMg = this.#leftOn(spool);
-    const parts = weightMg <= leftMg ? whole : this.#runOut(need, found);
+    const parts = weightMg <= leftMg ? fromOneSpool : this.#runOut(need, found);
     if (parts === null) return tooLittle(leftMg);
     const { aheadMg, totalMg } = this.#losses(parts);
     if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
     const blockers: Blocker[] = [];
-    // A heavier file for this printer has no choice but to take the difference from later jobs.
+    // If this printer's plate needs 120 g and the job was allocated 100 g, the other 20 g may come from later jobs
+    // without a blocker.
     const extraMg = Math.max(
       0,
       sumBy(this.#requirements.jobPlate.materials, 'weightMg') - sumBy(this.#job.materials, 'weightMg'),
     );
     if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
       blockers.push({ code: 'neededLater', spool: spool.id });
-    const manual = parts.find((part, position) => position > 0 && !this.#isBackup(need, part.spool, spool));
-    if (manual) blockers.push({ code: 'runsOut', spool: spool.id, leftMg, next: manual.spool.id });
+    const changedByHand = parts.find(
+      (part, position) => position > 0 && !this.#isBackup(need, part.spool, spool),
+    );
+    if (changedByHand)
+      blockers.push({ code: 'runsOut', spool: spool.id, leftMg, next: changedByHand.spool.id });
     return { parts, blockers };
   }
 
   /** Plans to use up a spool and continue on others. Returns null if that is not possible. */
-  #runOut(need: ToolNeed, { spool: first, filament }: SpoolWithFilament): readonly Part[] | null {
+  #runOut(need: ToolNeed, { spool: first, filament }: SpoolWithFilament): readonly SpoolPortion[] | null {
     const { entry } = need;
-    // A printer does not stop at a reservation, so it can only use up a spool that has none.
+    // A printer does not stop when it reaches grams that are reserved, so only a spool without reservations can be used
+    // up.
     const canUseUp = (spool: Spool) => spool.reservedMg === 0 && this.#leftOn(spool) > 0;
     if (entry.spool !== null || !canUseUp(first)) return null;
     const rank = (spool: Spool) =>
@@ -105,7 +112,7 @@ export class Amounts {
   }
 
   /** What other jobs would lose if the print also took `more`. */
-  #losses(more: readonly Part[]) {
+  #losses(more: readonly SpoolPortion[]) {
     const parts = this.#parts.concat(more);
     const draws: Draw[] = [];
     for (const part of parts) {
@@ -118,5 +125,5 @@ export class Amounts {
   }
 }
 
-const takenFrom = (parts: readonly Part[], { id }: Spool) =>
+const takenFrom = (parts: readonly SpoolPortion[], { id }: Spool) =>
   sumBy(parts, ({ spool, mg }) => (spool.id === id ? mg : 0));

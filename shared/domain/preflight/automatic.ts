@@ -8,10 +8,14 @@ import { plateOf } from '../jobs/schema.ts';
 import type { Id } from '../text.ts';
 import { isUnconfirmed, needsTrialPrint, plateState, type Unconfirmed } from '../machines/confirmation.ts';
 
-export const isHeld = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
+/** Whether a printer has failed so often in a row that it starts nothing by itself. */
+export const isHeldByFailures = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
   failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
 
-/** Whether a job has failed on so many printers that it is probably at fault. One printer never shows that. */
+/**
+ * Whether a job has failed on so many printers that it is probably at fault. That takes at least 2, even if the failure
+ * limit is 1.
+ */
 export const keepsFailing = (
   { failedStarts }: Pick<Job, 'failedStarts'>,
   { failureLimit }: Settings,
@@ -53,7 +57,7 @@ export function printerBlock(
   if (settings.dispatchPaused) return { code: 'paused' };
   const [blocker] = recordBlockers(printer, print);
   if (blocker !== undefined && blocker.code !== NEEDS_CLEARING) return blocker;
-  if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
+  if (isHeldByFailures(printer, settings)) return { code: 'failures', count: connection.failures };
   if (blocker !== undefined) return blocker;
   const plate = plateState(printer, now, print);
   return isUnconfirmed(plate) ? { code: 'unconfirmed', reason: plate } : null;

@@ -60,23 +60,29 @@ export function statusBlockers(
   const hot = unexpectedHeater(connection, status?.temperatures ?? []);
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
   // `apply` would judge a start by committed facts that no longer hold.
-  if (isRebuilt(reportedMachine(status) ?? connection.machine, connection.machine))
+  if (hasOtherHardware(reportedMachine(status) ?? connection.machine, connection.machine))
     blockers.push({ code: 'settling' });
   return blockers;
 }
 
-/** Whether the reported facts differ from the committed ones in a way that concerns every print. */
-const isRebuilt = (now: Machine, committed: Machine) =>
-  now.toolMapping !== committed.toolMapping ||
-  !isSameValue(now.nozzles, committed.nozzles) ||
-  (now.trays.length === 0) !== (committed.trays.length === 0) ||
-  now.trays.some(({ slot, label }) =>
+/**
+ * Whether the printer now reports other nozzles, another tool mapping or other slot labels than were committed. That
+ * concerns every print.
+ */
+const hasOtherHardware = (reported: Machine, committed: Machine) =>
+  reported.toolMapping !== committed.toolMapping ||
+  !isSameValue(reported.nozzles, committed.nozzles) ||
+  (reported.trays.length === 0) !== (committed.trays.length === 0) ||
+  reported.trays.some(({ slot, label }) =>
     committed.trays.some((old) => old.slot === slot && old.label !== label),
   );
 
 /** The trays whose reports have yet to be committed. They hold up only the prints that might use them. */
-export function unsettledTrays(now: Machine, committed: Machine): readonly TrayFacts[] {
-  if (isSameValue(now.trays, committed.trays)) return [];
-  const changed = committed.trays.filter((old) => !now.trays.some((tray) => isSameValue(tray, old)));
-  return [...changed, ...now.trays.filter(({ slot }) => !committed.trays.some((old) => old.slot === slot))];
+export function unsettledTrays(reported: Machine, committed: Machine): readonly TrayFacts[] {
+  if (isSameValue(reported.trays, committed.trays)) return [];
+  const changed = committed.trays.filter((old) => !reported.trays.some((tray) => isSameValue(tray, old)));
+  return [
+    ...changed,
+    ...reported.trays.filter(({ slot }) => !committed.trays.some((old) => old.slot === slot)),
+  ];
 }

@@ -91,7 +91,10 @@ export type Unavailability = BlockerOf<(typeof UNAVAILABLE)[number]>;
 export const isUnavailability = (blocker: Blocker): blocker is Unavailability =>
   UNAVAILABLE.some((code) => code === blocker.code) && !('slot' in blocker);
 
-/** Whether confirming the plate would remove the blocker, although the plate is recorded as clear. */
+/**
+ * Whether confirming the plate would remove the blocker, although the plate is recorded as clear: a heater that someone
+ * has turned on, or a prompt.
+ */
 export const needsConsent = ({ code }: Readonly<{ code: string }>): boolean =>
   code === 'heaters' || code === 'prompt';
 
@@ -102,7 +105,7 @@ export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded'
 export const toolsToLink = (blockers: readonly Blocker[]): number[] =>
   blockers.flatMap((blocker) => (blocker.code === 'notLoaded' && blocker.link ? blocker.tool : []));
 
-const SLICED_IN: ReadonlySet<BlockerCode> = new Set([
+const FIXED_BY_SLICING: ReadonlySet<BlockerCode> = new Set([
   'model',
   'format',
   'slicedMaterial',
@@ -112,13 +115,13 @@ const SLICED_IN: ReadonlySet<BlockerCode> = new Set([
 ]);
 
 /** Whether only another file would remove the blocker. */
-export const needsSlicing = ({ code }: Blocker): boolean => SLICED_IN.has(code);
+export const needsSlicing = ({ code }: Blocker): boolean => FIXED_BY_SLICING.has(code);
 
 /** Identifies what a person accepted, so that the same blocker with other values is not taken for it. */
 export function acceptanceKey(blocker: Blocker): string {
   // Accepting an empty sensor covers any tool.
   if (blocker.code === 'noFilament') return blocker.code;
-  // A spool from the shelf has no slot yet.
+  // The slot is left out of the key, since a spool from the shelf has none yet.
   if (blocker.code === 'material' || blocker.code === 'colour')
     return JSON.stringify([blocker.code, blocker.wants, blocker.has]);
   const values = Object.entries<unknown>(blocker);

@@ -53,7 +53,8 @@ export function compatibilityBlockers(
   if (wants !== undefined && has !== null && !isSameSurface(wants, has))
     blockers.push({ code: 'plateType', wants, has });
   for (const tag of job.tags)
-    if (!printer.tags.some((own) => sameText(own, tag))) blockers.push({ code: 'tag', wants: tag });
+    if (!printer.tags.some((printerTag) => sameText(printerTag, tag)))
+      blockers.push({ code: 'tag', wants: tag });
   return blockers;
 }
 
@@ -89,7 +90,10 @@ function contentBlockers({ file, plate, isSent }: Requirements): Blocker[] {
   return isSent && plate.scan === undefined ? [{ code: 'unscanned' }] : [];
 }
 
-/** No spool would do for such a job, because a file is never sent for another polymer. */
+/**
+ * Blocks a job that asks for another polymer than its file was sliced for, such as PETG with a PLA file. No spool would
+ * help.
+ */
 const materialBlockers = ({ tools, isSent }: Requirements): Blocker[] =>
   tools.flatMap(({ entry: { material: wants }, stated }) => {
     const has = stated?.material;
@@ -97,7 +101,10 @@ const materialBlockers = ({ tools, isSent }: Requirements): Blocker[] =>
     return isOther ? { code: 'slicedMaterial' as const, wants, has } : [];
   });
 
-/** A snippet is left out for a tall part, but a marked file ejects regardless. */
+/**
+ * Blocks a file that ejects a part which may be too tall for that. A snippet needs no such check, since it is left out
+ * for a tall part.
+ */
 function ejectionBlockers(requirements: Requirements, printer: Printer): Blocker[] {
   const hasMm = printer.maxEjectHeightMm;
   if (!requirements.file?.ejects || hasMm === null) return [];
@@ -159,8 +166,11 @@ const AXES = [
   ['height', 'heightMm'],
 ] as const;
 
-/** Makers and slicers give slightly different sizes for one printer, such as 220 and 235 mm for an Ender-3. */
-const SAME_SIZE = 1.1;
+/**
+ * Sizes within this ratio count as the same. Makers and slicers give slightly different ones for one printer, such as
+ * 220 and 235 mm for an Ender-3.
+ */
+const SAME_SIZE_RATIO = 1.1;
 
 function volumeBlockers({ plate, jobPlate }: Requirements, job: Job, printer: Printer): Blocker[] {
   return AXES.flatMap(([axis, name]) => {
@@ -168,7 +178,7 @@ function volumeBlockers({ plate, jobPlate }: Requirements, job: Job, printer: Pr
     const slicedFor = plate?.buildVolume?.[name];
     const required = plate?.requiredVolume?.[name];
     if (hasMm === null) return [];
-    const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
+    const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE_RATIO;
     // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.
     const isPlaced = isSameSize && axis !== 'height' && matchModel(jobPlate.printerModel, printer) === 'same';
     const stated = isPlaced ? 0 : (required ?? (isSameSize ? 0 : (slicedFor ?? 0)));

@@ -111,13 +111,16 @@ export class ShopFacts {
   }
 }
 
-/** How much each kind of blocker counts against a plate. One hard blocker is as bad as any number of blockers. */
-const FLAWS = { manual: 1, soft: 2, hard: 4 };
+/**
+ * How much each severity counts against a plate, once however many blockers have it. A hard blocker is the worst that a
+ * plate can score.
+ */
+const PENALTIES = { manual: 1, soft: 2, hard: 4 };
 
-const flawsOf = ({ blockers }: Compatibility) =>
+const penaltyOf = ({ blockers }: Compatibility) =>
   Math.min(
-    FLAWS.hard,
-    sumBy(distinct(blockers.map(severityOf)), (severity) => FLAWS[severity]),
+    PENALTIES.hard,
+    sumBy(distinct(blockers.map(severityOf)), (severity) => PENALTIES[severity]),
   );
 
 type JobFacts = ReturnType<typeof plateChecker> &
@@ -133,7 +136,7 @@ function plateChecker(library: Library, job: Job) {
   /** A plate that cannot be used must not hide one that can, so the blockers count before the model. */
   function choices(printer: Printer, machine: Machine): readonly JobPlate[] {
     const forModel = lowestBy(jobPlates, ({ printerModel }) => Number(!fitsModel(printerModel, printer)));
-    const usable = lowestBy(forModel, (jobPlate) => flawsOf(check(jobPlate, printer, machine)));
+    const usable = lowestBy(forModel, (jobPlate) => penaltyOf(check(jobPlate, printer, machine)));
     return bestFor(usable, printer);
   }
   return { view, check, choices };

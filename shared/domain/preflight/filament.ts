@@ -8,8 +8,9 @@ import type { ToolNeed } from './requirements.ts';
 import { colourSuits } from '../jobs/suitability.ts';
 
 /**
- * Compares a tool with a filament.
- * @param isSent a job may ask for a similar material than its file does, but a file is never sent for another polymer
+ * The blockers if a filament has another material or colour than a tool needs.
+ * @param isSent whether PrintRaft sends the file. A job may ask for a material that is similar to its file's, but a
+ * file is never sent for another polymer.
  */
 export function contentBlockers(
   { entry, stated }: ToolNeed,

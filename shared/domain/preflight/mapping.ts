@@ -58,7 +58,10 @@ export type MappingOptions = Readonly<{
 /** The most filaments that are tried for a material that is not loaded. Bounds the cost of a long queue. */
 const MAX_SHELF_CANDIDATES = 64;
 
-/** A tool's best spool from the shelf is the same for most printers, and a long queue asks for each of them. */
+/**
+ * Caches each tool's best spool from the shelf. It is the same for most printers, and a long queue asks for every one
+ * of them.
+ */
 const shelfOptions = new WeakMap<ToolNeed, Option | undefined>();
 
 export const mapTools = (...args: ConstructorParameters<typeof Mapper>): Mapping =>
@@ -214,7 +217,8 @@ class Mapper {
     const { shelf = false } = this.#options;
     const loaded = this.#facts.finder.loadedIn(this.#printer, need.entry);
     const isSuitable = ({ linked }: SlotState) => loaded.some(({ spool }) => spool === linked?.spool);
-    // Without a file, nothing says that a person means to print from another spool.
+    // A job without a file is offered only suitable spools, since nothing says that a person means to print it from
+    // another.
     const slots = this.#slots.filter(
       (slot) =>
         canFeed(need, slot) &&
@@ -230,8 +234,8 @@ class Mapper {
     if (fromShelf !== undefined && isUsable(fromShelf)) return this.#place(fromShelf);
 
     const best = this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
-    const onlyAsks = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
-    if (best?.blockers.every(onlyAsks) && !this.#isShared(best)) return best;
+    const isOnlyAQuestion = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
+    if (best?.blockers.every(isOnlyAQuestion) && !this.#isShared(best)) return best;
     // A tool with a fixed slot prints whatever that slot holds, so only the queue suggests another spool.
     if (best === undefined || !isFixed || shelf) {
       const other = this.#bestOf(need, shelf && hasStock ? misplaced.concat(this.#inShop(need)) : misplaced);
@@ -256,10 +260,10 @@ class Mapper {
   }
 
   #fromShelf(need: ToolNeed): Option | undefined {
-    const isGeneral = this.#accepted.length === 0 && this.#printer.materials.length === 0;
-    if (isGeneral && shelfOptions.has(need)) return shelfOptions.get(need);
+    const isCacheable = this.#accepted.length === 0 && this.#printer.materials.length === 0;
+    if (isCacheable && shelfOptions.has(need)) return shelfOptions.get(need);
     const option = this.#bestOf(need, this.#inShop(need));
-    if (isGeneral) shelfOptions.set(need, option);
+    if (isCacheable) shelfOptions.set(need, option);
     return option;
   }
 
@@ -356,7 +360,10 @@ class Mapper {
     this.#amounts.take(option.parts);
   }
 
-  /** @param isShort the stock does not cover the next copy, which then explains the materials that get too little */
+  /**
+   * @param isShort whether the stock does not cover the next copy. The job's shortfall then replaces the blockers about
+   * too little filament.
+   */
   #result(isShort: boolean): Mapping {
     const { tools, isFixed } = this.#requirements;
     const blockers: Blocker[] = [];
@@ -394,7 +401,7 @@ class Mapper {
     return { mapping, changes: toLoad.size, otherColours, blockers: distinctBlockers(blockers) };
   }
 
-  /** Explains why a tool does not get its filament, although the records have that in one of its slots. */
+  /** If a tool lacks its filament although the records have it in a slot, this says that the slot is in doubt. */
   #doubts(need: ToolNeed, option: Option | undefined): Blocker[] {
     const { chosen, print } = this.#options;
     if (print || chosen?.some(({ tool }) => tool === need.entry.tool)) return [];

@@ -13,7 +13,7 @@ import {
   type SlotState,
   type SpoolWithFilament,
 } from '../machines/slot-states.ts';
-import type { Amounts, Part } from './amounts.ts';
+import type { Amounts, SpoolPortion } from './amounts.ts';
 import { isHard } from './blockers.ts';
 import type { Blocker, BlockerCode, Product } from './schema.ts';
 import { contentBlockers, isAllowed, isPrintingElsewhere } from './filament.ts';
@@ -25,7 +25,7 @@ export type Option = Readonly<{
   slot: SlotState | undefined;
   loadInto?: SlotState | undefined;
   content: Content | null;
-  parts: readonly Part[];
+  parts: readonly SpoolPortion[];
   blockers: readonly Blocker[];
 }>;
 
@@ -33,7 +33,7 @@ export type Option = Readonly<{
 const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
 export const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
 
-/** How much is wrong with an option. It is 0 without blockers. */
+/** Scores an option's blockers. Lower is better, and 0 means none. */
 export function costOf({ blockers }: Option): number {
   const cost = (blocker: Blocker) =>
     HARMLESS.has(blocker.code) ? 2 : isHard(blocker) ? 100 : blocker.code === 'material' ? 20 : 10;
@@ -59,7 +59,7 @@ export class OptionChecker {
     this.#amounts = amounts;
   }
 
-  /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
+  /** Whether the slot is known to hold some filament. For a tool with a fixed slot, a sensor's report will do. */
   holdsFilament({ linked, unrecorded, content, empty, tray }: SlotState): boolean {
     if (linked ?? unrecorded) return true;
     if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
@@ -115,7 +115,7 @@ export class OptionChecker {
   }
 
   /** Plans to print from a spool, and adds any resulting blockers to `blockers`. */
-  #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly Part[] {
+  #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly SpoolPortion[] {
     const { spool, filament } = found;
     if (!isAllowed(this.#printer, filament))
       blockers.push({ code: 'notAllowed', material: filament.material });

@@ -49,11 +49,11 @@ export function preflight(
     all.unshift({ code: 'otherPrinter', printer: job.printer });
   const blockers: Blocker[] = [];
   const manual: Blocker[] = [];
-  // No filament would do for such a job, so asking for one would mislead.
-  const isMoot = incompatible.some(({ code }) => code === 'slicedMaterial');
+  // If the file was sliced for another polymer, no filament would help, so the blockers about spools are left out.
+  const isWrongPolymer = incompatible.some(({ code }) => code === 'slicedMaterial');
   for (const blocker of all.concat(
     print ? incompatible.filter(({ code }) => code !== 'mixedPlate') : incompatible,
-    isMoot ? [] : mapped.blockers,
+    isWrongPolymer ? [] : mapped.blockers,
   ))
     (severityOf(blocker) === 'manual' ? manual : blockers).push(blocker);
   const { mapping, changes, otherColours } = mapped;
@@ -70,7 +70,10 @@ export const mappedContent =
     return byHand ? null : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);
   };
 
-/** `apply` maps by the committed facts, so a slot that has changed matters if either mapping might use it. */
+/**
+ * Blocks a start while a slot that it might use has changed and the change is not committed yet. `apply` would map the
+ * tools by the old contents.
+ */
 function settlingSlots(
   facts: ShopFacts,
   printer: Printer,
@@ -93,7 +96,10 @@ function settlingSlots(
   return tray ? [{ code: 'settling', slot: tray.label }] : [];
 }
 
-/** Firmware pauses only when a sensor changes during a print, so a print that begins without filament runs to its end. */
+/**
+ * Blocks the tools whose sensor sees no filament. Firmware pauses only when a sensor changes during a print, so a print
+ * that begins without filament would run to its end.
+ */
 export function emptySensors(
   facts: ShopFacts,
   printer: Printer,

@@ -38,13 +38,15 @@ export function requirementsOf(
   const plate = file?.plates.find(({ index }) => index === jobPlate.plateIndex);
   const isSent = jobPlate.fileId !== null && printer.connection !== null;
   // A job without a file has no tools, and whoever sends a 3MF package from a slicer chooses its slots there.
-  const hasOwnSlots = isSent ? machine.toolMapping === 'fixed' : file !== undefined && file.format !== '3mf';
-  const inTurn = slotCount(printer, machine) === 1 ? plate?.scan?.changedByHand : undefined;
-  const isFixed = hasOwnSlots && inTurn === undefined;
+  const hasFixedSlots = isSent
+    ? machine.toolMapping === 'fixed'
+    : file !== undefined && file.format !== '3mf';
+  const toolsInTurn = slotCount(printer, machine) === 1 ? plate?.scan?.changedByHand : undefined;
+  const isFixed = hasFixedSlots && toolsInTurn === undefined;
   const requirements = { jobPlate, file, plate, isSent, isFixed, tools: [] };
   const tools = jobPlate.materials.map((entry): ToolNeed => {
     const need = { entry, stated: plate?.filaments.find(({ tool }) => tool === entry.tool), slots: null };
-    if (inTurn && entry.tool !== inTurn[0]) return { ...need, slots: [], byHand: true };
+    if (toolsInTurn && entry.tool !== toolsInTurn[0]) return { ...need, slots: [], byHand: true };
     if (isFixed) return { ...need, slots: [entry.tool + 1] };
     return isSent ? { ...need, slots: feedingSlots(requirements, need, machine) } : need;
   });

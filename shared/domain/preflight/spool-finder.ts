@@ -82,7 +82,10 @@ export class SpoolFinder {
     return (results.inShop = groups.map(bestOf).sort(compare));
   }
 
-  /** The spools that a print in this filament could continue on: its own first, and the fullest first. */
+  /**
+   * The spools that a print in this filament could continue on. Those of the same filament come before substitutes, and
+   * the fullest first.
+   */
   substitutesFor(filament: Filament): readonly SpoolWithFilament[] {
     const isOther = (found: SpoolWithFilament) => Number(found.filament.id !== filament.id);
     const substitutes =

@@ -1,7 +1,7 @@
 /**
- * Lists the printers that a person could choose for a queued job, and what blocks it on each. It chooses nothing: the
- * plan's printers come first unless they are printing, and the others follow by how little work they take. `job.start`
- * checks again.
+ * Lists the printers that a person could choose for a queued job, and what blocks the job on each. The plan's printers
+ * come first unless they are printing, and the others follow by how little a person has to do. Nothing is decided here,
+ * and `job.start` checks again.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Shortfall } from '../jobs/allocation.ts';
@@ -249,7 +249,7 @@ function compareByScore(candidate: Score, other: Score): number {
   );
 }
 
-/** The most useful reasons come from a printer of the right model. */
+/** A wrong model counts as 100 other blockers, since the most useful reasons come from a printer of the right model. */
 const DISTANCE: Partial<Record<Blocker['code'], number>> = { model: 100 };
 const distanceOf = (reasons: readonly Blocker[]) => sumBy(reasons, ({ code }) => DISTANCE[code] ?? 1);
 

@@ -84,8 +84,9 @@ function needsSetting(tray: TrayFacts, filament: Filament): boolean {
 }
 
 /**
- * Moves a spool into an empty slot (1-based). It may be in the printer already, or be put there next.
- * @param isStated a person has named the slot, so the printer may be told, and the spool may learn the slot's tag
+ * Records a spool in an empty slot (counted from 1). It may be there already, or a person may be about to put it there.
+ * @param isStated whether a person has named the slot. The printer may then be told the filament, and the spool may
+ * learn the slot's tag.
  */
 export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
   unload(draft, id, '');
@@ -95,7 +96,7 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   const { spool, filament } = found;
   draft.put('spools', { ...spool, printer, slot, location: '', loadedAt: target.connection && draft.at });
   draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
-  suspectOfLastPrint(draft, spool, printer, slot);
+  addAsCandidateForLastPrint(draft, spool, printer, slot);
   putRow(draft, { ...newRow(draft, printer, id), kind: 'load', slot, isTimed: true });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
@@ -108,8 +109,11 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   if (isStated && !expected) teachTag(draft, id, tray);
 }
 
-/** If a slot's last print was charged to no spool, the spool that is recorded there next may have fed it. */
-function suspectOfLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id, slot: number): void {
+/**
+ * If a slot's last print was charged to no spool, the spool that is recorded there next may have fed it, and is added
+ * to that print's candidates.
+ */
+function addAsCandidateForLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id, slot: number): void {
   const last = journalOf(draft, printer).rows.findLast((row) =>
     row.kind === 'run' ? !row.isRunning : row.kind === 'load' && row.slot === slot,
   );
@@ -124,7 +128,7 @@ function suspectOfLastPrint(draft: Draft, { id, createdAt }: Spool, printer: Id,
     });
 }
 
-/** Returns whether the tray was still reporting a spool that had been unloaded in the records. */
+/** Clears the note that a tray still reports a spool which the records have unloaded. Returns whether there was one. */
 export function forgetVacated(draft: Draft, printer: Id, { label }: TrayFacts): boolean {
   const vacated = draft.get('printers', printer)?.connection?.vacated ?? [];
   if (!vacated.includes(label)) return false;
@@ -139,7 +143,8 @@ export function vouchFor(draft: Draft, id: Id): void {
   edit(draft, 'spools', id, { doubt: null });
   if (found === undefined || tray === undefined) return;
   const expected = tray.loaded === false;
-  // Where there is nothing to overrule, a later edit of the filament must still be compared with the tray.
+  // Only a report that contradicts the spool is stored as overruled, so that a later edit of the filament is still
+  // compared with the tray.
   const overruled = contradicts(tray, found.filament) ? descriptionOf(tray) : null;
   const accepted = expected ? found.spool.link.accepted : overruled;
   edit(draft, 'spools', id, { link: { expected, accepted, setsTray: needsSetting(tray, found.filament) } });
@@ -160,7 +165,7 @@ export function unload(draft: Draft, id: OptionalId, location: string): void {
     if (tray !== undefined && !inDoubt)
       editConnection(draft, printer.id, { vacated: distinct([...vacated, tray.label]) });
   }
-  // A tag describes its spool in the same way in every tray.
+  // A spool with a tag is reported alike in every tray, so a report that a person has overruled stays overruled.
   const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };
   if (spool.printer !== null || spool.location !== location)
     draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link, loadedAt: null });

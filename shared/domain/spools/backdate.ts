@@ -25,14 +25,15 @@ export const backdateLoad = command(
     const run = runIn(rows, since);
     // A run that was recorded late may have begun before moves that precede it in the log.
     const isLater = (row: Row) => isMove(row) && row.position > (run?.from ?? 0) && row.at > first.startedAt;
+    // New rows get whole positions, so a step of 0.25 goes just before a row without reaching the one before it.
     const start = Math.min(run?.start ?? Infinity, (rows.find(isLater)?.position ?? Infinity) - 0.25);
     const moves = rows.filter(isMove).filter(({ position }) => position > start);
-    const isLasting = (row: Row) => row.kind === 'load' && !isTakenBack(rows, row);
+    const isLastingLoad = (row: Row) => row.kind === 'load' && !isTakenBack(rows, row);
     const loads = moves.filter(({ kind, spool }) => kind === 'load' && spool === id);
-    const load = loads.find(isLasting) ?? loads[0];
-    const before = moves.slice(0, load && moves.indexOf(load));
-    const inSlot = before.filter(({ slot }) => slot === load?.slot);
-    if (run === undefined || load === undefined || inSlot.some(isLasting))
+    const load = loads.find(isLastingLoad) ?? loads[0];
+    const earlierMoves = moves.slice(0, load && moves.indexOf(load));
+    const inSlot = earlierMoves.filter(({ slot }) => slot === load?.slot);
+    if (run === undefined || load === undefined || inSlot.some(isLastingLoad))
       return refuse({ code: 'notNextLoad', params: { spool: id, print: since } });
 
     const isMoved = ({ slot, spool }: Figure) =>
@@ -52,7 +53,7 @@ export const backdateLoad = command(
         putRow(draft, { ...row, printer: null, spool: id });
     const place = { position: start - 0.25, at: first.startedAt };
     const activity = currentActivity(draft);
-    for (const row of [...before.filter((figure) => inSlot.includes(figure) || figure.spool === id), load])
+    for (const row of [...earlierMoves.filter((move) => inSlot.includes(move) || move.spool === id), load])
       putRow(draft, { ...row, ...place, activity, recorded: { position: row.position, at: row.at } });
     return accept(id);
   },

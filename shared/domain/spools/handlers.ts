@@ -86,11 +86,11 @@ export const editSpool = command(
   editSchema(editableSpoolFields).extend({ anyway: AnyWeight }),
   (draft, { id, tag, anyway: _, ...fields }) => {
     const spool = draft.get('spools', id);
-    const answer = edit(draft, 'spools', id, fields);
+    const result = edit(draft, 'spools', id, fields);
     if (spool && isAsLabelled(spool))
       shiftOpening(draft, id, (fields.totalMg ?? spool.totalMg) - spool.totalMg);
-    if (answer.ok && tag !== undefined) setTag(draft, id, tag);
-    return answer;
+    if (result.ok && tag !== undefined) setTag(draft, id, tag);
+    return result;
   },
 );
 
@@ -103,8 +103,8 @@ const Weighing = ById.extend({
 });
 
 /**
- * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs
- * then wait.
+ * The measured weight wins, even if it is more than the label says or less than is reserved. Jobs that are then short
+ * of filament wait.
  */
 export const weighSpool = command(
   {
@@ -160,7 +160,11 @@ export const moveSpool = command(
   },
 );
 
-/** @param isStated false for an undo, which says nothing about what a slot holds */
+/**
+ * Moves a spool into a slot or to a location.
+ * @param isStated whether a person says that it is there. False for an undo, which says nothing about what a slot
+ * holds.
+ */
 export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated = true): CommandResult {
   const { id, printer, location } = move;
   const spool = draft.get('spools', id);
@@ -173,24 +177,24 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
     unload(draft, id, location);
     return accept(id);
   }
-  const to = draft.get('printers', printer);
-  if (to === undefined) return notFound('printers', printer);
-  if (to.retired) return retired('printers', printer);
+  const target = draft.get('printers', printer);
+  if (target === undefined) return notFound('printers', printer);
+  if (target.retired) return retired('printers', printer);
   const slot = move.slot ?? 1;
-  if (slot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
-  const occupant = draft.get('spools', to.loaded[slot - 1]);
+  if (slot > target.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: target.slots } });
+  const occupant = draft.get('spools', target.loaded[slot - 1]);
   if (occupant?.id === id) return accept(id);
   // The spool is touched first, because the activity is about the first spool that it lists.
   draft.put('spools', spool);
-  const isGone = slotsIn(draft, printer)[slot - 1]?.inDoubt === true;
+  const isTargetInDoubt = slotsIn(draft, printer)[slot - 1]?.inDoubt === true;
   // The two spools cannot be changing places if the printer already shows something else in this spool's old slot.
-  const isReplaced = slotsIn(draft, printer)[(spool.slot ?? 0) - 1]?.inDoubt === true;
-  const vacatedSlot = isSamePrinter && !isGone && !isReplaced ? spool.slot : null;
+  const isOldSlotInDoubt = slotsIn(draft, printer)[(spool.slot ?? 0) - 1]?.inDoubt === true;
+  const vacatedSlot = isSamePrinter && !isTargetInDoubt && !isOldSlotInDoubt ? spool.slot : null;
   if (occupant !== undefined) {
     if (!move.replace) return refuse({ code: 'slotTaken', params: { printer, slot, spool: occupant.id } });
-    if (occupant.printingMg > 0 && !isGone && vacatedSlot === null)
+    if (occupant.printingMg > 0 && !isTargetInDoubt && vacatedSlot === null)
       return refuse({ code: 'printing', params: { kind: 'spool', id: occupant.id } });
-    if (isGone) continueOn(draft, occupant, id);
+    if (isTargetInDoubt) continueOn(draft, occupant, id);
     unload(draft, occupant.id, '');
   }
   load(draft, id, printer, slot, isStated);
@@ -200,7 +204,7 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
   return accept(id);
 }
 
-/** Confirms that a loaded spool really is in its slot, which ends any doubt. */
+/** Records a person's word that a loaded spool really is in its slot, which ends any doubt about it. */
 export function confirmSpool(draft: Draft, id: Id): CommandResult {
   const { printer = null, slot } = draft.get('spools', id) ?? {};
   if (printer === null) return accept(id);

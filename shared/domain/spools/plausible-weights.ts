@@ -7,8 +7,8 @@ const HEAVIEST_MG = 30_000_000;
 const MAX_FILL = 1.15;
 
 /**
- * The weight that is probably a slip, or null. A spool of 1 g was meant in kilograms. One of 1,000 g may hold 1,050 g,
- * but not 9,700 g.
+ * The weight that is probably a typing mistake, or null. A spool of 1 g was meant to be 1 kg. A spool of 1,000 g may
+ * hold 1,050 g, but not 9,700 g.
  */
 export function implausibleWeight({
   totalMg,

@@ -105,10 +105,13 @@ export const spoolFields = {
 /** One physical reel of a filament, either in a printer's slot or at `location`. */
 export type Spool = RecordOf<typeof spoolFields>;
 
-/** `spool.weigh` and `spool.move` change these two. */
+/** The fields of `spool.edit`. The weight and the location are changed by `spool.weigh` and `spool.move` instead. */
 export const editableSpoolFields = omitFields(spoolFields, 'remainingMg', 'location');
 
-/** Whether a spool's weight is only its label's, so that a spool of 1,000 g that is corrected to 750 g has 750 g left. */
+/**
+ * Whether a spool is full and has never been weighed. If its size is then corrected from 1,000 g to 750 g, it has 750 g
+ * left.
+ */
 export const isAsLabelled = ({ remainingMg, totalMg, weighedAt, retired }: Spool): boolean =>
   remainingMg === totalMg && weighedAt === null && !retired;
 

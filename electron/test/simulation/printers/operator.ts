@@ -1,6 +1,6 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
-import { isHeld } from '#shared/domain/preflight/automatic.ts';
+import { isHeldByFailures } from '#shared/domain/preflight/automatic.ts';
 import { isAutomatic, plateState } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
@@ -93,7 +93,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   // Sooner or later, they notice a spool that nobody has recorded.
   if (machine.told.get(slot)?.reel !== machine.reelIn(slot) && random.chance(0.05))
     return recordSpool(machine, slot, 'spool.link');
-  const resume = isHeld(record, settingsOf(shop));
+  const resume = isHeldByFailures(record, settingsOf(shop));
   const isUnconfirmed = plateState(record) !== 'free' || record.connection.consent?.exceededBy !== undefined;
   const isAsked = isAutomatic(record) ? resume || isUnconfirmed : record.state === 'plate';
   if (isAsked && record.stackSize !== null && record.platesLeft === 0 && random.chance(0.7))
