@@ -60,12 +60,12 @@ type Context = Readonly<{ command: SingleCommand | InternalCommand; meta: Meta; 
 
 type Reaction<R> = (draft: Draft, context: Context) => R;
 
-/** `hooks.test.ts` checks both lists. */
+/** A feature's reaction to a command. `hooks.test.ts` checks `watches` and `writes`. */
 type Hook = Readonly<{
   /** It runs only if the command, or an earlier hook, has changed one of these. */
   watches: readonly TableName[] | 'any';
   writes: readonly TableName[];
-  /** One whose work grows with the command returns its steps. */
+  /** A hook whose work grows with the command returns its steps. */
   run: Reaction<void> | Reaction<Steps>;
 }>;
 
@@ -256,7 +256,10 @@ function* runCommand(
   return answer;
 }
 
-/** An upload is called off, its plate withdrawn, and another plate of the same parts reviewed. */
+/**
+ * The most rounds of reviewing mixed plates after one command. One round can cause the next: an upload is called off,
+ * then its plate is withdrawn, and then another plate of the same parts is reviewed.
+ */
 const MAX_REVIEWS = 4;
 const FOLLOWING_HOOKS = Object.entries(HOOKS).flatMap(([name, hook]) => (name === 'adoptUpload' ? [] : hook));
 

@@ -1,6 +1,6 @@
 /** Checks a command against the permission that it declares, and a submitter's against whose records it concerns. */
 import type { z } from 'zod';
-import { may } from './access/ownership.ts';
+import { submitterMay } from './access/ownership.ts';
 import { ALL_COMMANDS } from './commands.ts';
 import {
   type AccessTables,
@@ -114,7 +114,8 @@ export function checkNamed(draft: Draft, type: AnyCommandType, body: object): Co
   const named = NAMED[type as SubmitterCommand](body as never);
   for (const table of Object.keys(named) as EntityTable[])
     for (const id of named[table] ?? [])
-      if (id && !may(draft, submitter, 'read', table, lookUp(draft, table, id))) return notYours(table, id);
+      if (id && !submitterMay(draft, submitter, 'read', table, lookUp(draft, table, id)))
+        return notYours(table, id);
   return null;
 }
 
@@ -124,11 +125,11 @@ export function checkChanged(draft: Draft): CommandResult | null {
   if (submitter === null) return null;
   for (const { table, id, before } of draft.touched()) {
     if (before === undefined) continue;
-    if ((table === 'jobs' || table === 'orders') && !may(draft, submitter, 'change', table, before))
+    if ((table === 'jobs' || table === 'orders') && !submitterMay(draft, submitter, 'change', table, before))
       return notYours(table, id);
     if (table !== 'parts' || !isChanged(before, draft.get(table, id))) continue;
     const { name } = before;
-    if (!may(draft, submitter, 'change', table, before))
+    if (!submitterMay(draft, submitter, 'change', table, before))
       return refuse({ code: 'partShared', params: { name } });
   }
   return null;

@@ -47,9 +47,9 @@ export type Refusal =
   | RefusalOf<'insufficientFilament', { spool: Id; availableMg: number; requiredMg: number }>
   | RefusalOf<'printerBusy', { printer: Id; job: Id }>
   | RefusalOf<'invalidTransition', { job: Id; from: JobStatus; to: JobStatus }>
-  /** Neither the job nor the command specifies it. */
+  /** Neither the job nor the command says which printer, spool, print or tool is meant. */
   | RefusalOf<'choiceRequired', { job: Id; detail: 'printer' | 'spool' | 'print' | 'tool' }>
-  /** The job specifies a different one. */
+  /** The command names another printer, spool or print than the job's. */
   | RefusalOf<'notOfJob', { job: Id; kind: 'printer' | 'spool' | 'print'; id: Id }>
   | RefusalOf<'doesNotFit', { job: Id; printer: Id; reasons: readonly Blocker[] }>
   | RefusalOf<'unapproved', { job: Id }>
@@ -125,7 +125,7 @@ export type Refusal =
   | RefusalOf<'connectedToV1', { printer: Id }>
   /** A client that only keeps records tried to move a connected printer's spool, or to print from it. */
   | RefusalOf<'inConnectedPrinter', { spool: Id; printer: Id }>
-  /** Its change to the stock would let dispatch start this job. */
+  /** Such a client's change to the stock would let dispatch start this job. */
   | RefusalOf<'wouldStart', { job: Id; printer: Id }>
   | RefusalOf<'printerToken', Readonly<Record<string, never>>>
   | RefusalOf<'undoClearsPlate', { printer: Id }>
@@ -138,9 +138,9 @@ export type Refusal =
   | RefusalOf<'fileInUse', { name: string; job: Id }>
   /** `user` is the customer of an order, or the name of a product. */
   | RefusalOf<'fileNeeded', { name: string; by: 'order' | 'product'; user: string }>
-  /** The command is not possible while the order is in this state. */
   | RefusalOf<'notQuote', { order: Id }>
   | RefusalOf<'quoteExpired', { order: Id }>
+  /** The command is not possible while the order is in this state. */
   | RefusalOf<'orderState', { order: Id; state: OrderState }>
   | RefusalOf<'noSuchOption', { name: string }>
   | RefusalOf<'optionParts', { name: string }>
@@ -182,9 +182,10 @@ export type Refusal =
   | RefusalOf<'notProfile', { name: string }>
   | RefusalOf<'fileIsProfile', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
-  /** An order or a minimum stock decides how many parts the job prints. */
+  /** The order has only `held` parts that could be rejected. */
   | RefusalOf<'notHeld', { order: Id; held: number }>
   | RefusalOf<'covered', { job: Id; printer: Id }>
+  /** An order or a minimum stock decides how many parts the job prints. */
   | RefusalOf<'ownedJob', { job: Id }>
   | RefusalOf<'ownedHandOver', { job: Id }>
   | RefusalOf<'notFinished', { job: Id }>

@@ -9,7 +9,7 @@ import {
   isArchivedRejection,
   isUndoable,
 } from '#shared/domain/undo/undo.ts';
-import { isStillAsLeft, subjectOf } from '#shared/domain/activity/orders.ts';
+import { isUnchangedApartFromStock, subjectOf } from '#shared/domain/activity/orders.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import { viewRecord } from '#shared/domain/jobs/figures.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -146,7 +146,7 @@ const readerOf = (shop: Shop) => (table: ActivityChange['table'], id: string) =>
 export function isCurrent(activity: Activity, shop: Shop): boolean {
   const { action, changes } = activity;
   const subject = subjectOf(activity, action);
-  if (subject !== undefined) return isStillAsLeft(subject, shop[subject.table].get(subject.id));
+  if (subject !== undefined) return isUnchangedApartFromStock(subject, shop[subject.table].get(subject.id));
   return changes.every((change) => isUnchanged(change, readerOf(shop)(change.table, change.id)));
 }
 

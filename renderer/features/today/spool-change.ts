@@ -7,7 +7,7 @@ import type { Filament, Printer, Shop } from '#shared/domain/model.ts';
 import { printFilament } from '#shared/domain/printers/print-filament.ts';
 import type { PrintFilament } from '#shared/domain/prints/schema.ts';
 import { describedAs, likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
-import { currentPrintId, isInTurn } from '#shared/domain/printers/spool-change.ts';
+import { currentPrintId, isLoadedInTurn } from '#shared/domain/printers/spool-change.ts';
 import { countedMg } from '#shared/domain/prints/usage.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
@@ -59,7 +59,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
   const like = likeliestFilament(shop, from, printed);
   const tray = live.printer.connection?.machine.trays.find((candidate) => candidate.slot === slot);
   const wanted = printed ?? reportedContent(tray);
-  const isPlanned = (id: string) => id === next || isInTurn(live.print, id);
+  const isPlanned = (id: string) => id === next || isLoadedInTurn(live.print, id);
   const spools = withFilaments(shop).filter(({ spool }) =>
     spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || isPlanned(spool.id)),
   );
@@ -158,7 +158,7 @@ export function mismatchOf(
   const described = isDescribed(spool) && material.trim() !== '' ? describedAs(material, colour) : undefined;
   const chosen =
     shop.filaments.get(shop.spools.get(spool)?.filament) ?? filamentToAdd(shop, spool) ?? described;
-  if (!printed || !chosen || isInTurn(live.print, spool)) return null;
+  if (!printed || !chosen || isLoadedInTurn(live.print, spool)) return null;
   if (familyOf(chosen) !== printed.material)
     return { kind: 'material', has: chosen.material, wants: printed.material };
   return printed.colour === null || chosen.colour.trim() === '' || colourMatches(printed.colour, chosen)

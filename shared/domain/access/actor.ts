@@ -34,7 +34,10 @@ export const isFromV1 = ({ actor }: Meta): boolean => usesV1(actor.principal ?? 
 export const printerOfToken = (draft: Draft, { actor }: Meta): Id | null =>
   draft.access.tokens.get(principalId(actor.principal ?? OWNER))?.printer ?? null;
 
-/** Whether the jobs that the actor creates or edits must wait for approval. The original client cannot wait. */
+/**
+ * Whether the jobs that the actor creates or edits must wait for approval. An anonymous client of `/api/v1` knows
+ * nothing of approval, so its jobs never do.
+ */
 export const needsApproval = (draft: Draft, meta: Meta): boolean =>
   settingsOf(draft.access).approvalRequired &&
   meta.actor.principal?.kind !== 'v1' &&

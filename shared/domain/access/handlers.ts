@@ -16,7 +16,7 @@ const noUser = (id: Id) => refuse({ code: 'notFound', params: { kind: 'user', id
 const duplicateName = (name: string) => refuse({ code: 'duplicateName', params: { name } });
 const lastAdmin = ({ name }: User) => refuse({ code: 'lastAdmin', params: { name } });
 
-const named = (draft: Draft, name: string) =>
+const userNamed = (draft: Draft, name: string) =>
   [...draft.all('users')].find((user) => sameText(user.name, name));
 
 /** Sign-in is on exactly while an admin can sign in. */
@@ -71,8 +71,8 @@ function revokeExcessTokens(draft: Draft, id: Id, meta: Meta): void {
     permissionsOf(draft.access, { kind: 'token', id: token.id }).some(
       (permission) => !ROLE_PERMISSIONS[role].includes(permission),
     );
-  const own = [...draft.all('tokens')].filter(({ person }) => person === id);
-  for (const token of own.filter(exceeds).sort(inIdOrder)) revoke(draft, token, meta);
+  const personsTokens = [...draft.all('tokens')].filter(({ person }) => person === id);
+  for (const token of personsTokens.filter(exceeds).sort(inIdOrder)) revoke(draft, token, meta);
 }
 
 /** The person who sent a command, or whose token did. */
@@ -81,13 +81,15 @@ function personBehind(draft: Draft, { actor: { principal } }: Meta): Id | null {
   return principal?.kind === 'user' ? principal.id : null;
 }
 
-/** Given a password or PIN, someone who was only a name keeps their record. */
+/**
+ * Adds a person. If a person of that name exists but cannot sign in, a password or PIN is added to that record instead.
+ */
 export const createUser = command(
   { permission: 'access.manage' },
   createSchema(userFields).omit({ id: true }).extend(UserHashes.shape),
   (draft, { passwordHash, pinHash, ...inputs }, meta) => {
     const { name, role } = inputs;
-    const known = named(draft, name);
+    const known = userNamed(draft, name);
     if (known && (canSignIn(known) || (passwordHash ?? pinHash) === null)) return duplicateName(name);
     logAccessEvent(draft, meta, 'user.create', name, role);
     const user = known ?? newRecord(userFields, { ...inputs, id: draft.newId('users'), createdAt: meta.at });
@@ -102,7 +104,7 @@ export const editUser = command(
     const user = draft.get('users', id);
     if (user === undefined) return noUser(id);
     const { name = user.name, role = user.role } = fields;
-    if ((named(draft, name)?.id ?? id) !== id) return duplicateName(name);
+    if ((userNamed(draft, name)?.id ?? id) !== id) return duplicateName(name);
     if (role !== 'admin' && isLastAdmin(draft, id)) return lastAdmin(user);
     if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
     if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);

@@ -1,7 +1,7 @@
 import type { Shop } from '../model.ts';
 import type { Id } from '../text.ts';
 
-/** The name of a person or token, also after the one has been removed or the other revoked. */
+/** The name of a person or a token, even after it has been removed or revoked. */
 export const senderName = (
   { users, tokens, formerNames }: Pick<Shop, 'users' | 'tokens' | 'formerNames'>,
   id: Id | null,

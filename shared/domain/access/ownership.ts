@@ -1,5 +1,5 @@
 /**
- * Whose a record is. The files, parts, jobs and orders that a submitter makes are theirs, and the rest are the shop's.
+ * Who owns a record. The files, parts, jobs and orders that a submitter makes are theirs, and the rest are the shop's.
  * Other roles are limited only by their permissions.
  */
 import { type Entities, isPublicTable, type PublicTable, type TableName } from '../entities.ts';
@@ -62,7 +62,7 @@ const RULES: { readonly [T in PublicTable]: Rule<Entities[T]> } = {
   orders: { read: isOwn, change: isOwn, show: withoutCosts },
   parts: {
     read: isOwn,
-    change: (part, submitter, records) => isOwn(part, submitter) && !isShared(records, part, submitter),
+    change: (part, submitter, records) => isOwn(part, submitter) && !isUsedByOthers(records, part, submitter),
     show: (part) => ({
       ...part,
       plates: part.plates.map(withoutOthers),
@@ -134,10 +134,10 @@ const ruleOf = <T extends TableName>(table: T) =>
   (isPublicTable(table) ? RULES[table] : SHOP_ONLY) as Rule<Entities[T]>;
 
 /**
- * Whether a submitter may read or change a record. Every way in decides by this. A missing record gets the same answer
- * as someone else's.
+ * Whether a submitter may read or change a record. Every API and screen asks this. A missing record gets the same
+ * answer as someone else's.
  */
-export const may = <T extends TableName>(
+export const submitterMay = <T extends TableName>(
   records: Records,
   submitter: Id,
   action: 'read' | 'change',
@@ -152,7 +152,7 @@ export function shownTo<T extends TableName>(
   table: T,
   record: Entities[T] | undefined,
 ): Entities[T] | undefined {
-  if (record === undefined || !may(records, submitter, 'read', table, record)) return undefined;
+  if (record === undefined || !submitterMay(records, submitter, 'read', table, record)) return undefined;
   return ruleOf(table).show?.(record, submitter) ?? record;
 }
 
@@ -163,7 +163,7 @@ export const isOpenToSubmitters = (table: TableName): boolean => ruleOf(table).r
  * Whether a part is in stock, or a product or someone else's order or open job uses it.
  * @param submitter null for a watched folder, whose jobs have no submitter and which has no orders
  */
-export function isShared(records: Records, { id, stock }: Part, submitter: Id | null): boolean {
+export function isUsedByOthers(records: Records, { id, stock }: Part, submitter: Id | null): boolean {
   const key = byPart(id);
   return (
     stock.length > 0 ||

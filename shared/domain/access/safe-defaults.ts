@@ -3,14 +3,14 @@ import { logAccessEvent } from './actor.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 
-/** Call it when sign-in is turned on, since `/api/v1` would be a way round it. */
+/** Turns `/api/v1` off. Call it when sign-in is turned on, since that API would be a way round it. */
 export function closeOpenApi(draft: Draft, meta: Meta): void {
   if (!draft.settings.v1Enabled) return;
   draft.put('settings', { ...draft.settings, v1Enabled: false });
   logAccessEvent(draft, meta, 'v1.disable');
 }
 
-/** Call it when the shop gains a submitter. */
+/** Makes jobs wait for approval, unless an admin has waived that. Call it when the shop gains a submitter. */
 export function requireApproval(draft: Draft, meta: Meta): void {
   if (draft.settings.approvalRequired || draft.settings.approvalWaived) return;
   draft.put('settings', { ...draft.settings, approvalRequired: true });

@@ -13,7 +13,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Whether a field follows from other records. Logging it would report the same change twice. */
 const isDerived = (table: LoggedTable, name: string) => viewFieldsOf(table)[name]?.derived === true;
 
-/** Adds what is computed to a record. The log has what people saw. */
+/** Adds a record's computed fields, so that the log has what people saw. */
 export type View = (table: LoggedTable, record: object) => object;
 
 /** Returns the changes made by the current command. */

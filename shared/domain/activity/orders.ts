@@ -16,7 +16,7 @@ export const subjectOf = ({ changes }: Pick<Activity, 'changes'>, action: string
   changes.find(({ table }) => table === orderTableOf(action));
 
 /** Whether the record is as the change left it, apart from the stock and whether an order is ready. */
-export function isStillAsLeft(change: ActivityChange, record: object | undefined): boolean {
+export function isUnchangedApartFromStock(change: ActivityChange, record: object | undefined): boolean {
   const read = (name: string, value: unknown) => (name === 'state' && value === 'ready' ? 'open' : value);
   return (
     record !== undefined &&

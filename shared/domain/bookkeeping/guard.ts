@@ -35,19 +35,19 @@ const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly str
 /** Returns a refusal if the command comes from a printer's token and is not open to it, otherwise null. */
 export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
   if (printerOfToken(draft, meta) === null) return null;
-  const open = OPEN_TO_PRINTERS[command.type];
-  const isOpen =
-    open !== undefined &&
+  const allowedFields = OPEN_TO_PRINTERS[command.type];
+  const isAllowed =
+    allowedFields !== undefined &&
     Object.entries<unknown>(command).every(
-      ([name, value]) => name === 'type' || value === undefined || open.includes(name),
+      ([name, value]) => name === 'type' || value === undefined || allowedFields.includes(name),
     );
-  return isOpen ? null : refuse({ code: 'printerToken', params: NO_PARAMS });
+  return isAllowed ? null : refuse({ code: 'printerToken', params: NO_PARAMS });
 }
 
 /**
- * Call after a bookkeeping command was accepted. It puts in doubt the spools in connected printers that the command
- * has made into something else. Returns a refusal if the command would load or unload such a printer, or lead to a
- * start, and otherwise null.
+ * Call after a bookkeeping command was accepted. If the command has changed the filament of a spool in a connected
+ * printer, or raised its weight, that spool is put in doubt. Returns a refusal if the command would load or unload such
+ * a printer, or lead to a start, and otherwise null.
  */
 export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
   // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
@@ -72,7 +72,7 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
   // The command gets its usual activity, so that the log says who caused the doubt.
   if (edited.length > 0) draft.event = null;
 
-  if (!touched.some(({ table }) => STOCK.includes(table))) return null;
+  if (!touched.some(({ table }) => STOCK_TABLES.includes(table))) return null;
   const start = newStart(draft, meta.at);
   return start && refuse({ code: 'wouldStart', params: start });
 }
@@ -101,13 +101,16 @@ function mayReachPrinter(draft: Draft, { table, id, before }: Touched): boolean 
 }
 
 /** The tables that decide how much filament each job can have. */
-const STOCK: readonly TableName[] = ['filaments', 'spools', 'jobs'];
+const STOCK_TABLES: readonly TableName[] = ['filaments', 'spools', 'jobs'];
 
-/** Whether an edit makes an unchecked claim about a spool, such as more filament. Less is what printing does anyway. */
+/**
+ * Whether an edit gives a spool another filament or more weight, which nobody has checked. Less weight is harmless,
+ * since printing does that anyway.
+ */
 const isMadeDifferent = (before: Spool, after: Spool) =>
   after.filament !== before.filament || after.remainingMg > before.remainingMg;
 
-const PHYSICAL = [
+const PHYSICAL_FIELDS = [
   'material',
   'colour',
   'hex',
@@ -118,7 +121,8 @@ const PHYSICAL = [
 /** The filament's spools in connected printers, if what can be printed with it has changed. */
 function spoolsMadeDifferent(draft: Draft, { id, before }: Extract<Touched, { table: 'filaments' }>): Id[] {
   const after = draft.get('filaments', id);
-  if (before === undefined || PHYSICAL.every((name) => isSameValue(before[name], after?.[name]))) return [];
+  if (before === undefined || PHYSICAL_FIELDS.every((name) => isSameValue(before[name], after?.[name])))
+    return [];
   return [...draft.all('printers')]
     .filter(isConnected)
     .flatMap(({ loaded }) => loaded.filter((spool) => spool !== null))

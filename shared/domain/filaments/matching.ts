@@ -133,7 +133,7 @@ const parseHex = memoize((hex) => {
   const value = toOklab(hex);
   const closest = palette.reduce((a, b) => (distanceTo(b, value) < distanceTo(a, value) ? b : a));
   const product = products.get(lowerCase(hex));
-  // A product's value is what its maker calls it.
+  // A hex value that a maker publishes goes by that maker's name for it.
   const nearest = product && hueOf(product.name) !== hueOf(closest.name) ? product : closest;
   return { value, nearest, product };
 });
@@ -141,8 +141,9 @@ const parseHex = memoize((hex) => {
 /** Blau-Rot is a list of colours, whereas Blue-Green and Navy-Blue are one each. */
 export function isHyphenatedList(name: string): boolean {
   const words = name.split('-').map((segment) => colourWords(segment).join(' '));
-  const isOwn = (word: string) => BASIC_COLOURS.has(word) && !['grey', 'clear', 'natural'].includes(word);
-  return distinct(words).length > 1 && words.every(isOwn) && !BLENDS.has(keyOf(words));
+  const isDistinctColour = (word: string) =>
+    BASIC_COLOURS.has(word) && !['grey', 'clear', 'natural'].includes(word);
+  return distinct(words).length > 1 && words.every(isDistinctColour) && !BLENDS.has(keyOf(words));
 }
 
 /** Red/Blue and Schwarz-Weiß are two colours, but Blue Grey is one. */
@@ -194,7 +195,10 @@ const TOLERANCE = 10;
 /** Greater than any difference between known colours. */
 const UNKNOWN_DISTANCE = 200;
 
-/** Whether a value goes by this name: its nearest one, its maker's, a shade of the same hue, or one that fits better still. */
+/**
+ * Whether a hex value can be called by a colour's name. It can if that is its nearest name or its maker's, or if the
+ * colour is close and either has the same hue or fits at least as well as the nearest.
+ */
 function describes(named: NamedColour | undefined, hex: string): boolean {
   const { value, nearest, product } = parseHex(hex);
   if (named === undefined) return false;
@@ -208,11 +212,13 @@ function describes(named: NamedColour | undefined, hex: string): boolean {
 const mayBeCalled = (hex: string, named: NamedColour): boolean =>
   hueOf(parseHex(hex).nearest.name) === hueOf(named.name) || describes(named, hex);
 
-/** Whether a value is one of a colour picker's presets, which stands for "blue", say, and not for that very shade. */
+/**
+ * Whether a hex value is one of a colour picker's presets. Whoever picks #0000ff means "blue", and not that very shade.
+ */
 const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
 
 /** Compares a `#rrggbb` in lower case with a filament's name and value. */
-function hasValue(wanted: string, name: string, hex: string | null): boolean {
+function matchesHex(wanted: string, name: string, hex: string | null): boolean {
   const { key, plainKey, named, isTwoTone } = parseName(name);
   const { value, nearest } = parseHex(wanted);
   // Makers give clear filament the value of white.
@@ -248,11 +254,12 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
   if (sameName(wanted, filament.colour)) return true;
   const actual = parseName(filament.colour);
   const hex = filament.hex ?? (isHex(filament.colour) ? filament.colour : null);
-  if (isHex(wanted)) return hasValue(lowerCase(wanted), filament.colour, hex);
+  if (isHex(wanted)) return matchesHex(lowerCase(wanted), filament.colour, hex);
   const { key } = parseName(wanted);
   if (key === actual.plainKey) return true;
   const named = byKey.get(key);
-  // The value speaks only for a name that says nothing else, as Lava does, but Ivory does not.
+  // The filament's hex value decides only if its name suggests no other colour. Lava may pass for Red, but Ivory does
+  // not pass for White.
   const isOther = actual.isBasic || (actual.named && hueOf(actual.named.name) !== hueOf(named?.name ?? ''));
   return !isOther && hex !== null && describes(named, hex);
 }
@@ -266,7 +273,7 @@ export function sharedColour({ colour, hex }: Coloured): string {
   const plain = byKey.get(plainKey);
   // Makers' values for black and white differ more than their filaments do.
   const isNeutral = plain?.name === 'Black' || plain?.name === 'White';
-  if (hex !== null && !FINISHES.test(plainKey) && !(isNeutral && hasValue(plain.hex, colour, hex)))
+  if (hex !== null && !FINISHES.test(plainKey) && !(isNeutral && matchesHex(plain.hex, colour, hex)))
     return hex;
   return key === plainKey ? colour : (plain?.name ?? colour);
 }

@@ -84,11 +84,13 @@ const phrasesOf = (name: string): string[] =>
 const variantsIn = (phrases: readonly string[], ...tables: Patterns[]): string[] =>
   tables.flat().flatMap(([variant, pattern]) => (phrases.some((text) => pattern.test(text)) ? variant : []));
 
-/** Whether a name can be about a material of this family. One of no known polymer, such as `Support`, allows any. */
+/** Whether a family has one of these polymers. A family without a known polymer, such as `Support`, passes for any. */
 const allows = (family: string, polymers: readonly string[]) =>
   polymersOf(family).length === 0 || polymersOf(family).some((polymer) => polymers.includes(polymer));
 
-/** Returns the support material that the phrases name. Plain PETG that is used as "support for PLA" is none. */
+/**
+ * The support material that the phrases name, if any. Plain PETG that is described as "support for PLA" is still PETG.
+ */
 function supportIn(phrases: readonly string[], family: string): string | undefined {
   const match = phrases.map((text) => SUPPORT.exec(text)).find((found) => found !== null);
   if (match === undefined) return undefined;
@@ -155,8 +157,8 @@ function withProfileId(type: string, profileId: string): string {
 const isGenericProfile = (id: string) => /^GF[A-Z]9\d$/.test(id);
 
 /**
- * Whether a filament of this family would have had another profile. A generic one also stands in for the variants that
- * have no generic profile of their own.
+ * Whether a tray's Bambu Lab profile rules out this family, because the family has a profile of its own. A generic
+ * profile rules out only the families that have a generic one.
  */
 export const hasOtherProfile = (family: string, profileId: string): boolean =>
   /^GF[A-Z]\d\d$/.test(profileId) &&

@@ -43,8 +43,8 @@ export function findProduct(
 }
 
 /**
- * The traits that only the description knows. They must be saved when a filament is reused, or one without a hex
- * value would take both black and white spools.
+ * The traits that the description has and the filament lacks. They are saved when the filament is reused, or a filament
+ * without a hex value would take both black and white spools.
  */
 export function missingTraits(filament: Filament, product: ProductDescription): Partial<Filament> {
   const missing = TRAITS.filter((trait) => traitOf(filament, trait) === '' && traitOf(product, trait) !== '');

@@ -1,4 +1,4 @@
-/** Finds the filament that a person would call by the same colour as one that it does not match. */
+/** Finds a filament that does not match a colour, but that a person would call by the same name. */
 import { inIdOrder } from '../text.ts';
 import { colourDistance, colourMatches, colourName, isHex, materialFamily } from './matching.ts';
 import { familyOf } from './materials.ts';
@@ -16,12 +16,12 @@ export function otherShade(
   { material, colour }: Readonly<{ material: string | null; colour: string | null }>,
 ): Filament | undefined {
   if (material === null || colour === null || !isHex(colour)) return undefined;
-  const kept = [...filaments].filter(
+  const ofMaterial = [...filaments].filter(
     (filament) => !filament.retired && familyOf(filament) === materialFamily(material),
   );
-  if (kept.some((filament) => colourMatches(colour, filament))) return undefined;
+  if (ofMaterial.some((filament) => colourMatches(colour, filament))) return undefined;
   const hue = hueOf(colour);
-  return kept
+  return ofMaterial
     .filter(
       (filament) =>
         filament.spools > 0 &&

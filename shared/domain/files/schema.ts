@@ -258,7 +258,7 @@ export const isModel = ({ plates, format }: Pick<LibraryFile, 'plates' | 'format
 
 export const isUnread = ({ mesh }: StoredFile): boolean => mesh?.loses === 'unread';
 
-/** Version 3 keeps its settings in another form, and takes other arguments. */
+/** Whether this is PrusaSlicer 3 or later, which keeps its settings in another form and takes other arguments. */
 export const isSlicerTooNew = (version: string | null): boolean => Number.parseInt(version ?? '') >= 3;
 
 /** Whether PrusaSlicer 2 can load the file's settings, and they are for one or two filaments of one known material. */

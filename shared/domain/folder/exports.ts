@@ -5,7 +5,7 @@
  * the same printer model, is that plate's revision, and gets a job only if no copy waits. So if a project loses a plate
  * and the next one changes in the same export, that one is taken for the lost plate's revision.
  */
-import { isShared } from '../access/ownership.ts';
+import { isUsedByOthers } from '../access/ownership.ts';
 import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
@@ -24,7 +24,9 @@ import { type Id, inIdOrder } from '../text.ts';
 /** A library plate, with the part that it belongs to. */
 type OwnedPlate = LibraryPlate & Readonly<{ part: Part; entry: PartPlate }>;
 
-/** Nothing corrects an earlier version's plate, so what overwrites it is new. */
+/**
+ * A plate with its part. Undefined for a plate of an earlier version, so a file that overwrites it counts as new work.
+ */
 function ownedPlate(draft: Draft, ref: PlateRef): OwnedPlate | undefined {
   const part = partOf(draft, ref);
   const entry = entryOf(part, ref);
@@ -46,7 +48,7 @@ function isUnchanged(old: OwnedPlate, plate: OwnedPlate): boolean {
 
 /** Whether a plate is alone in a part that nobody relies on, so that it can move without a person being asked. */
 const isUnused = (draft: Draft, { part }: OwnedPlate) =>
-  part.plates.length === 1 && !isShared(draft, part, null);
+  part.plates.length === 1 && !isUsedByOthers(draft, part, null);
 
 /**
  * Compares a file with what its name held before, and records it as the latest export. Returns the numbers of the plates
@@ -62,32 +64,43 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const known = [...earlier, ...findAll(shopJobs.sort(inIdOrder).map(plateOf))];
   // A plate that has only been renumbered is not corrected by the one that has its number now.
   const missing = earlier.filter((old) => !plates.some((plate) => isUnchanged(old, plate)));
-  const work: number[] = [];
+  const newPlates: number[] = [];
   for (const plate of plates) {
-    const same = known.find((old) => isUnchanged(old, plate));
+    const identical = known.find((old) => isUnchanged(old, plate));
     const old = missing.find((candidate) => candidate.plateIndex === plate.plateIndex);
-    if (same) fileUnder(draft, same, plate);
-    else if (old ? correct(draft, old, plate, isSeen) : !isSeen) work.push(plate.plateIndex);
+    if (identical) addAsRepeat(draft, identical, plate);
+    else if (old ? reviseOverwritten(draft, old, plate, isSeen) : !isSeen) newPlates.push(plate.plateIndex);
   }
   // A slicer may export one plate of a project at a time, so the others are remembered.
-  const kept = missing.filter((old) => !plates.some(({ plateIndex }) => plateIndex === old.plateIndex));
-  draft.put('seenFiles', { id: key, plates: [...plates, ...kept].map(refOf) });
-  return work;
+  const notExported = missing.filter(
+    (old) => !plates.some(({ plateIndex }) => plateIndex === old.plateIndex),
+  );
+  draft.put('seenFiles', { id: key, plates: [...plates, ...notExported].map(refOf) });
+  return newPlates;
 }
 
-/** Keeps another export of a plate in that plate's part. The first is still the one to print, so its approval stands. */
-function fileUnder(draft: Draft, original: OwnedPlate, copy: OwnedPlate): void {
+/**
+ * Moves a repeated export of a plate into that plate's part. The first export is still the one to print, so its
+ * approval holds.
+ */
+function addAsRepeat(draft: Draft, original: OwnedPlate, copy: OwnedPlate): void {
   if (copy.part.id !== original.part.id && isUnused(draft, copy))
     putPlate(draft, original.part.id, { ...copy.entry, replacedBy: refOf(original) });
 }
 
 /** Makes a plate the revision of the one that it has overwritten, if no person need confirm that. Returns whether it needs a job. */
-function correct(draft: Draft, overwritten: OwnedPlate, plate: OwnedPlate, isSeen: boolean): boolean {
+function reviseOverwritten(
+  draft: Draft,
+  overwritten: OwnedPlate,
+  plate: OwnedPlate,
+  isSeen: boolean,
+): boolean {
   const old = ownedPlate(draft, latestRevision(overwritten.part, overwritten));
   if (old === undefined) return !isSeen;
-  // Known contents only bring back an earlier revision, and only once if two workstations report them.
-  const isBack = isUnchanged(old, overwritten) && isSamePlate(latestRevision(old.part, plate), old);
-  if (isSeen && !isBack) return false;
+  // Contents that were seen before can only bring back an earlier revision, and only once if two workstations report
+  // them.
+  const restoresRevision = isUnchanged(old, overwritten) && isSamePlate(latestRevision(old.part, plate), old);
+  if (isSeen && !restoresRevision) return false;
   const jobs = draft.find('jobs', byPart(old.part.id));
   const waiting = jobs.filter((job) => waitsFor(draft, job, old));
   const isRevision = mayRevise(draft, old, plate);
@@ -112,8 +125,9 @@ const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
   usesPlate(draft, job, plate) && (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading));
 
 /**
- * The folder's own jobs take any correction for their printer model. Other work does so only in a shop that prints the
- * folder's files without approval, and only if nothing suggests that the plate is another thing.
+ * Whether an overwritten plate can be revised without asking. If only the folder's own jobs use it, any export for the
+ * same printer model will do. If other work does too, the shop must print the folder's files without approval, and the
+ * export must have the same setup and number of plates.
  */
 function mayRevise(draft: Draft, old: OwnedPlate, plate: OwnedPlate): boolean {
   const isTrusted = !draft.settings.approvalRequired;
@@ -121,6 +135,6 @@ function mayRevise(draft: Draft, old: OwnedPlate, plate: OwnedPlate): boolean {
   return (
     isForSameModel(old, plate) &&
     (plate.part.id === old.part.id || isUnused(draft, plate)) &&
-    ((isTrusted && isAlike) || !isShared(draft, old.part, null))
+    ((isTrusted && isAlike) || !isUsedByOthers(draft, old.part, null))
   );
 }

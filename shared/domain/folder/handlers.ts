@@ -111,7 +111,10 @@ function importForLine(
   return edit(draft, 'files', fileId, { unqueuedPlates: isFilled ? [] : plates.map(({ index }) => index) });
 }
 
-/** Its orders have their jobs from when the file was added. A plate with anything else on it is shown to a person. */
+/**
+ * Imports a file with mixed plates. Its orders got their jobs when the file was added. A plate with any unknown or
+ * unwanted object is left for a person.
+ */
 function importMixed(draft: Draft, file: LibraryFile): CommandResult {
   const fileId = file.id;
   if (draft.get('seenFiles', fileId)) return accept(fileId);

@@ -40,8 +40,11 @@ export const watchedFolderFields = {
 export type WatchedFolder = RecordOf<typeof watchedFolderFields>;
 
 /**
- * What watched folders have held. Contents that are not imported again have their hash as the id if that holds for the
- * whole shop, or else a `skipKey`. A name in a folder has an `exportKey`, and the plates last exported under it.
+ * What watched folders have held. The id is one of:
+ * - a file's hash, if no workstation imports those contents again
+ * - a `skipKey`, if one workstation does not
+ * - an `exportKey`, with the plates that were last exported under that name.
+ *
  * Rows are never deleted, because a file can stay in the folder long after its job and its library file are gone.
  */
 export const seenFileFields = { id: managed(z.string()), plates: managed(z.array(FilePlate).default([])) };

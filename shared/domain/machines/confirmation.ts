@@ -6,7 +6,10 @@ import type { Confirmation } from '../dispatch/schema.ts';
 
 export const MAX_UNOBSERVED_MS = 60_000;
 
-/** Whether a confirmation is too old. A clock that was set back also counts, since the gap's length is then unknown. */
+/**
+ * Whether the printer has gone unseen for over 60 s since its plate was confirmed. A clock that was set back that far
+ * also counts, since the gap's length is then unknown.
+ */
 export const hasLapsed = ({ observedAt }: Confirmation, now: number): boolean =>
   Math.abs(now - observedAt) > MAX_UNOBSERVED_MS;
 

@@ -36,9 +36,9 @@ export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmat
 }
 
 /**
- * Accepts the heaters as they are now. The rules cannot see a printer, so this asks its owner for a reading. After a
- * confirmation, the owner also closes a prompt that is showing. After a change of `speed`, it waits for the print to end, and
- * also puts the speed back.
+ * Accepts the printer's heaters as they are now, so that they do not block an automatic start. The rules cannot see a
+ * printer, so this asks its owner for a reading. After a confirmation, the owner also closes a prompt that is showing.
+ * After a change of `speed`, it waits for the print to end, and also puts the speed back.
  */
 export function renewConsent(draft: Draft, id: Id, after: Consent['due'][number]): void {
   const { exceededBy, ...consent } = draft.get('printers', id)?.connection?.consent ?? NO_CONSENT;
@@ -49,7 +49,10 @@ export function renewConsent(draft: Draft, id: Id, after: Consent['due'][number]
   });
 }
 
-/** Call when the plate is cleared. Until then, a print that the printer calls done may still be rejected. */
+/**
+ * Resets the printer's count of failures if its last print was done. Call it when the plate is cleared: until then,
+ * that print may still be rejected.
+ */
 export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Printer): void {
   if (state !== NEEDS_CLEARING || !connection?.lastPrint) return;
   const last = draft.getLiveOrArchived('prints', connection.lastPrint);

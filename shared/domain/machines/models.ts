@@ -130,7 +130,10 @@ const modelsOf = memoize((name): readonly Model[] => {
   return [whole, ...models.map((model) => ({ ...model, maker: model.maker ?? whole.maker }))];
 });
 
-/** An unlisted maker stays in the key, so the model counts with and without it. */
+/**
+ * The models that a printer's record can mean. A maker that is not in `MAKERS` stays in the key, so the model is tried
+ * with and without it.
+ */
 const printerModels = memoize((maker) =>
   memoize((model) => [
     ...modelsOf(`${maker} ${model}`),
@@ -165,10 +168,11 @@ export function matchModel(
 ): 'same' | 'accepted' | 'other' {
   if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
   const targets = modelsOf(slicedFor);
-  const own = printerModels(maker)(model);
+  const printersModels = printerModels(maker)(model);
   const isTarget = (candidate: Model) => targets.some((target) => isSame(target, candidate));
-  if (own.some(isTarget)) return 'same';
-  if (own.some((ownModel) => targets.some((target) => isCompatible(target, ownModel)))) return 'accepted';
+  if (printersModels.some(isTarget)) return 'same';
+  if (printersModels.some((ownModel) => targets.some((target) => isCompatible(target, ownModel))))
+    return 'accepted';
   return slicerModels.some((name) => isTarget(modelOf(name))) ? 'accepted' : 'other';
 }
 
@@ -187,7 +191,9 @@ export const ownModelName = ({ maker, model }: Machine) => (/^\d/.test(model) ? 
 
 /** What to call the model that a file is sliced for, preferably as one of `printers` calls itself. */
 export function modelName(slicedFor: string, printers: readonly Machine[]): string {
-  const own = printers.find((printer) => matchModel(slicedFor, { ...printer, slicerModels: [] }) === 'same');
-  if (own) return ownModelName(own);
+  const printerOfModel = printers.find(
+    (printer) => matchModel(slicedFor, { ...printer, slicerModels: [] }) === 'same',
+  );
+  if (printerOfModel) return ownModelName(printerOfModel);
   return SPELLINGS.reduce((name, [pattern, to]) => name.replace(pattern, to), slicedFor).trim();
 }

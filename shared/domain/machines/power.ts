@@ -36,7 +36,10 @@ export function isSeenOff(printer: Printer, status: PlugStatus | undefined): boo
   return phase === 'switchingOn' ? on !== null : phase !== undefined && on === false;
 }
 
-/** Whether the records show a print or a preheat, or leave it in doubt which machine the status is about. */
+/**
+ * Whether a printer must not be switched off: the records show a print or a preheat, or it is in doubt which machine
+ * the status is about.
+ */
 export const mustStayOn = ({ print, connection }: Printer): boolean =>
   print !== null || Boolean(connection?.external ?? connection?.preheat ?? connection?.identityInDoubt);
 

@@ -80,16 +80,23 @@ const choicesFor = memoize((hex) => {
 /** Whether a printer may describe the filament by this colour. */
 function mayLookLike(reported: string, filament: Filament): boolean {
   const { colour, moreHexes } = filament;
-  const own = filament.hex ?? colourHex(colour);
-  if (own === null || colourMatches(reported, filament) || colourMatches(reported, { colour, hex: null }))
+  const filamentHex = filament.hex ?? colourHex(colour);
+  if (
+    filamentHex === null ||
+    colourMatches(reported, filament) ||
+    colourMatches(reported, { colour, hex: null })
+  )
     return true;
   const isColourless = /^(clear|natural)$/.test(normalizeColour(colour));
-  return [own, ...moreHexes, ...(isColourless ? ['#ffffff', '#bcbcbc'] : [])].some(
+  return [filamentHex, ...moreHexes, ...(isColourless ? ['#ffffff', '#bcbcbc'] : [])].some(
     (hex) => colourMatches(reported, { colour: hex, hex }) || choicesFor(hex).includes(reported),
   );
 }
 
-/** Whether a tray cannot be holding this filament. The polymer alone leaves the variant open, unless the profile tells. */
+/**
+ * Whether a tray cannot be holding this filament. A tray that reports PLA may hold PLA-CF, unless its profile rules
+ * that out.
+ */
 export function contradicts(tray: TrayFacts | undefined, filament: Filament): boolean {
   if (tray?.loaded === false) return true;
   const { material = null, hex = null } = reportedContent(tray) ?? {};
@@ -99,7 +106,10 @@ export function contradicts(tray: TrayFacts | undefined, filament: Filament): bo
   return hex !== null && !mayLookLike(hex, filament);
 }
 
-/** Whether a tray's report speaks for this filament. A colour that nobody knows contradicts none, but matches none either. */
+/**
+ * Whether a tray's report matches this filament. If the tray has a colour and the filament's is unknown, the report
+ * neither contradicts nor matches it.
+ */
 export function resembles(tray: TrayFacts | undefined, filament: Filament): boolean {
   const content = reportedContent(tray);
   if (content === null || contradicts(tray, filament)) return false;
@@ -137,16 +147,19 @@ export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): bo
   reportedContent(before) !== null &&
   reportedContent(tray) === null;
 
-/** What a person has said that a slot holds, unless its tray has been emptied or refilled since it was `before`. */
+/**
+ * What a person has said that a slot holds. Undefined once its tray has been emptied, or refilled with something else,
+ * since the report `before`.
+ */
 export function statedIn(
   { stated }: Printer,
   slot: number,
   before: TrayFacts | undefined,
   tray: TrayFacts | undefined,
 ): Filament | undefined {
-  const said = stated.find((statement) => statement.slot === slot);
-  if (said === undefined || (before && before.label !== tray?.label)) return undefined;
-  const filament = describedAs(said.material, said.colour);
+  const statedFilament = stated.find((statement) => statement.slot === slot);
+  if (statedFilament === undefined || (before && before.label !== tray?.label)) return undefined;
+  const filament = describedAs(statedFilament.material, statedFilament.colour);
   if (tray === undefined) return filament;
   if (tray.loaded === false) return before?.loaded === false ? filament : undefined;
   if (descriptionOf(before) === descriptionOf(tray)) return filament;
@@ -226,15 +239,21 @@ export const unrecordedIn = (printer: Printer) =>
     ({ unrecorded }) => unrecorded,
   );
 
-/** What a slot holds if no spool's weight counts for it: filament without a record, or other than its record. */
+/**
+ * What a slot holds if no spool's weight accounts for it: filament that has no spool record, or that contradicts the
+ * recorded spool. Otherwise null.
+ */
 export function uncountedIn(slot: SlotState, slots: readonly SlotState[]): Content | null {
   const { unrecorded, linked, inDoubt, content, tray } = slot;
   if (unrecorded) return content;
-  const isOpen = linked ? inDoubt && contradicts(tray, linked.filament) : content?.hex === null;
-  return isOpen && !isIdleHolder(tray, slots) ? reportedContent(tray) : null;
+  const isUnaccounted = linked ? inDoubt && contradicts(tray, linked.filament) : content?.hex === null;
+  return isUnaccounted && !isIdleHolder(tray, slots) ? reportedContent(tray) : null;
 }
 
-/** A spool holder beside other slots reports what was last entered, even when it is empty. */
+/**
+ * Whether a tray is a spool holder that may well be empty. A holder beside other slots goes on reporting the last
+ * filament that was entered.
+ */
 export const isIdleHolder = (tray: TrayFacts | undefined, slots: readonly unknown[]): boolean =>
   tray?.external === true && tray.loaded !== true && slots.length > 1;
 

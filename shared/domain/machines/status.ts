@@ -11,7 +11,7 @@ export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 
 export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
   latchingFaults(status).find(({ past }) => !past);
 
-/** These are about the printer's surroundings, so the print itself may be good. */
+/** Findings that are about the printer's surroundings, so the print itself may be good. */
 const NO_FAILURES: readonly CameraFinding[] = ['objectOnBed', 'pileUp'];
 
 /** What the printer has detected and still reports, if that means that its print may have failed. */

@@ -3,11 +3,12 @@ import type { Printer } from '../printers/schema.ts';
 import { COMMON_MODELS, splitModel } from './common-models.ts';
 import { isGenericModel, matchModel, modelName } from './models.ts';
 
-/** The fields with which the printer takes the file. */
+/** The printer's fields that would make it accept the file. */
 type SuggestedModel = Readonly<{ maker: string; model: string; slicerModels: string[] }>;
 
 /**
- * Returns null if the printer has a model or takes the file already, or if the file is probably for another printer.
+ * The model to suggest for a printer. Null if the printer has a model or accepts the file already, or if the file is
+ * probably for another printer.
  * @param printers the shop's printers that are not retired
  */
 export function suggestModel(

@@ -14,7 +14,10 @@ export function updatePrintTime(draft: Draft, before: Print | undefined, after: 
   if (seconds !== 0) edit(draft, 'printers', after.printer, { printedSeconds: Math.max(0, total + seconds) });
 }
 
-/** Keeps hours that are imported, corrected or found late out of the intervals that began after their print. */
+/**
+ * Keeps a print that is recorded late out of the maintenance intervals that began after it. If a nozzle was cleaned on
+ * Tuesday, importing 5 hours from Monday does not make that due sooner.
+ */
 export function skipLaterIntervals(draft: Draft, before: Print | undefined, after: Print): void {
   const seconds = addedSeconds(before, after);
   const endedAt = after.endedAt ?? draft.at;

@@ -1,7 +1,7 @@
 /** Gives a line the file that a person has made for it. */
 import type { z } from 'zod';
 import { actorCan } from '../access/actor.ts';
-import { isShared } from '../access/ownership.ts';
+import { isUsedByOthers } from '../access/ownership.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, refuse } from '../handler.ts';
 import { withoutSlice } from '../parts/handlers.ts';
@@ -41,7 +41,7 @@ type Upload = Readonly<{ part: Part; entry: PartPlate | undefined }>;
  * since its name often has the buyer's text, which must not reach printers and notifications.
  */
 function removeFromLibrary(draft: Draft, { part }: Upload, stem: string): void {
-  const isUsed = isShared(draft, part, null) || draft.find('jobs', byPart(part.id)).length > 0;
+  const isUsed = isUsedByOthers(draft, part, null) || draft.find('jobs', byPart(part.id)).length > 0;
   const isUpload = part.plates.length + Number(part.model !== null) === 1 && !part.hasHistory;
   const isProfile = fileIdsIn(part).some((id) => draft.get('files', id)?.profile);
   if (part.personal || part.submittedBy !== null || isUsed || !isUpload || isProfile) return;

@@ -13,7 +13,7 @@ import { negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
 import { drain } from '../steps.ts';
 import type { Id } from '../text.ts';
-import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
+import { isUnchangedApartFromStock, subjectOf } from '../activity/orders.ts';
 import { cancelOrder } from './cancel.ts';
 import { resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { expandSku, withLines } from './lines.ts';
@@ -51,7 +51,7 @@ export function undoOrderActivity(
   const { table, id, before } = change;
   if (table === 'parts') return revertParts(draft, activity, meta) ?? accept(id);
   const record = draft.get(table, id);
-  if (!isStillAsLeft(change, record)) return changedSince(change);
+  if (!isUnchangedApartFromStock(change, record)) return changedSince(change);
   if (table === 'orders') return revertOrder(draft, record as Order, before, meta);
   const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) });
   for (const other of activity.changes) if (other.table === 'orders') unmatchLines(draft, other);
@@ -184,7 +184,7 @@ function isNewVersionMade(draft: Draft, { id, before }: ActivityChange): boolean
 function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const changes = activity.changes.filter(({ table }) => table === 'parts');
   for (const change of changes) {
-    if (!isStillAsLeft(change, draft.get('parts', change.id)) || isNewVersionMade(draft, change))
+    if (!isUnchangedApartFromStock(change, draft.get('parts', change.id)) || isNewVersionMade(draft, change))
       return changedSince(change);
     for (const added of withEntries([], stockChange(draft, activity, change.id)))
       if (withdrawStock(draft, change.id, added.quantity, sameAs(added)) > 0) return changedSince(change);

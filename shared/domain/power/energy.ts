@@ -11,7 +11,10 @@ import type { Meter } from './schema.ts';
 
 /** The longest delay between a print's start or end and a reading. A later reading would miss or add too much. */
 const MAX_DELAY_MS = 120_000;
-/** Heating up and pauses may be missing from a print's duration. */
+/**
+ * Heating up and pauses may be missing from a print's recorded duration, so it may have been metered for longer: up to
+ * 3 hours for a print of 2.
+ */
 const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
 /** The range of plausible average power: from less than any printer's electronics draw to a 16 A plug's limit. */
 const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };

@@ -20,7 +20,7 @@ import { Plug, type Shutdown } from './schema.ts';
 const PlugSettings = Plug.pick({ kind: true, url: true, channel: true, identity: true, autoOff: true });
 export type PlugSettings = z.output<typeof PlugSettings>;
 
-/** Names the owner and the plug's settings that a command rests on. */
+/** The printer's generation and the plug's revision when a command was made, so that an outdated one is refused. */
 export const AtPlug = z.object({ printer: Id, generation: Count, revision: Count });
 
 /** Returns the printer and its plug, unless its owner or the plug's settings have changed. */
@@ -34,7 +34,10 @@ export function plugAt(draft: Draft, { printer: id, generation, revision }: z.ou
 const isSameRelay = (plug: PlugSettings, other: PlugSettings | null) =>
   plug.identity === other?.identity && plug.channel === other.channel;
 
-/** Hosts that were cloned can have the same identity, so their devices are told apart by the printer's address. */
+/**
+ * Refuses a relay that another printer has. Moonraker's devices are not compared, since cloned hosts can have the same
+ * identity.
+ */
 function checkUnshared(draft: Draft, id: Id, settings: PlugSettings): CommandResult | null {
   const [printer] = [...draft.all('printers')]
     .filter((other) => other.id !== id && settings.url !== null && isSameRelay(settings, plugOf(other)))
@@ -53,8 +56,9 @@ export const savePlug = command(
     if (!isConnected(printer)) return refuse({ code: 'plugNeedsConnection', params: { printer: id } });
     const { plug: old = null, ...connection } = printer.connection;
     const kept = settings !== null && isSameRelay(settings, old) ? old : null;
-    const lost = kept === null ? old?.shutdown : null;
-    if (lost?.phase === 'switchingOff') return refuse({ code: 'plugSwitching', params: { printer: id } });
+    const abandonedShutdown = kept === null ? old?.shutdown : null;
+    if (abandonedShutdown?.phase === 'switchingOff')
+      return refuse({ code: 'plugSwitching', params: { printer: id } });
     const keepsLogin = secret === undefined && settings?.identity === old?.identity;
     const secretName = keepsLogin ? (old?.secretName ?? null) : (secret?.id ?? null);
     if (old?.secretName && !keepsLogin && draft.get('secrets', old.secretName))
@@ -71,7 +75,7 @@ export const savePlug = command(
       meter: kept?.meter ?? null,
     };
     edit(draft, 'printers', id, { connection: { ...connection, ...(plug && { plug }) } });
-    if (lost) recordGap(draft, id, 'unobserved');
+    if (abandonedShutdown) recordGap(draft, id, 'unobserved');
     const action = plug ? 'printer.setPlug' : 'printer.removePlug';
     draft.event = { action, printer: id, note: plug?.url ?? plug?.channel ?? '' };
     return accept(id);
@@ -119,7 +123,7 @@ const TRANSITIONS: Readonly<Record<PowerEvent, Transition>> = {
   noEffect: { from: ['off'], to: 'on' },
 };
 
-function enter(draft: Draft, id: Id, plug: Plug, phase: Phase, by: Shutdown['by'], { index, at }: Meta) {
+function enterPhase(draft: Draft, id: Id, plug: Plug, phase: Phase, by: Shutdown['by'], { index, at }: Meta) {
   const shutdown = phase === 'on' ? null : { phase, by, step: index, at };
   editConnection(draft, id, { plug: { ...plug, shutdown } });
 }
@@ -137,7 +141,7 @@ export const recordPower = command(
     if ((plug.shutdown?.step ?? null) !== after || !from.includes(phase)) return STALE_REPORT;
     if ((to === 'switchingOff' || event === 'foundOff') && mustStayOn(printer)) return STALE_REPORT;
     const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
-    enter(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
+    enterPhase(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
     // Whoever switched the printer on may have printed, too.
     if (event === 'foundOn' || (to === 'on' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
     if (event === 'off' && phase === 'switchingOff' && by === 'auto')
@@ -156,16 +160,16 @@ export const wakePrinter = command(
     const plug = printer && plugOf(printer);
     if (!job || !printer || !plug) return STALE_REPORT;
     const shutdown = shutdownOf(printer);
-    const up = asIfOn(printer);
+    const poweredOn = asIfOn(printer);
     const isPermitted =
       shutdown?.phase === 'off' &&
       shutdown.by === 'auto' &&
-      printerBlock(up, draft.settings, meta.at) === null &&
+      printerBlock(poweredOn, draft.settings, meta.at) === null &&
       jobBlock(job) === null &&
       waitingCopies(job) > 0 &&
-      allBlockers(preflight(factsIn(draft), job, up)).length === 0;
+      allBlockers(preflight(factsIn(draft), job, poweredOn)).length === 0;
     if (!isPermitted) return STALE_REPORT;
-    enter(draft, printer.id, plug, 'switchingOn', 'auto', meta);
+    enterPhase(draft, printer.id, plug, 'switchingOn', 'auto', meta);
     draft.event = { action: 'printer.wake', printer: printer.id, note: viewJob(libraryOf(draft), job).name };
     return accept(printer.id);
   },

@@ -93,15 +93,20 @@ export const connectPrinter = command({ permission: 'printers.manage' }, Connect
       (other) =>
         other.id !== id && other.connection !== null && isSameEndpoint(other.connection.url, settings.url),
     );
-  const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
+  const { connection, isNewMachine } = revisedConnection(
+    printer.connection,
+    settings,
+    { isPrinting, isSwap },
+    meta,
+  );
   // The stored path never goes to another device, so `rtsp://other/***` names no stream.
   if (connection.cameraUrl?.endsWith(HIDDEN_PATH) && connection.cameraPathSecretNames === undefined)
     return refuse({ code: 'badAddress', params: { field: 'cameraUrl' } });
   const names = secretNamesOf(connection);
   deleteKeys(draft, printer, names);
   let refusal = checkUnique(draft, id, connection);
-  for (const stored of [secret, cameraSecret, cameraPathSecret])
-    if (stored && names.includes(stored.id)) refusal ??= storeSecret(draft, stored);
+  for (const newSecret of [secret, cameraSecret, cameraPathSecret])
+    if (newSecret && names.includes(newSecret.id)) refusal ??= storeSecret(draft, newSecret);
   if (refusal !== null) return refusal;
   const saved = withStartOptions(connection, printer.connection, settings);
   if (isNewMachine) endExternal(draft, id, meta.at);
@@ -114,10 +119,11 @@ export const connectPrinter = command({ permission: 'printers.manage' }, Connect
 });
 
 /**
- * Returns the connection with new settings. The pins are kept in mid-print, and while another printer still has the new
- * address, because the address must then lead to the same machine.
+ * Returns the connection with new settings. A new address normally forgets the pinned identity. The pins are kept in
+ * mid-print, and while another printer still has the new address (`isSwap`), because that address must then lead to the
+ * same machine.
  */
-function revise(
+function revisedConnection(
   old: Connection | null,
   settings: Connect,
   { isPrinting, isSwap }: Readonly<{ isPrinting: boolean; isSwap: boolean }>,
@@ -142,7 +148,7 @@ function revise(
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
     ...(secret !== undefined && { secretName: secret?.id ?? null }),
-    ...reviseCamera(old, settings),
+    ...revisedCamera(old, settings),
     ...(serial && { identity: serial }),
     ...(trial && old?.kind === kind && !isReplaced && keptTrial(trial, traits, isNewMachine)),
     kind,
@@ -164,7 +170,7 @@ const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
 const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');
 
 /** Returns the camera's address, and the names of its login and path. Each that is omitted is kept for the same camera. */
-function reviseCamera(old: Connection | null, settings: Connect) {
+function revisedCamera(old: Connection | null, settings: Connect) {
   const { cameraUrl = old?.cameraUrl ?? null, cameraSecret, cameraPathSecret } = settings;
   if (cameraUrl === null) return { cameraUrl, cameraSecretName: null };
   const kept = isSameCamera(old, settings, cameraUrl) ? old : null;
@@ -177,7 +183,10 @@ function reviseCamera(old: Connection | null, settings: Connect) {
   };
 }
 
-/** Another host or port is another device, unless the camera has moved with a printer that proved who it is. */
+/**
+ * Whether an address is that of the stored camera. Another host or port means another device, unless the camera has
+ * moved with a printer that has proved its identity.
+ */
 function isSameCamera(old: Connection | null, { url, provenAt }: ConnectionSettings, cameraUrl: string) {
   if (old === null || originOf(old.cameraUrl) === originOf(cameraUrl)) return true;
   return (
@@ -203,7 +212,7 @@ function withStartOptions(
   };
 }
 
-/** Two records for one machine would each believe that they know the state of its plate. */
+/** Refuses a second record for one machine. Each would believe that it knows the state of the plate. */
 function checkUnique(
   draft: Draft,
   id: Id,
@@ -336,7 +345,10 @@ export const identifyPrinter = command({ permission: null }, Description, (draft
   return result;
 });
 
-/** What a person entered wins, because a printer's profile is often left at its defaults. */
+/**
+ * The reported details that the printer's record lacks. What a person entered stays, because a printer's profile is
+ * often left at its defaults.
+ */
 function missingDetails(printer: Printer, reported: z.output<typeof Description>): Partial<Printer> {
   const nozzleUm = Nozzle.safeParse(reported.nozzleUm).data;
   return {

@@ -84,7 +84,10 @@ export const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
   'certificateChanged',
 ]);
 
-/** All that the rules know about a driver. It is copied from the manifest, so a workstation without the driver agrees. */
+/**
+ * All that the rules know about a driver. It is copied from the driver's manifest, so that a workstation without the
+ * driver reaches the same results.
+ */
 export const Traits = z.strictObject({
   formats: z
     .array(z.enum(FILE_FORMATS))

@@ -22,12 +22,15 @@ import { isSubstitute, SpoolFinder } from '../preflight/spool-finder.ts';
 import { Id } from '../text.ts';
 
 /**
- * Limit per print. Each change logs all earlier ones, so the cost is quadratic: a thousand stall every
- * workstation for seconds.
+ * The most spool changes in one print. Each change logs all earlier ones, so the cost is quadratic: 1,000 would stall
+ * every workstation for seconds.
  */
 export const MAX_SPOOL_CHANGES = 32;
 
-/** The remainder must be unreserved on the new spool. It takes precedence over jobs without an assigned spool. */
+/**
+ * The new spool must have the rest of the print unreserved. The print takes precedence over jobs that have no assigned
+ * spool.
+ */
 export const changeSpool = command(
   { permission: 'prints.control', summary: 'Switch to another spool during a print.' },
   ByPrint.extend({
@@ -86,13 +89,16 @@ type Continuation = Readonly<{
   spool: Id;
   /** Total used from the old spool. By default, all that was planned on it. */
   usedMg: number | undefined;
-  /** `usedMg` stands only until the printer's owner has counted the whole print. */
+  /** Whether `usedMg` is provisional, until the printer's owner has metered the whole print. */
   isMetered?: boolean;
   /** Returns the new spool's slot. It is called while neither spool is reserved. */
   slot: () => number | null;
 }>;
 
-/** Charges the old spool and reserves the remainder on the new one, which is overbooked by `shortMg`. */
+/**
+ * Charges the old spool and reserves the remainder on the new one. If a print of 100 g has used 60 g, 40 g are
+ * reserved. `shortMg` is by how much that overbooks the new spool.
+ */
 export function continueMaterial(draft: Draft, print: Print, material: PrintMaterial, to: Continuation) {
   const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
@@ -100,13 +106,17 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
   // Negative if the operator reports less than is counted. The operator's figure wins.
   const unrecordedMg = usedMg === undefined ? old.plannedMg : usedMg - countedMg(old);
   const isUnknown = old.spool === '';
-  const heldMg = draft.get('spools', old.spool)?.remainingMg ?? Infinity;
-  const addedMg = Math.min(unrecordedMg, heldMg);
+  const onOldSpoolMg = draft.get('spools', old.spool)?.remainingMg ?? Infinity;
+  const addedMg = Math.min(unrecordedMg, onOldSpoolMg);
   const fromOldMg = countedMg(old) + addedMg;
   const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(old);
   const remainderMg = Math.max(0, expectedMg - fromOldMg);
   const freeMg = freeOn(draft.get('spools', to.spool) ?? { remainingMg: 0, reservedMg: 0 });
-  const reservations = spread(draft, remainderMg, new Set([to.spool, ...old.next.map(({ spool }) => spool)]));
+  const reservations = planOnSpools(
+    draft,
+    remainderMg,
+    new Set([to.spool, ...old.next.map(({ spool }) => spool)]),
+  );
   const shortMg = remainderMg - sumBy(reservations, 'plannedMg');
   const changed: PrintMaterial = {
     ...old,
@@ -153,7 +163,7 @@ function chooseMaterial(
 }
 
 /** Plans up to `mg` on the spools in turn. Stops at one with reservations, since that cannot be used up. */
-function spread(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolReservation[] {
+function planOnSpools(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolReservation[] {
   const reservations: SpoolReservation[] = [];
   let leftMg = mg;
   for (const id of spools) {

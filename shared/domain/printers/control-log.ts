@@ -1,4 +1,4 @@
-/** Puts a command that went straight to a printer into the activity, which may be long after it was sent. */
+/** Adds a control that was sent straight to a printer to the activity log, perhaps long after it was sent. */
 import { z } from 'zod';
 import { Principal } from '../access/permissions.ts';
 import { accept, command } from '../handler.ts';

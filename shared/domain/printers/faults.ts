@@ -19,7 +19,10 @@ import { latchingFaults, type MachineStatus } from '../machines/status.ts';
 
 const MAX_KNOWN_FAULTS = 32;
 
-/** A fault is known under two keys, because a printer may name it as a run's reason long after it is over. */
+/**
+ * A fault's key. It has one while it lasts and another once it is past, because a printer may name it as a run's reason
+ * long after it is over.
+ */
 export const faultKey = ({ code, text, past }: Omit<PrinterFault, 'kind'>) =>
   `${past ? 'past' : 'standing'} ${code || text}`;
 const bothKeys = ({ code, text }: PrinterFault) => [
@@ -68,7 +71,8 @@ export function endedFaults(
 
 /**
  * Holds a printer for a fault. Any workstation may report one, so the command names no generation. A held printer keeps
- * its first fault, unless that only says that the firmware stopped, which is all that a history may tell.
+ * its first fault, except that a temperature fault replaces "the firmware stopped", which is all that a history may
+ * say.
  */
 export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
   const { printer: id, run, source } = sighting;
@@ -81,8 +85,8 @@ export const latchFault = command({ permission: null }, FaultSighting, (draft, s
     knownFaults: remember(knownFaults, keys),
     faultRuns: remember(faultRuns, run === null ? [] : [run]),
   });
-  const isCause = printer.fault?.kind === 'firmware' && kind === 'temperature';
-  if ((printer.fault !== null && !isCause) || source === 'baseline') return accept(id);
+  const explainsFirmwareFault = printer.fault?.kind === 'firmware' && kind === 'temperature';
+  if ((printer.fault !== null && !explainsFirmwareFault) || source === 'baseline') return accept(id);
   draft.event = { action: 'printer.fault', printer: id, note: text || code };
   return edit(draft, 'printers', id, { fault: { kind, code, text } });
 });

@@ -72,8 +72,8 @@ export const editPrinter = command(
 );
 
 /**
- * With automatic dispatch, this permits one start. A clear plate can then be confirmed again, which accepts a heater or a
- * prompt that has appeared since.
+ * Confirms that the plate is clear. With automatic dispatch, that permits one start. A clear plate can be confirmed
+ * again, which accepts a heater or a prompt that has appeared since.
  */
 export const clearPrinter = command(
   { permission: 'prints.control', summary: 'Mark the build plate as clear.', sets: ['printers.state'] },

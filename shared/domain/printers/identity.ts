@@ -1,5 +1,6 @@
 /**
- * Tells printers apart. An address is no evidence, and a cloned SD card copies a server's id.
+ * Tells printers apart. An address proves nothing, and a cloned SD card copies a server's id, so printers are also
+ * compared by their marks.
  *
  * Moonraker's marks are its host name, processor serial number, MAC addresses and Klipper's configuration path, and
  * OctoPrint's is its title. PrusaLink and Bambu Lab printers have a serial number, so their marks are not compared.
@@ -42,7 +43,10 @@ export function isSameMachine(a: Description & Kind, b: Description & Kind): boo
   return looksAlike(a, b) && (same.includes('board') || same.includes('macs'));
 }
 
-/** What is reported now replaces what was pinned. A server lists only the network interfaces that are in use. */
+/**
+ * Updates the pinned marks with the reported ones. MAC addresses are added and not replaced, since a server lists only
+ * the network interfaces that are in use.
+ */
 export const mergeMarks = (pinned: Marks, reported: Marks = NO_MARKS): Marks => ({
   name: reported.name ?? pinned.name,
   board: reported.board ?? pinned.board,

@@ -8,7 +8,7 @@ import { type Id, inIdOrder } from '../text.ts';
 import { type Connection, MAX_LOOKALIKES } from './connection-schema.ts';
 import { looksAlike } from './identity.ts';
 
-/** A printer that has yet to answer cannot be compared. */
+/** Whether two printers cannot be told apart. One that has yet to answer is not compared. */
 const isLookalike = (a: Connection | null, b: Connection | null): boolean =>
   a?.identified === true && b?.identified === true && a.kind === b.kind && looksAlike(a, b);
 

@@ -26,7 +26,7 @@ export const startPreheat = command(
   },
 );
 
-/** `until` names the preheat, so that a later one is not forgotten. */
+/** Forgets a preheat whose heaters have been turned off. `until` identifies it, so that a later preheat stays. */
 export const endPreheat = command(
   { permission: null },
   z.object({ printer: Id, until: z.number() }),
@@ -39,8 +39,8 @@ export const endPreheat = command(
 );
 
 /**
- * Records the owner's reading of the heaters. `after` lists the due readings that it settles. What a print has `leftOn`
- * is turned off like a preheat, unless another print takes over.
+ * Records the owner's reading of the heaters. `after` lists the events in `consent.due` that this reading answers. The
+ * heaters that a print has `leftOn` are turned off like a preheat, unless another print takes over.
  */
 export const recordConsent = command(
   { permission: null },
@@ -56,7 +56,7 @@ export const recordConsent = command(
     const printer = printerAt(draft, id, generation);
     if (printer === undefined) return STALE_REPORT;
     const { due, exceededBy: known } = printer.connection.consent ?? NO_CONSENT;
-    // A confirmation that has overtaken the reading accepts what was seen before it.
+    // If a person has confirmed the plate since this reading was taken, a heater that it shows as raised is accepted.
     const exceededBy = known ?? (due.length === 0 ? seen : undefined);
     draft.event = 'unlogged';
     editConnection(draft, id, {

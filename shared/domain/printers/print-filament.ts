@@ -45,7 +45,7 @@ function materialsAt(
 const isFedFrom = (print: Print, place: Place): boolean =>
   print.materials.length === 0 || materialsAt(print, place).length > 0;
 
-/** Null if the print takes nothing from the place, or nothing tells what. */
+/** The filament that a print takes from a place. Null if it takes none, or if nothing says which. */
 export function printFilament(shop: Records, print: Print, place: Place): PrintFilament | null {
   if (!isFedFrom(print, place)) return null;
   const materials = materialsAt(print, place);
@@ -55,15 +55,15 @@ export function printFilament(shop: Records, print: Print, place: Place): PrintF
   );
   if (old && hasMovedOn) return summaryOf(old);
   const noted = print.slotFilaments.findLast(({ slot }) => slot === place.slot);
-  const held = noted ? { material: noted.material, colour: noted.colour } : old && summaryOf(old);
-  if (held && noted && (noted.isChosen || print.outside === null)) return held;
+  const inSlot = noted ? { material: noted.material, colour: noted.colour } : old && summaryOf(old);
+  if (inSlot && noted && (noted.isChosen || print.outside === null)) return inSlot;
   const planned = materials.flatMap((material) => plannedFilament(shop, print, material) ?? []);
-  // No preflight has compared the two. If the file says PETG and the records say PLA, the file decides.
-  const isHeld =
-    held && planned.some(({ material }) => compareMaterials(material, held.material) !== 'other');
+  // No preflight has compared the file with the slot. If the file says PETG and the records say PLA, the file decides.
+  const agreesWithFile =
+    inSlot && planned.some(({ material }) => compareMaterials(material, inSlot.material) !== 'other');
   const [first] = planned;
   const isOneMaterial = planned.every(({ material }) => material === first?.material);
-  return (!isHeld && isOneMaterial ? first : undefined) ?? held ?? null;
+  return (!agreesWithFile && isOneMaterial ? first : undefined) ?? inSlot ?? null;
 }
 
 function plannedFilament(
@@ -76,14 +76,17 @@ function plannedFilament(
   return material === null ? null : { material: materialFamily(material), colour };
 }
 
-/** What a print that begins now finds in the slots. A tray that a person has overruled is listed before their word. */
+/**
+ * The filament in each slot as a print begins. If a person has overruled a tray's material, both are listed, the tray's
+ * first.
+ */
 export const slotFilamentsOf = (slots: readonly SlotState[]): Print['slotFilaments'] =>
   slots.flatMap(({ slot, content, tray, inDoubt }) => {
     const reported = reportedContent(tray);
-    const held = inDoubt ? reported : content;
-    const accounts = reported?.material === held?.material ? [held] : [reported, held];
-    return accounts.flatMap((account) =>
-      account?.material ? { slot, material: account.material, colour: account.colour } : [],
+    const inSlot = inDoubt ? reported : content;
+    const descriptions = reported?.material === inSlot?.material ? [inSlot] : [reported, inSlot];
+    return descriptions.flatMap((description) =>
+      description?.material ? { slot, material: description.material, colour: description.colour } : [],
     );
   });
 

@@ -8,13 +8,12 @@ import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } fro
 import { AnyWeight, PositiveMg, Price, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
+import { USUAL_SPOOL_MG } from '../spools/usual-spool.ts';
 import { Id, inIdOrder } from '../text.ts';
 import type { Draft } from '../state/draft.ts';
 import { AnyMaterial, chooseFilament, slotFilamentsOf } from './print-filament.ts';
 import { describedAs, mayHoldShelved, reportedContent, statedIn } from '../machines/slot-states.ts';
 import { slotOf, slotsIn, spoolIn, unload, withFilament } from '../slots/slots.ts';
-
-const USUAL_SPOOL_MG = 1_000_000;
 
 export const linkSpool = command(
   {
@@ -115,8 +114,8 @@ export const setFilament = command(
 );
 
 /**
- * Call after each command. It ends what people have said about slots that have changed, and notes for a new print what
- * the slots hold, and which have no spool by choice.
+ * Call after each command. It drops a person's word on a slot once that slot has changed. For a new print, it notes
+ * what the slots hold, and which have no spool on purpose.
  */
 export function reviewSlots(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
@@ -126,7 +125,7 @@ export function reviewSlots(draft: Draft): void {
     if (table !== 'printers' || !printer?.stated.length) continue;
     const stated = printer.stated.filter(({ slot }) => {
       const [old, tray] = [before, printer].map((record) =>
-        record?.connection?.machine.trays.find((each) => each.slot === slot),
+        record?.connection?.machine.trays.find((reported) => reported.slot === slot),
       );
       return slot <= printer.slots && !printer.loaded[slot - 1] && statedIn(printer, slot, old, tray);
     });
@@ -151,17 +150,17 @@ function noteSlots(draft: Draft, id: Id): void {
   const slots = slotsIn(draft, print?.printer);
   if (print?.outcome === 'running') edit(draft, 'prints', id, { slotFilaments: slotFilamentsOf(slots) });
   const filamentOf = (filament: Id) => draft.get('filaments', filament);
-  const chosen = slots.filter(
+  const unlinkedOnPurpose = slots.filter(
     (slot) => !slot.linked && !mayHoldShelved(slot, draft.all('spools'), filamentOf),
   );
-  if (chosen.every(({ empty }) => empty) && chosen.length < slots.length) return;
-  const isEvery = slots.every((slot) => chosen.includes(slot) || (slot.empty && !slot.linked));
+  if (unlinkedOnPurpose.every(({ empty }) => empty) && unlinkedOnPurpose.length < slots.length) return;
+  const isEverySlot = slots.every((slot) => unlinkedOnPurpose.includes(slot) || (slot.empty && !slot.linked));
   edit(draft, 'prints', id, {
-    withoutSpool: [...chosen.map(({ slot }) => slot), ...(isEvery ? [null] : [])],
+    withoutSpool: [...unlinkedOnPurpose.map(({ slot }) => slot), ...(isEverySlot ? [null] : [])],
   });
 }
 
-/** The owner has told the printer what a slot holds, or has given up. */
+/** Records that the owner has told the printer what a slot holds, or has given up. */
 export const recordTraySet = command(
   { permission: null },
   z.object({ spool: Id, printer: Id, slot: Slots }),

@@ -48,14 +48,14 @@ export function followTrays(draft: Draft, printer: Id, previous: readonly TrayFa
   for (const change of changes) {
     forgetVacated(draft, printer, change.tray);
     const spool = spoolIn(draft, printer, change.tray.slot);
-    if (spool !== undefined && !found.has(spool.id)) review(draft, spool, change);
+    if (spool !== undefined && !found.has(spool.id)) reviewLink(draft, spool, change);
     const tag = change.before?.tag ?? null;
-    if (tag !== null && !trays.some((tray) => tray.tag === tag)) askAgainFor(draft, tag);
+    if (tag !== null && !trays.some((tray) => tray.tag === tag)) forgetStaleTag(draft, tag);
   }
   adoptSpools(draft, printer);
 }
 
-/** Adding or removing a unit renumbers the slots after it. */
+/** Keeps each spool with its tray's label when slots are renumbered, as when an AMS unit is added or removed. */
 function followLabels(
   draft: Draft,
   printer: Id,
@@ -94,10 +94,10 @@ function followTag(draft: Draft, printer: Id, tray: TrayFacts, found: Set<Id>): 
   found.add(spool.id);
 }
 
-/** Judges the link of a tray that has changed, and that has no tag of the linked spool. */
-function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void {
+/** Decides whether a tray that has changed still holds its linked spool. The tray does not have that spool's tag. */
+function reviewLink(draft: Draft, spool: Spool, { before, tray }: TrayChange): void {
   const { id, link, doubt } = spool;
-  const latch = () =>
+  const putInDoubt = () =>
     edit(draft, 'spools', id, {
       doubt: doubt ?? 'changed',
       link: { ...NO_LINK, accepted: spool.tag === '' ? null : link.accepted },
@@ -107,7 +107,7 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
     if (link.expected || tray.external || before?.loaded !== true) return;
     // A spool with a tag can be unloaded, because the tag will link it again when it is put back.
     if (spool.printingMg === 0 && spoolWithTag(draft, before)?.id === id) unload(draft, id, '');
-    else latch();
+    else putInDoubt();
     return;
   }
   const linked = withFilament(draft, id);
@@ -119,14 +119,17 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
   // An AMS notices filament some seconds before it has read the tag.
   const isReplaced =
     isNewTag && (before.tag !== null || (rfidOf(tray) !== null && reportedContent(before) !== null));
-  const [was, now] = [before, tray].map((report) => reportedContent(report)?.material ?? null);
-  const hasLostVariant = was === familyOf(linked.filament) && now !== null && now !== was;
-  const hasTurned =
+  const [oldMaterial, newMaterial] = [before, tray].map(
+    (report) => reportedContent(report)?.material ?? null,
+  );
+  const hasLostVariant =
+    oldMaterial === familyOf(linked.filament) && newMaterial !== null && newMaterial !== oldMaterial;
+  const nowDisagrees =
     before !== undefined &&
     !disagrees(before, linked) &&
     (!agrees || hasLostVariant || hasGoneBlank(before, tray));
-  if (spoolWithTag(draft, tray) !== undefined || (!hasArrived && (isReplaced || hasTurned))) {
-    latch();
+  if (spoolWithTag(draft, tray) !== undefined || (!hasArrived && (isReplaced || nowDisagrees))) {
+    putInDoubt();
     return;
   }
   const settled = hasArrived && doubt === 'changed' ? null : doubt;
@@ -144,10 +147,10 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
 }
 
 /**
- * Call when a tag has left one printer. If another printer reported the tag earlier, that report was stale, unless the
- * spool has gone back. The tag is forgotten there, so that it counts as a change if it is reported again.
+ * Call when a tag has left one printer. Another printer may still have an old report of that tag. It is forgotten
+ * there, so that it counts as a change if the spool comes back and is reported again.
  */
-function askAgainFor(draft: Draft, tag: string): void {
+function forgetStaleTag(draft: Draft, tag: string): void {
   for (const { id, connection, loaded } of [...draft.all('printers')].sort(inIdOrder)) {
     const isUnlinked = (tray: TrayFacts) => tray.tag === tag && (loaded[tray.slot - 1] ?? null) === null;
     if (connection?.machine.trays.some(isUnlinked) !== true) continue;

@@ -61,14 +61,14 @@ export const replaceSpool = command(
     // An outside print has no plan to continue: its printer's owner follows the slots.
     const fed =
       print?.outside === null ? print.materials.filter((material) => isFedBy(material, change)) : [];
-    // The next colour of the print continues nothing.
-    const materials = isInTurn(print, spool) ? [] : fed;
-    const refusal = check(draft, printer, print, materials, change);
+    // Loading the print's next colour is not a continuation of the old one.
+    const materials = isLoadedInTurn(print, spool) ? [] : fed;
+    const refusal = checkChange(draft, printer, print, materials, change);
     if (refusal !== null) return refusal;
     const filament = withFilament(draft, spool)?.filament;
     if (print && filament) {
       const mismatch =
-        change.anyway || isInTurn(print, spool) ? null : checkMaterial(draft, print, change, filament);
+        change.anyway || isLoadedInTurn(print, spool) ? null : checkMaterial(draft, print, change, filament);
       if (mismatch !== null) return mismatch;
       if (slot !== null) chooseFilament(draft, print.id, slot, filament);
     }
@@ -104,10 +104,10 @@ const isFedBy = (material: PrintMaterial, { slot, from }: Change) =>
   material.spool === from || (material.spool === '' && material.slot === slot);
 
 /** Whether the spool is one of the colours that a person loads in turn during the print. */
-export const isInTurn = (print: Print | undefined, spool: Id) =>
+export const isLoadedInTurn = (print: Print | undefined, spool: Id) =>
   print !== undefined && spoolsInTurn(print).includes(spool);
 
-function check(
+function checkChange(
   draft: Draft,
   printer: Printer,
   print: Print | undefined,
@@ -133,7 +133,7 @@ function check(
   }
   if (spool === from) return null;
   const isPlanned =
-    isInTurn(print, spool) ||
+    isLoadedInTurn(print, spool) ||
     materials.some((material) => material.next.some((planned) => planned.spool === spool));
   if (next.printingMg > 0 && !isPlanned)
     return refuse({ code: 'printing', params: { kind: 'spool', id: spool } });
@@ -170,7 +170,10 @@ function continuePrint(
   });
 }
 
-/** The print has reserved the spool by now, which `placeSpool` would take for a use elsewhere. */
+/**
+ * Like `placeSpool`, but unloads the spool first. The print has reserved it by now, which `placeSpool` would take for
+ * printing elsewhere.
+ */
 function putInSlot(draft: Draft, id: Id, printer: Id, slot: number): CommandResult {
   if (slotOf(draft, id, printer) !== slot) unload(draft, id, '');
   return placeSpool(draft, { id, printer, slot, location: '' });

@@ -11,7 +11,10 @@ export const SHOP_KEY_MISSING = refuse({ code: 'shopKeyMissing', params: NO_PARA
 
 export const EncryptedSecret = z.object({ id: SecretName, keyId: KeyId, ciphertext: Ciphertext });
 
-/** The first secret decides the shop key, which settles a race between workstations that each made one. */
+/**
+ * Stores a secret, unless it is encrypted with another key than the shop's. The first secret decides the shop key,
+ * which settles a race between workstations that each made one.
+ */
 export function storeSecret(draft: Draft, secret: Secret): CommandResult | null {
   const current = shopKeyId(draft.all('secrets'));
   if (current !== undefined && current !== secret.keyId) return SHOP_KEY_MISSING;

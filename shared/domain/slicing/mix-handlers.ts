@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { addFile, NewFile, markQueued } from '../files/handlers.ts';
 import { accept, command, edit, isResult, NO_PARAMS, notFound, refuse } from '../handler.ts';
-import { isShared } from '../access/ownership.ts';
+import { isUsedByOthers } from '../access/ownership.ts';
 import { addMembers, contentsOf, membersOf } from '../parts/members.ts';
 import { objectNamesOf } from '../parts/object-names.ts';
 import { findPlate, partsWith, entryOf } from '../parts/plates.ts';
@@ -120,7 +120,7 @@ export const mixFile = command(
     for (const own of partsWith(draft, ref).filter(({ submittedBy }) => submittedBy === null)) {
       const others = own.plates.filter((entry) => !isSamePlate(entry, ref));
       const isUsed =
-        isShared(draft, own, null) || draft.find('jobs', byPart(own.id)).length > 0 || own.hasHistory;
+        isUsedByOthers(draft, own, null) || draft.find('jobs', byPart(own.id)).length > 0 || own.hasHistory;
       if (entryOf(own, ref)?.member) edit(draft, 'parts', own.id, { plates: others });
       else if (isUsed || own.model || others.length > 0)
         return refuse({ code: 'otherPart', params: { name: own.name } });

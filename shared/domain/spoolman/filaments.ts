@@ -25,7 +25,7 @@ const FilamentUpdate = editSchema(filamentFields).omit({ maker: true }).extend({
 export const findVendor = (draft: Draft, spoolmanId: number | null | undefined): Vendor | undefined =>
   [...draft.all('vendors')].find((vendor) => vendor.spoolmanId === spoolmanId);
 
-/** The article number without the suffix that `keptApart` may have added. */
+/** The article number without the suffix that `saveAsDistinct` may have added. */
 export const plainArticle = ({ id, article }: Pick<Filament, 'id' | 'article'>): string =>
   article.endsWith(`(${id})`) ? article.slice(0, -`(${id})`.length).trimEnd() : article;
 
@@ -33,7 +33,7 @@ export const plainArticle = ({ id, article }: Pick<Filament, 'id' | 'article'>):
  * Spoolman allows identical filaments, but a shop never has two, or its exports could not be imported. So if `save` is
  * refused for that reason, it is repeated with the filament's id in the article number, which no job is matched by.
  */
-function keptApart(id: Id, article: string, save: (article: string) => CommandResult): CommandResult {
+function saveAsDistinct(id: Id, article: string, save: (article: string) => CommandResult): CommandResult {
   const result = save(article);
   return result.ok || result.refusal.code !== 'duplicateProduct' ? result : save(`${article} (${id})`.trim());
 }
@@ -48,7 +48,7 @@ export const addFilament = command(
       ...Product.parse({ ...fields, maker: findVendor(draft, body.vendor)?.name }),
       diameterUm,
     };
-    const created = keptApart(id, product.article, (article) =>
+    const created = saveAsDistinct(id, product.article, (article) =>
       createFilament.handle(draft, { ...product, id, article }, meta),
     );
     return created.ok ? updateFilament.handle(draft, { ...body, id }, meta) : created;
@@ -83,7 +83,7 @@ export const updateFilament = command(
       for (const spool of spoolsOf(draft, id).sort(inIdOrder))
         if (spool.spoolman.weightUnknown) updateSpool.handle(draft, { id: spool.id, totalMg: netMg }, meta);
     const maker = vendor === undefined ? undefined : (findVendor(draft, vendor)?.name ?? '');
-    return keptApart(id, fields.article ?? plainArticle(filament), (article) =>
+    return saveAsDistinct(id, fields.article ?? plainArticle(filament), (article) =>
       editFilament.handle(draft, { ...fields, maker, article }, meta),
     );
   },

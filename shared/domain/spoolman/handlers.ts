@@ -76,20 +76,20 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   const weightUnknown = spool.spoolman.weightUnknown && totalMg === undefined && remainingMg === undefined;
   // As in Spoolman, a new total keeps the used weight.
   const balanceMg = remainingMg ?? (totalMg ?? fullOf(spool)) - (usedMg ?? fullOf(spool) - balanceOf(spool));
-  const holder = draft.get('printers', spool.printer);
+  const loadedIn = draft.get('printers', spool.printer);
   const sender = printerOfToken(draft, meta);
   // Happy Hare calls each gate a location. That must neither fail nor unload the spool.
   const isLabel =
     location !== undefined &&
-    holder !== undefined &&
+    loadedIn !== undefined &&
     sender !== null &&
-    (holder.id === sender || isConnected(holder));
+    (loadedIn.id === sender || isConnected(loadedIn));
   const extras = omitUndefined({
     lastUsedAt,
     deleted,
     weightUnknown,
     remainderNg: (remainingMg ?? usedMg) === undefined ? undefined : 0,
-    location: isLabel ? { printer: holder.id, name: location } : undefined,
+    location: isLabel ? { printer: loadedIn.id, name: location } : undefined,
     originals: { ...spool.spoolman.originals, ...omitUndefined(originals ?? {}) },
     extra: withExtra(draft, 'spool', spool.spoolman.extra, extra),
   });

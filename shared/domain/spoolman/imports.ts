@@ -36,7 +36,7 @@ function fieldFor(entity: FieldEntity, { key, value: json }: Values[number]): Ex
   return choices ? { ...field, type: 'choice', choices, isMultiple: true } : { ...field, type: 'text' };
 }
 
-function define(draft: Draft, entity: FieldEntity, value: Values[number]): void {
+function defineField(draft: Draft, entity: FieldEntity, value: Values[number]): void {
   const fields = fieldsIn(draft, entity);
   const known = fields.find(({ key }) => key === value.key);
   const field = fieldFor(entity, value);
@@ -51,10 +51,13 @@ function define(draft: Draft, entity: FieldEntity, value: Values[number]): void 
     });
 }
 
-/** A value that the record already has is newer than the file's, and stays. */
-function withImported(draft: Draft, entity: FieldEntity, own: Values, imported: Values) {
-  for (const value of imported) define(draft, entity, value);
-  return withExtra(draft, entity, imported, [...own]);
+/**
+ * Defines the imported fields and adds their values. A value that the record already has is newer than the file's, and
+ * stays.
+ */
+function withImported(draft: Draft, entity: FieldEntity, current: Values, imported: Values) {
+  for (const value of imported) defineField(draft, entity, value);
+  return withExtra(draft, entity, imported, [...current]);
 }
 
 export const importSpoolman = command(

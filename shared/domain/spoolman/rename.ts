@@ -23,7 +23,7 @@ export const renameLocation = command(
     }),
 );
 
-/** Both values are JSON strings. */
+/** Renames a value of an extra field. `from` and `to` are JSON strings. */
 export const renameValue = command(
   { permission: 'filament.manage' },
   z.object({ key: FieldKey, from: FieldValue, to: FieldValue }),

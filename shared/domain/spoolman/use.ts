@@ -33,10 +33,10 @@ const use = command(
     if (spool === undefined) return notFound('spools', id);
     const named = printerOfToken(draft, meta) ?? sender ?? null;
     const printer = draft.get('printers', named ?? printerOfSpool(draft, spool));
-    const isCount = named !== null || isLength;
+    const isPrintersCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
     // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
-    const isTooMuch = printer !== undefined && isCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
+    const isTooMuch = printer !== undefined && isPrintersCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
     if (isTooMuch || (mg < 0 && named !== null && isConnected(printer))) return accept(id);
 
     // Moonraker reports every five seconds, so Activity lists only a report that follows a pause.
@@ -46,9 +46,9 @@ const use = command(
     const usedMg = Math.max(mg, balanceOf(spool) - (spool.spoolman.weightUnknown ? 0 : fullMg));
     if (printer === undefined)
       addUse(draft, id, usedMg, isLength && isAnyMetered(draft) ? 'reported' : undefined);
-    else if (isCount && isChargedByReports(draft, printer)) chargeReport(draft, printer, id, usedMg);
-    else if (isCount) nameSpool(draft, printer, spool);
-    // Another client may be passing on what a print has used, or telling of something else.
+    else if (isPrintersCount && isChargedByReports(draft, printer)) chargeReport(draft, printer, id, usedMg);
+    else if (isPrintersCount) nameSpool(draft, printer, spool);
+    // Any other client may be repeating what a print was charged for, so the weight may be in doubt.
     else addUse(draft, id, usedMg, usedMg > 0 && mayRepeatPrint(draft, printer, id) ? 'reported' : undefined);
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });
   },
@@ -72,7 +72,10 @@ const isAnyMetered = (draft: Draft): boolean =>
     (printer) => isConnected(printer) && printUnderWay(printer, (id) => draft.get('prints', id)),
   );
 
-/** A print that began under the reports stays under them. */
+/**
+ * Whether the printer's usage comes from its Spoolman reports. A print that began that way stays so, even if the
+ * setting changes.
+ */
 const isChargedByReports = (draft: Draft, { connection, usageFrom, print }: Printer) =>
   connection === null && (usageFrom !== 'prints' || draft.get('prints', print)?.chargedByReports === true);
 
@@ -93,7 +96,10 @@ function chargeReport(draft: Draft, { id, usageFrom, print: running }: Printer, 
   addUse(draft, spool, mg, mayRepeat ? 'reported' : undefined);
 }
 
-/** Notes the spool that a printer names. If the records have it elsewhere, it and the printer's spools are marked. */
+/**
+ * Notes which spool a printer's report names, without deducting anything. Between prints, if the records have that
+ * spool elsewhere, its weight and that of the printer's spools are put in doubt.
+ */
 function nameSpool(draft: Draft, printer: Printer, { id, printer: holder, retired }: Spool): void {
   const { rows } = journalOf(draft, printer.id);
   const print = printUnderWay(printer, (printId) => draft.get('prints', printId));

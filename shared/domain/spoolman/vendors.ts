@@ -35,7 +35,7 @@ export const updateVendor = command(
       updated.id = vendorKey(draft, updated);
     }
     draft.put('vendors', updated);
-    return assign(draft, filaments, vendor, meta) ?? accept(updated.id);
+    return assignVendor(draft, filaments, vendor, meta) ?? accept(updated.id);
   },
 );
 
@@ -48,7 +48,7 @@ export const deleteVendor = command(
     if (old === undefined) return accept('');
     const filaments = filamentsOf(draft, old);
     remove(draft, old);
-    return assign(draft, filaments, null, meta) ?? accept(old.id);
+    return assignVendor(draft, filaments, null, meta) ?? accept(old.id);
   },
 );
 
@@ -70,7 +70,7 @@ const filamentsOf = (draft: Draft, { id }: Vendor): Id[] =>
     .sort(byId);
 
 /** Returns the first refusal, or null. */
-function assign(
+function assignVendor(
   draft: Draft,
   filaments: readonly Id[],
   vendor: number | null,

@@ -18,15 +18,15 @@ const MAX_ARCHIVED_PER_COMMAND = 4;
  */
 export function* archiveFinished(draft: Draft, commands: number): Generator<undefined, void> {
   const limit = commands * MAX_ARCHIVED_PER_COMMAND;
-  // A batch archives the backlog of earlier ones, or jobs would pile up. The jobs that it finishes stay, so it can be
-  // undone.
+  // A batch archives the backlog of earlier batches, or jobs would pile up. The jobs that it finishes itself stay live,
+  // so that it can be undone.
   const backlog = Math.max(MAX_ARCHIVED_PER_COMMAND, draft.finishedCount('jobs') - RECENT_JOBS);
   for (const id of oldestJobs(draft, Math.min(backlog, limit))) {
     for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);
     draft.archive('jobs', id);
     yield;
   }
-  // An undo reaches an archived order, so those that the draft has closed may go at once.
+  // An archived order can still be undone, so those that the draft has closed may be archived at once.
   const written = draft.written('orders').map(({ id }) => id);
   for (const id of oldest(draft, 'orders', RECENT_ORDERS, limit, written)) {
     draft.archive('orders', id);

@@ -28,7 +28,10 @@ type Completion = Readonly<{ id: Id; at: number }>;
 const compareCompletions = (entry: Completion, other: Completion) =>
   entry.at - other.at || (entry.id < other.id ? -1 : entry.id === other.id ? 0 : 1);
 
-/** Null unless the job has finished, or the order is closed. One that Today asks to check is kept from the archive. */
+/**
+ * When a job finished or an order was closed, or else null. An order that Today asks to check counts as open, so that
+ * it is not archived.
+ */
 export function completionOf(record: Job | Order | null | undefined): Completion | null {
   if (!record) return null;
   const { id } = record;

@@ -121,6 +121,16 @@ export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
   language: 'en',
 });
 
+/** The reasons that describe a state of the order, and not an event. */
+const LASTING_REASONS = [
+  'unreadable',
+  ...ORDER_LIMITS,
+  'otherStatus',
+  'noItems',
+  'paymentMethod',
+  'hidden',
+] as const;
+
 /**
  * Why a person should look at an order.
  * - `unreadable`, `otherStatus` and the limits: it could not be taken over.
@@ -132,14 +142,6 @@ export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
  * - `shipped`: the store has shipped it, although parts are lacking.
  * - `conflict`: the store has changed something that a person had closed or removed here.
  */
-const LASTING_REASONS = [
-  'unreadable',
-  ...ORDER_LIMITS,
-  'otherStatus',
-  'noItems',
-  'paymentMethod',
-  'hidden',
-] as const;
 export const NoticeReason = z.enum([...LASTING_REASONS, 'note', 'printed', 'shipped', 'conflict']);
 export type NoticeReason = z.output<typeof NoticeReason>;
 

@@ -34,6 +34,8 @@ export function detachJob(draft: Draft, { job, prints }: JobWithPrints): void {
 }
 
 /**
+ * Adds a restored job and its running prints back to the reservations and printers. Returns a refusal if that is no
+ * longer possible, otherwise null.
  * @param next the restored job, apart from the fields derived from its prints
  * @param before what was passed to `detachJob`
  */
@@ -53,9 +55,10 @@ export function reattachJob(draft: Draft, next: Job, before: JobWithPrints): Com
     const previous = before.prints.find(({ id }) => id === print.id);
     const refusal = previous === undefined ? checkResumable(draft, print) : null;
     if (refusal !== null) return refusal;
-    const held = previous === undefined ? [] : reservationsOf(previous);
+    const reservedBefore = previous === undefined ? [] : reservationsOf(previous);
     for (const { spool, plannedMg } of reservationsOf(print)) {
-      const isNeeded = spool !== '' && (plannedMg > 0 || !held.some((other) => other.spool === spool));
+      const isNeeded =
+        spool !== '' && (plannedMg > 0 || !reservedBefore.some((other) => other.spool === spool));
       if (isNeeded && draft.get('spools', spool)?.retired !== false) return retired('spools', spool);
     }
     edit(draft, 'printers', print.printer, { print: print.id });

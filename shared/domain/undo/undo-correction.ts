@@ -1,6 +1,6 @@
 /**
- * Undoes a correction, an assignment or an acceptance of a print. Only the print must be unchanged: its spools, printer and jobs get
- * the difference, so later prints do not stand in the way.
+ * Undoes a correction, an assignment or an acceptance of a print. Only the print itself must be unchanged. Its spools,
+ * printer and jobs are adjusted by the difference, so later prints are no obstacle.
  */
 import { isSameValue } from '../canonical.ts';
 import { edit, refuse } from '../handler.ts';
@@ -29,9 +29,9 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   const isRecounted = isMoved || restored.outcome !== print.outcome;
   const wasRejected = isRecounted && print.rejects.length > 0 && change.after?.rejects === undefined;
   const isRebooked = !isMoved && !isSameValue(restored, { ...print, substitute: restored.substitute });
-  const isResumed = print.outcome === 'running' && isRebooked;
+  const isRunningAgain = print.outcome === 'running' && isRebooked;
   const isTooLate = restored.substitute && isShipped(draft, print);
-  if (!isUnchanged(change, print) || wasRejected || isResumed || isTooLate)
+  if (!isUnchanged(change, print) || wasRejected || isRunningAgain || isTooLate)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: print.id } });
   const jobs = changes.filter(
     (candidate) =>

@@ -4,13 +4,16 @@ import type { Row } from '../journal/schema.ts';
 import type { Activity } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 
-/** Returns false if the rows have been changed again, or are no longer kept. A second call redoes them. */
+/**
+ * Reverses the journal rows of an activity, so a second call redoes them. Returns false if they have been changed
+ * again, or are no longer kept.
+ */
 export function undoRows(draft: Draft, { id, changes }: Activity): boolean {
-  const isOwn = ({ activity }: Row) => activity === id;
+  const isFromActivity = ({ activity }: Row) => activity === id;
   const spools = changes.filter(({ table }) => table === 'spools');
-  const inLedgers = spools.flatMap((spool) => ledgerOf(draft, spool.id)?.rows.filter(isOwn) ?? []);
+  const inLedgers = spools.flatMap((spool) => ledgerOf(draft, spool.id)?.rows.filter(isFromActivity) ?? []);
   const inJournals = inLedgers.flatMap(
-    ({ printer }) => draft.get('journals', printer)?.rows.filter(isOwn) ?? [],
+    ({ printer }) => draft.get('journals', printer)?.rows.filter(isFromActivity) ?? [],
   );
   const activity = currentActivity(draft);
   for (const row of [...inLedgers, ...inJournals]) {

@@ -126,7 +126,7 @@ export const undoActivity = command(
     // A job also ends when it is declined, its copies are reduced or its creation is undone.
     if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
     const refusal = revertAll(draft, activity, action, meta);
-    // It has weighed a spool that it retired as empty.
+    // A spool change that retired an empty spool has also weighed it.
     if (refusal === null && action === 'printer.changeSpool') undoRows(draft, activity);
     return refusal ?? accept(id);
   },
@@ -167,11 +167,17 @@ function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null
   return null;
 }
 
-/** Rejecting parts of an archived job changes no print. It cannot be redone once its replacement job is cancelled. */
+/**
+ * Whether an activity rejected parts of an archived job, which changes no print. It cannot be redone once its
+ * replacement job is cancelled.
+ */
 export const isArchivedRejection = (activity: Activity) =>
   !changesCompletion(activity) && activity.changes.every(({ table }) => table !== 'prints');
 
-/** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
+/**
+ * Undoes an edit that completed or reopened a job. The job must still have the edit's number of copies, since
+ * `undoPrintActivity` applies a difference and would apply it twice.
+ */
 function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
   const job = edited && draft.get('jobs', edited.id);
@@ -196,8 +202,8 @@ function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta)
       return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
   }
   for (const change of changes.toSorted((a, b) => phaseOf(a) - phaseOf(b))) {
-    const answer = revert(draft, activity.id, change, meta);
-    if (!answer.ok) return answer;
+    const result = revert(draft, activity.id, change, meta);
+    if (!result.ok) return result;
   }
   return null;
 }
@@ -217,7 +223,10 @@ function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[])
   return isShared ? changes.filter(({ table }) => table !== 'filaments') : changes;
 }
 
-/** Spools refer to filaments and printers, so those are restored first and retired last. A print must release a spool before it moves. */
+/**
+ * The order in which changes are reverted, lowest first. Spools refer to filaments and printers, so those are restored
+ * first and retired last. A print must release a spool before that moves.
+ */
 function phaseOf(change: ActivityChange): number {
   if (change.table === 'prints') return -1;
   if (change.table !== 'filaments' && change.table !== 'printers') return 0;
@@ -252,7 +261,10 @@ function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta):
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What is left follows the initial weight back only if it followed the edit. The spool may be full just by chance. */
+/**
+ * Restores a spool's size. Its remaining weight is restored only if the edit changed that too, since the spool may be
+ * full just by chance.
+ */
 function restoreTotal(draft: Draft, id: Id, totalMg: number, remainingMg: unknown): void {
   const nowMg = draft.get('spools', id)?.remainingMg ?? 0;
   edit(draft, 'spools', id, { totalMg });
@@ -318,9 +330,9 @@ function revertFields(
         setArchivedRejects(draft, archived, rejectedParts);
       // Editing the due date resets the sort date, which a move may have set independently.
       const sortDate = draft.get('jobs', id)?.orderDueAt;
-      const answer = revertJobEdit(draft, id, before, meta);
+      const result = revertJobEdit(draft, id, before, meta);
       const current = draft.get('jobs', id);
-      if (!answer.ok || current === undefined) return answer;
+      if (!result.ok || current === undefined) return result;
       const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;
       if (current.completedAt !== null && affectsQueue)
         return refuse({ code: 'jobEnded', params: { job: id } });
@@ -341,10 +353,10 @@ function revertFields(
       if (print?.outcome !== 'running')
         return refuse({ code: 'changedSince', params: { kind: 'print', id } });
       const { materials = print.materials } = before as Partial<Print>;
-      const gone = materials.find(
+      const onRetiredSpool = materials.find(
         ({ spool, plannedMg }) => plannedMg > 0 && draft.get('spools', spool)?.retired,
       );
-      if (gone !== undefined) return retired('spools', gone.spool);
+      if (onRetiredSpool !== undefined) return retired('spools', onRetiredSpool.spool);
       setMaterials(draft, print, materials);
       return accept(id);
     }

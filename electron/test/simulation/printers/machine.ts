@@ -97,7 +97,7 @@ export class Machine {
   readonly nozzleSettings: number[];
   /** The runs whose parts are on the plate. Clearing it replaces the list. */
   parts: Run[] = [];
-  /** The heater fault that nobody has released. `isShared` means that a workstation had time to pass it on. */
+  /** The heater fault that nobody has released. `isUsedByOthers` means that a workstation had time to pass it on. */
   fault: { readonly run: Run | null; isShared: boolean } | null = null;
   /** Its operator stands at it, waiting for PrintRaft's answer. Nobody else touches it meanwhile. */
   isAttended = false;
