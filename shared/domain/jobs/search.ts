@@ -39,9 +39,11 @@ export function matchesTerms(job: SearchableJob, terms: readonly string[], conte
   if (terms.length === 0) return true;
   const { id, name, file, printer, note, customer, materials } = job;
   const needs = materials.flatMap(({ spool, material, colour }) => [spool, material, colour]);
-  const own = [id, name, file, printer, note, customer, ...needs].map((text) => (text ?? '').toLowerCase());
+  const jobTexts = [id, name, file, printer, note, customer, ...needs].map((text) =>
+    (text ?? '').toLowerCase(),
+  );
   const isIn = (texts: readonly string[], term: string) => texts.some((text) => text.includes(term));
-  const unmatched = terms.filter((term) => !isIn(own, term));
+  const unmatched = terms.filter((term) => !isIn(jobTexts, term));
   if (unmatched.length === 0) return true;
   const filaments = materials.flatMap(
     ({ spool }) => context.filaments.get(context.spools.get(spool)?.filament) ?? [],

@@ -115,16 +115,17 @@ const Plates = z
  * then one that a person gave in the exporting shop, and then this shop's reading of the file.
  */
 function reconcile(owner: Part | undefined, imported: PartPlate): PartPlate {
-  const own = entryOf(owner, imported);
-  if (owner === undefined || own === undefined) return imported;
-  const { quantity, quantityFrom } = [own, imported].find((plate) => plate.quantityFrom === 'person') ?? own;
-  const { replacedBy } = owner.plates.length > 1 ? own : imported;
+  const shopsPlate = entryOf(owner, imported);
+  if (owner === undefined || shopsPlate === undefined) return imported;
+  const { quantity, quantityFrom } =
+    [shopsPlate, imported].find((plate) => plate.quantityFrom === 'person') ?? shopsPlate;
+  const { replacedBy } = owner.plates.length > 1 ? shopsPlate : imported;
   return {
     ...imported,
-    ...own,
+    ...shopsPlate,
     quantity,
     quantityFrom,
-    weightMg: own.weightMg ?? imported.weightMg,
+    weightMg: shopsPlate.weightMg ?? imported.weightMg,
     replacedBy,
   };
 }

@@ -67,8 +67,8 @@ const givesAwaited = ({ values }: StoreLine, awaited: readonly OrderedValue[]) =
 
 function hasValues(line: OrderLine, wanted: readonly OrderedValue[]): boolean {
   const lineValues = [...line.values.map(({ value }) => value), colourText(line)];
-  const has = ({ value }: OrderedValue) => lineValues.some((ownValue) => sameText(ownValue, value));
-  return wanted.length === 0 ? lineValues.join('') === '' : wanted.every(has);
+  const isInLine = ({ value }: OrderedValue) => lineValues.some((ownValue) => sameText(ownValue, value));
+  return wanted.length === 0 ? lineValues.join('') === '' : wanted.every(isInLine);
 }
 
 /** Whether the store has a text that our line lacks, as it does after an import of Shopify's file. */
