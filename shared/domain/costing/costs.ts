@@ -98,7 +98,7 @@ export class Costs {
     return addCost(cost, unitCost, -sumBy(print.outputs, ({ received }) => received.quantity));
   }
 
-  /** What one part of a lot has cost. Parts that were only counted cost nothing, and are not complete. */
+  /** What one part of a lot has cost. For parts that were only counted, the cost is 0 and marked as incomplete. */
   unitCostOf({ print: id, member, unitCost }: Lot): PrintCost {
     if (id === null) return unitCost ?? UNKNOWN_COST;
     return getOrAdd(this.#unitCosts, `${id}/${member}`, () => {

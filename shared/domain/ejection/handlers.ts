@@ -102,14 +102,14 @@ export function followEjectionSettings(draft: Draft, before: Printer, isAnswered
 }
 
 /**
- * Applies the current ejection settings and file marks to a start that has not been sent. If that is not possible, a
- * person has to confirm the plate.
+ * Checks a start that has not been sent against the current ejection settings, and against whether its file is still
+ * marked as ejecting. If the start no longer holds, a person has to confirm the plate.
  */
 function reviewNextStart(draft: Draft, id: Id): void {
   const printer = draft.get('printers', id);
   if (printer === undefined) return;
   const last = draft.get('prints', printer.connection?.lastPrint);
-  // The last print's own ending is already in both counts, so it is added back.
+  // The last print has already been counted against the cycles and the plates, so it is added back.
   const left = { cycles: printer.maxCycles - printer.cycles + 1, plates: 1 };
   const noLongerCounts =
     last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
@@ -138,7 +138,7 @@ function obstacleOfSettings(draft: Draft, printer: Printer, print: Print, left =
 }
 
 /** Counts a plate off the stack, for a run that did or may have changed it. */
-export function takePlate(draft: Draft, id: Id): void {
+export function takePlateFromStack(draft: Draft, id: Id): void {
   const platesLeft = draft.get('printers', id)?.platesLeft ?? 0;
   if (platesLeft > 0) edit(draft, 'printers', id, { platesLeft: platesLeft - 1 });
 }

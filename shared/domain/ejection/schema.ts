@@ -25,7 +25,7 @@ export const Snippet = z
     error: 'must not contain control characters',
     params: { reason: 'controls' },
   })
-  // Bambu Lab printers ignore whatever follows that comment.
+  // Bambu Lab printers ignore whatever follows an EXECUTABLE_BLOCK comment.
   .refine(
     (text) => text === '' || (withoutComments(text).trim() !== '' && !text.includes('EXECUTABLE_BLOCK')),
     {
@@ -122,7 +122,7 @@ export const printerEjectionFields = {
 export const Obstacle = z.enum([
   'off',
   'notMarked',
-  // Only older prints have it: every format now takes a snippet.
+  // Only prints from earlier releases have `format`, since every file format takes a snippet.
   'format',
   ...SNIPPET_PROBLEMS,
   'heightUnknown',

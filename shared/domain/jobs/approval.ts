@@ -69,7 +69,7 @@ export const declineJob = command(
   (draft, { id, reason }, { at }) => {
     const job = pendingJob(draft, id);
     if (isResult(job)) return job;
-    // An undo can resume a print from before the job was edited.
+    // A pending job can be printing, if an undo has resumed a print from before the edit that made it pending.
     if (job.running > 0) return refuse({ code: 'running', params: { job: id, field: 'approval' } });
     closeJob(draft, { ...job, approval: 'declined', declineReason: reason }, 'Cancelled', at);
     return accept(id);
@@ -82,7 +82,10 @@ function pendingJob(draft: Draft, id: Id): Job | CommandResult {
   return awaitsApproval(job) ? job : refuse({ code: 'notPending', params: { job: id } });
 }
 
-/** Call when a submitter has changed a job's plates. That includes a finished job, since rejecting a part would reopen it. */
+/**
+ * Makes a job wait for approval again after a submitter has changed its plates. That includes a finished job, since
+ * rejecting a part would reopen it.
+ */
 export function askForApproval(draft: Draft, id: Id): void {
   const job = draft.get('jobs', id);
   if (job !== undefined && job.approval !== 'declined') setApproval(draft, job, 'pending');

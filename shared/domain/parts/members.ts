@@ -1,4 +1,7 @@
-/** A mixed plate is listed by each part that it makes. See docs/development/orders-and-parts.md#mixed-plates. */
+/**
+ * A mixed plate makes several different parts, which are its members. Each of them lists the plate. See
+ * docs/development/orders-and-parts.md#mixed-plates.
+ */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Plate } from '../files/schema.ts';
 import { edit } from '../handler.ts';
@@ -92,7 +95,10 @@ export function withdrawPlate(draft: Draft, plate: FilePlate): void {
     putMember(draft, part.id, plate, { ...member, state: 'withdrawn', heldBy: null });
 }
 
-/** A scan measures a mixed plate's objects, and may find more or fewer of them than its summary lists. */
+/**
+ * Updates a mixed plate's members from its scan, which measures the objects and may find more or fewer than the
+ * slicer's summary lists.
+ */
 export function followScan(draft: Draft, ref: FilePlate, plate: Plate): void {
   const members = plate.labelled ? membersOf(draft, ref) : [];
   const [first] = members;

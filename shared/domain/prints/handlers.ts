@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { takePlate } from '../ejection/handlers.ts';
+import { takePlateFromStack } from '../ejection/handlers.ts';
 import type { Ejection } from '../ejection/schema.ts';
 import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts';
 import { perTool, Tool } from '../jobs/materials.ts';
@@ -119,7 +119,7 @@ export function endPrint(
   }
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job), at);
   occupyPlate(draft, printer, print.id);
-  if (print.attempt === null || print.attempt.ejection?.source) takePlate(draft, printer);
+  if (print.attempt === null || print.attempt.ejection?.source) takePlateFromStack(draft, printer);
   closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
   return null;
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { SECOND_MS } from '../../lib/time.ts';
-import { takePlate } from '../ejection/handlers.ts';
+import { takePlateFromStack } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
 import { align, isShown, toShown } from '../journal/align.ts';
@@ -181,7 +181,7 @@ function newPrint(
   draft.put('prints', print);
   if (imported) return print;
   placeRun(draft, print, next);
-  takePlate(draft, printer);
+  takePlateFromStack(draft, printer);
   return print;
 }
 

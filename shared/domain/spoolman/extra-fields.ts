@@ -56,7 +56,7 @@ export const saveField = command(
   },
 );
 
-/** Also deletes the field's values. */
+/** Deletes a field and its values. */
 export const deleteField = command(
   { permission: 'filament.manage' },
   z.object({ entity: FieldEntity, key: FieldKey }),
@@ -68,7 +68,7 @@ export const deleteField = command(
     ),
 );
 
-/** Also deletes the values of the fields that are gone or have another type. */
+/** Replaces all field definitions, and deletes the values of those that were removed or have another type. */
 export const replaceFields = command(
   { permission: 'filament.manage' },
   z.object({ entity: FieldEntity, fields: z.array(ExtraField).max(MAX_EXTRA_FIELDS) }),

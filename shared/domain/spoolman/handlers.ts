@@ -78,7 +78,8 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   const balanceMg = remainingMg ?? (totalMg ?? fullOf(spool)) - (usedMg ?? fullOf(spool) - balanceOf(spool));
   const loadedIn = draft.get('printers', spool.printer);
   const sender = printerOfToken(draft, meta);
-  // Happy Hare calls each gate a location. That must neither fail nor unload the spool.
+  // Happy Hare, a filament changer's software, reports each of its gates as a location. That must neither fail nor
+  // unload the spool.
   const isLabel =
     location !== undefined &&
     loadedIn !== undefined &&

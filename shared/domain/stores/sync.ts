@@ -39,8 +39,8 @@ import { isLasting, type NoticeReason, type Store, StoreOrder } from './schema.t
 type Outcome = NoticeReason | null | Refusal;
 
 /**
- * Returns our order for the store's, if there is one, and the external id that it has or would get. That is the one from
- * the store's export, unless another order has the same number.
+ * Finds our order for the store's, and the external id that it has or would get. That is the id which an import of the
+ * store's export would give it, such as `shopify:#1001`, unless another order has the same number.
  */
 export function findOrder(
   draft: Draft,
@@ -229,7 +229,7 @@ function followOrder(draft: Draft, store: Store, given: StoreOrder, meta: Meta):
   const { source, state } = order;
   if (status === 'unreadable') return isActive(order) || isWithdrawn(order) ? limit : null;
   if (status === 'hidden') return isActive(order) ? status : null;
-  // A former leader may send what it read before its successor did.
+  // A former leader's report may arrive after a newer one from its successor.
   if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
   if (state === 'delivered' && (source === null || status === 'shipped')) return null;
   if (status === 'paid') return followPaid(draft, store, order, given, meta);
@@ -257,7 +257,10 @@ function updateNotices(draft: Draft, store: Store, given: StoreOrder, reason: No
   if (!isSameValue(notices, store.notices)) draft.put('stores', { ...store, notices });
 }
 
-/** It writes nothing to the draft if the order is up to date, so a dry run tells whether it needs to be sent. */
+/**
+ * Brings one order in line with the store's. It writes nothing if the order is up to date, so a dry run tells whether
+ * the command needs to be sent.
+ */
 export const syncOrder = command(
   { permission: null },
   z.object({ store: Id, order: StoreOrder }),

@@ -47,21 +47,21 @@ export const templateIdOf = ({ part }: Rendering): Id => part.personal?.of ?? pa
  * If the product has replaced a line's original part with a template since the sale, the line's part is made from that
  * template.
  */
-function withPresentOrigin(shop: Records, { order, line, part }: Unfilled): Part {
+function withCurrentTemplate(shop: Records, { order, line, part }: Unfilled): Part {
   const { personal } = part;
   const product = shop.products.get(line.product);
   if (!personal || !product || product.parts.some((entry) => entry.part === personal.of)) return part;
   const [template, second] = configure(optionContext(shop), product, line).parts.filter(
     (entry) => shop.parts.get(entry.part)?.template,
   );
-  // With several, nothing says which has replaced which.
+  // With several templates or personalised parts, nothing says which has replaced which.
   if (!template || second || ownItems(shop, order.items, line).length > 1) return part;
   return { ...part, personal: { ...personal, of: template.part, position: template.position } };
 }
 
 function renderingOf(shop: Records, unfilled: Unfilled): Rendering | FillState {
   const { order, line } = unfilled;
-  const part = withPresentOrigin(shop, unfilled);
+  const part = withCurrentTemplate(shop, unfilled);
   const template = shop.parts.get(part.personal?.of);
   const texts = buyersTexts(line);
   const withheld = texts.find(isWithheld);
