@@ -34,6 +34,8 @@ const CASES: Case[] = [
   ['channels', { action: 'test', id: 'c' }, 'settings.manage', 'confirmed'],
   ['stores', { action: 'list' }, 'settings.manage'],
   ['stores', { action: 'poll', id: 's' }, 'settings.manage', 'confirmed'],
+  ['detector', { action: 'read' }, 'settings.manage'],
+  ['detector', { action: 'test' }, 'settings.manage', 'confirmed'],
   ['setSecret', { name: 'key', value: 'v' }, 'secrets.manage', 'confirmed'],
   ['setFolder', { path: '/plates' }, 'settings.manage', 'confirmed', 'localOnly'],
   ['setConnection', { printer, connection }, 'printers.manage', 'takesOperator'],

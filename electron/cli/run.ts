@@ -7,6 +7,7 @@ import { beforeTerminator, createProgram, toUsageError, UsageError } from '../pl
 import { openInBrowser } from '../platform/open-browser.ts';
 import { addAccessCommands } from './commands/access.ts';
 import { addBackupCommands } from './commands/backup.ts';
+import { addDetectorCommands } from './commands/detector.ts';
 import { addFolderCommands } from './commands/folder.ts';
 import { addImportExportCommands, formatFileErrors } from './commands/import-export.ts';
 import { addInspectCommand } from './commands/inspect.ts';
@@ -162,6 +163,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption, programs }: Cl
   addTodayCommand(program, context);
   addLibraryCommands(program, context);
   addFolderCommands(program, context);
+  addDetectorCommands(program, context);
   addImportExportCommands(program, context);
   addBackupCommands(program, context);
   addInspectCommand(program, context);

@@ -35,6 +35,7 @@ const EXEMPT = [
   // The date of a deletion, which must not come back later.
   'features/personalised/order-files.tsx',
   // One choice from a list, with nothing typed.
+  'features/detector/detector-settings.tsx',
   'features/access/token-dialog.tsx',
   'features/settings/shop-settings.tsx',
   // Ticks on a list that the store sends afresh each time.

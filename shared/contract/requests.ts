@@ -11,6 +11,7 @@ import { Id } from '../domain/text.ts';
 import { CameraSize, type CameraView } from './camera.ts';
 import { ChannelAction, type ChannelResult } from './channels.ts';
 import { CONTROLS } from './controls.ts';
+import { detectorRequest } from './detector.ts';
 import { WatchRequest } from './folder.ts';
 import { LAN_PATHS, LanChange, LanListener, type LanResult, LanStatus } from './lan.ts';
 import { membershipMessage } from './membership-messages.ts';
@@ -98,6 +99,7 @@ export const SERVICE_REQUESTS = {
   }),
   /** Connects, tests, polls or removes online stores. It is not a command, because it may carry their keys. */
   stores: storesRequest,
+  detector: detectorRequest,
   /** Saves a printer's connection, or removes it. It is not a command, because it carries a secret. Retrying is safe. */
   setConnection: serviceRequest({
     params: OfPrinter.extend({ connection: ConnectionInput.nullable() }),

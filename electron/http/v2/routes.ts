@@ -42,7 +42,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 parameter, is a 400 that names it in \`errors\`.
 
 **Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, backups, sessions, people, tokens, secrets,
-channels, profiles, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
+channels, the detector, profiles, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step001, step002, ...) against an empty shop to get the responses shown.`;

@@ -6,6 +6,7 @@ import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts'
 import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
 import { filesDir, photosDir, renderingDir, slicingDir } from '../data-dir/access.ts';
+import { DetectorSetup } from '../../printers/detection/detector-setup.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import type { Outbox } from '../../printers/outbox/outbox.ts';
 import { PrinterService } from '../../printers/service.ts';
@@ -113,12 +114,20 @@ export function addFeatures(
   services.add(new ClaimService(RENDERING, { ...claimPorts, ...rendering }));
   const isLeader = () => replica.core.leader === self;
   const stores = services.add(new StoreService({ ...common, secrets, isLeader, now }));
+  const detector = new DetectorSetup({
+    ...common,
+    readSecret: (name) => secrets.read(name),
+    commitSecret: (...args) => secrets.commit(...args),
+    statuses: () => printers.statuses(),
+    viewCamera: (printer, waitMs) => printers.handlers.cameraView({ printer, size: 'large', waitMs }),
+  });
   const handlers = {
     ...secrets.handlers,
     ...printers.handlers,
     ...notifications.handlers,
     ...folder.handlers,
     ...stores.handlers,
+    ...detector.handlers,
   };
   return { library, replicator, secrets, printers, handlers };
 }

@@ -39,7 +39,7 @@ const Scored = z.object({ defect_score: z.number().min(0).max(1) });
 const Refused = z.object({ detail: z.string() });
 
 /**
- * Returns how much a JPEG looks like a failed print, from 0 to 1. No redirect is followed.
+ * Returns how much a JPEG or PNG looks like a failed print, from 0 to 1. No redirect is followed.
  * @throws DetectorError, with `unreachable` if the signal aborts
  */
 export async function scorePicture(

@@ -28,6 +28,7 @@ import { TokenSettings } from '../access/token-settings.tsx';
 import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
 import { useHidesSales } from '../checklist/purpose.tsx';
+import { DetectorSettings } from '../detector/detector-settings.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
 import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { SlicingSettings } from '../models/profiles.tsx';
@@ -114,6 +115,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
         <TabletSettings />
         <IntegrationSettings />
         {!hidesSales && <StoresSection />}
+        <DetectorSettings />
         <FolderSettings />
         <TokenSettings />
       </>

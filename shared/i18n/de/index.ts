@@ -9,6 +9,7 @@ import { cameras } from './cameras.ts';
 import { channels } from './channels.ts';
 import { controls } from './controls.ts';
 import { desktop } from './desktop.ts';
+import { detector } from './detector.ts';
 import { dispatch } from './dispatch.ts';
 import { estimate } from './estimate.ts';
 import { ejection } from './ejection.ts';
@@ -79,6 +80,7 @@ export const de = {
   channels,
   controls,
   desktop,
+  detector,
   dispatch,
   estimate,
   ejection,

@@ -45,7 +45,7 @@ export async function startPrintGuard(token = '') {
       return json(401, { detail: 'missing or invalid token' });
     if (picture.length > MAX_PICTURE_BYTES)
       return json(413, { detail: 'that upload is over the 32 MB limit' });
-    if (picture[0] !== 0xff || picture[1] !== 0xd8) return json(400, { detail: 'could not decode image' });
+    if (!/^(ffd8|89504e47)/.test(picture.toString('hex', 0, 4))) return json(400, { detail: 'could not decode image' });
     const answer = standIn.next.shift() ?? standIn.answer;
     return typeof answer === 'function' ? answer(picture) : answer;
   }
