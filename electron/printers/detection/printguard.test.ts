@@ -26,6 +26,12 @@ it.each(['', 'pg_revoked'])('says that the token "%s" is refused', async (token)
   await expect(scorePicture({ url, token }, JPEG, signal)).rejects.toMatchObject({ problem: 'unauthorized' });
 });
 
+it('hears the refusal of a token while a large picture is still being sent', async () => {
+  const { url } = await startPrintGuard('pg_token');
+  const scoring = scorePicture({ url, token: 'pg_revoked' }, Buffer.concat([JPEG], 8_000_000), signal);
+  await expect(scoring).rejects.toMatchObject({ problem: 'unauthorized' });
+});
+
 it('blames a picture that the detector cannot read', async () => {
   const scoring = scorePicture(await startPrintGuard(), Buffer.from('text'), signal);
   await expect(scoring).rejects.toMatchObject({ problem: 'badPicture' });

@@ -64,8 +64,10 @@ async function post(
   const session = new AbortController();
   const http = new HttpClient({ url, secret: token, loopbackOnly, timeoutMs, signal: session.signal });
   const headers = { 'content-type': 'image/jpeg', ...(token !== '' && { authorization: `Bearer ${token}` }) };
+  // PrintGuard refuses a token before it reads the picture. If it then closed the connection, that answer would be lost.
+  const request = { headers, bytes: jpeg, maxBytes: MAX_ANSWER_BYTES, keepAlive: true, signal };
   return http
-    .request('POST', '/api/v1/classify', { headers, bytes: jpeg, maxBytes: MAX_ANSWER_BYTES, signal })
+    .request('POST', '/api/v1/classify', request)
     .finally(() => session.abort());
 }
 

@@ -38,11 +38,12 @@ export async function startPrintGuard(token = '') {
 
   async function answerTo(request: IncomingMessage): Promise<Answer> {
     const { authorization } = request.headers;
-    const picture = await buffer(request);
+    const isRefused = standIn.token !== '' && authorization !== `Bearer ${standIn.token}`;
+    // PrintGuard checks the token before it reads the picture.
+    const picture = isRefused ? Buffer.alloc(0) : await buffer(request);
     standIn.requests.push({ authorization, picture });
     if (request.url !== '/api/v1/classify') return json(404, { detail: 'Not Found' });
-    if (standIn.token !== '' && authorization !== `Bearer ${standIn.token}`)
-      return json(401, { detail: 'missing or invalid token' });
+    if (isRefused) return json(401, { detail: 'missing or invalid token' });
     if (picture.length > MAX_PICTURE_BYTES)
       return json(413, { detail: 'that upload is over the 32 MB limit' });
     if (!/^(ffd8|89504e47)/.test(picture.toString('hex', 0, 4))) return json(400, { detail: 'could not decode image' });
