@@ -77,6 +77,20 @@ const ReportRow = Figures.extend({
 });
 export type ReportRow = z.output<typeof ReportRow>;
 
+const Verdicts = z.object({
+  right: z.int().meta({ description: 'The print had failed.' }),
+  wrong: z.int().meta({ description: 'A person found that all was well.' }),
+  unanswered: z.int(),
+});
+
+const AlarmFigures = z.object({
+  watched: z.int().meta({ description: 'Prints of which the failure detector scored at least one picture.' }),
+  missed: z.int().meta({ description: 'Watched prints that failed, for any reason, without an alarm.' }),
+  detector: Verdicts.meta({ description: "The detector's alarms." }),
+  printer: Verdicts.meta({ description: "The alarms from printers' own cameras." }),
+});
+export type AlarmFigures = z.output<typeof AlarmFigures>;
+
 export const Report = z.object({
   from: z.string(),
   to: z.string(),
@@ -91,6 +105,7 @@ export const Report = z.object({
   reasons: z.array(z.object({ reason: z.string(), prints: z.int() })).meta({
     description: 'The ten most common reasons for failed prints and rejected parts. Empty if none was given.',
   }),
+  alarms: AlarmFigures.nullable().meta({ description: 'Null if no print was watched or had an alarm.' }),
 });
 export type Report = z.output<typeof Report>;
 

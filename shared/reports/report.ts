@@ -24,6 +24,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
+import { AlarmTally } from './alarms.ts';
 import { allPrints } from './history.ts';
 import { PeriodLedger } from './ledger.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
@@ -157,12 +158,14 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
   const groups = new Groups<{ tally: Tally }>();
   const materials = new Groups<{ sum: number }>();
   const reasons = new Groups<{ sum: number }>();
+  const alarms = new AlarmTally();
   const ledger = by === 'customer' && scope.job === undefined ? new PeriodLedger(shop, period) : undefined;
 
   const count = (whole: Measured, shares: readonly Share[], job: Job | undefined, endedAt: number) => {
     const measured = portionOf(whole, shares);
     const { print } = measured;
     total.add(measured);
+    alarms.add(print);
     series.findLast(({ start }) => start <= endedAt)?.tally.add(measured);
     const isStocked = ledger !== undefined && job !== undefined && isOwned(job);
     for (const { label, own } of byLabel(shop, by, shares)) {
@@ -217,6 +220,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
     reasons: largestFirst(reasons)
       .slice(0, MAX_REASONS)
       .map(({ name, sum }) => ({ reason: name, prints: sum })),
+    alarms: alarms.figures(),
   };
 }
 

@@ -21,6 +21,7 @@ import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 import { RECOVERY } from './scenes/recovery.ts';
 import { LIVE } from './scenes/live.ts';
 import { SCHEDULE } from './scenes/schedule.ts';
+import { DETECTOR } from './scenes/detector.ts';
 import { STORES } from './scenes/stores.ts';
 import { MODELS } from './scenes/models.ts';
 
@@ -38,6 +39,7 @@ export const SCENES: readonly Scene[] = [
   ...ACCESS,
   ...CHANNELS,
   ...STORES,
+  ...DETECTOR,
   ...MENUS,
   ...IMPORTS,
   ...Object.values(FORMS),

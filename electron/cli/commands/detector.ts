@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { DETECTOR_PATH, DETECTOR_TESTS_PATH, DetectorTest, DetectorView } from '#shared/contract/detector.ts';
+import { type AlarmFigures, Report } from '#shared/contract/reports.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { escapeText } from '../format.ts';
@@ -9,14 +10,25 @@ import { escapeText } from '../format.ts';
 const hint = 'It is safe to run the command again.';
 const Tested = DetectorTest.omit({ picture: true }).extend({ ok: z.boolean(), message: z.string() });
 
+const formatVerdicts = ({ right, wrong, unanswered }: AlarmFigures['detector']) =>
+  `${right} right, ${wrong} wrong, ${unanswered} not answered`;
+
+const formatAlarms = ({ watched, missed, detector, printer }: AlarmFigures) => `In the last 30 days:
+  PrintGuard's alarms: ${formatVerdicts(detector)}
+  Printers' own alarms: ${formatVerdicts(printer)}
+  Watched prints that failed without an alarm: ${missed} of ${watched}
+`;
+
 export function addDetectorCommands(program: Command, context: CliContext): void {
   const { client, writer, readSecret, print, printSuccess } = context;
   const command = program
     .command('detector')
-    .description('Show the PrintGuard server that looks for failed prints.')
+    .description("Show the PrintGuard server that looks for failed prints, and the last 30 days' alarms.")
     .action(async () => {
       const detector = await client().read(DETECTOR_PATH, DetectorView);
-      print(detector, detector.url === null ? 'No detector is connected.\n' : `Connected to ${escapeText(detector.url)}.\n`);
+      const { alarms } = await client().read('/api/v2/reports?limit=1', Report);
+      const status = detector.url === null ? 'No detector is connected.' : `Connected to ${escapeText(detector.url)}.`;
+      print({ ...detector, alarms }, `${status}\n${alarms ? formatAlarms(alarms) : ''}`);
     });
 
   command

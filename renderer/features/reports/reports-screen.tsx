@@ -10,6 +10,7 @@ import { ReportsHeader } from './reports-header.tsx';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
+import { AlarmReport } from './alarm-figures.tsx';
 import { CostSettingsButton } from './cost-settings.tsx';
 import { ExportButton } from './export-button.tsx';
 import { Overview } from './overview.tsx';
@@ -55,6 +56,7 @@ export function ReportsScreen() {
           ) : (
             <>
               <Overview report={report} />
+              {report.alarms && <AlarmReport alarms={report.alarms} />}
               <ReportTable report={report} />
             </>
           )}

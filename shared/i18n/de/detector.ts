@@ -28,6 +28,12 @@ export const detector: Translation<typeof english> = {
     noPicture: 'PrintGuard antwortet, aber {{name}} liefert kein Bild. {{reason}}',
     noCamera: 'PrintGuard antwortet, aber es gibt keine Kamera für ein Bild.',
   },
+  report: {
+    seenBy: 'Alarme von',
+    sources: { detector: 'PrintGuard', printer: 'Kameras der Drucker' },
+    verdicts: { right: 'Richtig', wrong: 'Falsch', unanswered: 'Offen' },
+    missed: 'Überwachte Drucke, die ohne Alarm fehlgeschlagen sind: {{missed}} von {{watched}}',
+  },
   problems: {
     notConnected: 'Es ist kein PrintGuard-Server verbunden.',
     unreachable: 'PrintGuard ist nicht erreichbar. Prüfen, ob es läuft und ob Adresse und Port stimmen.',

@@ -26,6 +26,12 @@ export const detector = {
     noPicture: 'PrintGuard answers, but {{name}} has no picture. {{reason}}',
     noCamera: 'PrintGuard answers, but there is no camera to take a picture with.',
   },
+  report: {
+    seenBy: 'Alarms from',
+    sources: { detector: 'PrintGuard', printer: 'The printers’ own cameras' },
+    verdicts: { right: 'Right', wrong: 'Wrong', unanswered: 'Not answered' },
+    missed: 'Watched prints that failed without an alarm: {{missed}} of {{watched}}',
+  },
   problems: {
     notConnected: 'No PrintGuard server is connected.',
     unreachable: 'PrintGuard cannot be reached. Check that it is running, and its address and port.',

@@ -37,12 +37,14 @@ export async function startPrintGuard(token = '') {
   };
 
   async function answerTo(request: IncomingMessage): Promise<Answer> {
-    const { authorization } = request.headers;
+    const { authorization, connection } = request.headers;
     const isRefused = standIn.token !== '' && authorization !== `Bearer ${standIn.token}`;
     // PrintGuard checks the token before it reads the picture.
     const picture = isRefused ? Buffer.alloc(0) : await buffer(request);
     standIn.requests.push({ authorization, picture });
     if (request.url !== '/api/v1/classify') return json(404, { detail: 'Not Found' });
+    // It then closes the connection if it may, and a client that is still sending loses the answer.
+    if (isRefused && connection === 'close' && Number(request.headers['content-length']) > 1_000_000) return 'dead';
     if (isRefused) return json(401, { detail: 'missing or invalid token' });
     if (picture.length > MAX_PICTURE_BYTES)
       return json(413, { detail: 'that upload is over the 32 MB limit' });
