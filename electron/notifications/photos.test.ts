@@ -27,7 +27,12 @@ async function sentForPause(fault: PrinterFault | null) {
   await sendWithPhoto(
     PORTS,
     CHANNEL,
-    { send: async ({ text }, photo) => void sent.push({ text, bytes: photo?.bytes }) },
+    {
+      send: ({ text }, photo) => {
+        sent.push({ text, bytes: photo?.bytes });
+        return Promise.resolve();
+      },
+    },
     event,
     toMessage(event, 'Shop', 'de'),
   );

@@ -15,6 +15,7 @@ const ENGLISH_ONLY = new Set([
   'shared/contract/imports.ts',
   'shared/contract/requests.ts',
   'shared/contract/stores.ts',
+  'shared/contract/detector.ts',
 ]);
 /** Lists of the CSV headers that other programs use. */
 const HEADER_LISTS = new Set([

@@ -9,7 +9,7 @@ type Story = Readonly<{
   watched?: true;
   seenBy?: 'detector' | 'printer';
   dismissed?: true;
-  end?: 'job.finish' | 'job.fail';
+  end?: 'job.finish' | 'job.fail' | 'job.cancel';
 }>;
 
 /** Each story is one print on a printer of its own, on 1 January 1970. */
@@ -17,7 +17,11 @@ function alarmsOf(stories: readonly Story[], from = '1970-01-01') {
   const shop = new ShopFixture();
   for (const [n, { watched, seenBy, dismissed, end }] of stories.entries()) {
     const id = `X${n}`;
-    shop.do(printer(id), spool(id), job(id, { printer: id, spool: id }), { type: 'job.start', id, cleared: true });
+    shop.do(printer(id), spool(id), job(id, { printer: id, spool: id }), {
+      type: 'job.start',
+      id,
+      cleared: true,
+    });
     const print = shop.printer(id).print!;
     if (watched) shop.do({ type: 'print.watch', print });
     if (seenBy) shop.do({ type: 'print.alarm', print, seenBy, photoAt: null });
@@ -35,7 +39,7 @@ it("counts the detector's alarms apart from the printers' own", () => {
       CAUGHT,
       CAUGHT,
       { watched: true, seenBy: 'detector', dismissed: true, end: 'job.finish' },
-      { watched: true, seenBy: 'detector', end: 'job.finish' },
+      { watched: true, seenBy: 'detector', end: 'job.cancel' },
       { watched: true, end: 'job.finish' },
       { seenBy: 'printer', end: 'job.fail' },
     ]),

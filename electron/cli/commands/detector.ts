@@ -27,7 +27,8 @@ export function addDetectorCommands(program: Command, context: CliContext): void
     .action(async () => {
       const detector = await client().read(DETECTOR_PATH, DetectorView);
       const { alarms } = await client().read('/api/v2/reports?limit=1', Report);
-      const status = detector.url === null ? 'No detector is connected.' : `Connected to ${escapeText(detector.url)}.`;
+      const status =
+        detector.url === null ? 'No detector is connected.' : `Connected to ${escapeText(detector.url)}.`;
       print({ ...detector, alarms }, `${status}\n${alarms ? formatAlarms(alarms) : ''}`);
     });
 
@@ -38,7 +39,13 @@ export function addDetectorCommands(program: Command, context: CliContext): void
     .option('--ask-secret', 'ask for its token, or read it from stdin')
     .action(async (url: string, { askSecret }: { askSecret?: true }) => {
       const body = { url, token: askSecret && (await readSecret()) };
-      const detector = await client().writeWithoutRetry({ method: 'PUT', path: DETECTOR_PATH, body, schema: DetectorView, hint });
+      const detector = await client().writeWithoutRetry({
+        method: 'PUT',
+        path: DETECTOR_PATH,
+        body,
+        schema: DetectorView,
+        hint,
+      });
       printSuccess(`Saved ${detector.url}. Try it with "printraft detector test".`, detector);
     });
 

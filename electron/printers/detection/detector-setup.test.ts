@@ -29,7 +29,7 @@ function setUp(viewCamera: (printer: string) => CameraView = viewOf) {
     statuses: () => statuses,
     viewCamera: (id) => viewCamera(id),
   });
-  const send = (action: object) => setup.handlers.detector(DetectorAction.parse(action), {});
+  const send = (action: object) => setup.handlers.detector(DetectorAction.parse(action), {}, undefined);
   const connect = (url: string, token?: string) => send({ action: 'connect', connection: { url, token } });
   async function test(input: object = {}) {
     const result = await send({ action: 'test', ...input });
@@ -42,18 +42,24 @@ function setUp(viewCamera: (printer: string) => CameraView = viewOf) {
 it("shows a printing camera's picture with its score, and never the token", async () => {
   const server = await startPrintGuard('pg_secret');
   const { connect, test } = setUp();
-  expect(await connect(server.url, 'pg_secret')).toEqual({ ok: true, detector: { url: server.url, hasToken: true } });
+  expect(await connect(server.url, 'pg_secret')).toEqual({
+    ok: true,
+    detector: { url: server.url, hasToken: true },
+  });
   server.next = [0.849, 0.85];
   expect(await test()).toMatchObject({
     picture: `data:image/jpeg;base64,${jpegOf('Busy').toString('base64')}`,
     text: 'Busy scores 84 of 100, which looks fine. A picture is suspicious from 85.',
   });
-  expect((await test({ printer: 'Idle' })).text).toMatch(/^Idle scores 85 of 100, which looks like a failed print/);
+  expect((await test({ printer: 'Idle' })).text).toMatch(
+    /^Idle scores 85 of 100, which looks like a failed print/,
+  );
   expect(server.requests.map(({ picture }) => picture)).toEqual([jpegOf('Busy'), jpegOf('Idle')]);
 });
 
 it('sends the token to no other address, whether that is tested or saved', async () => {
-  const [server, other] = [await startPrintGuard('pg_secret'), await startPrintGuard()];
+  const server = await startPrintGuard('pg_secret');
+  const other = await startPrintGuard();
   const { connect, test } = setUp();
   await connect(server.url, 'pg_secret');
   await test({ connection: { url: other.url } });

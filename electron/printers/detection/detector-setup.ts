@@ -11,7 +11,6 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { detectorOf } from '#shared/domain/detector/schema.ts';
-import { notFound } from '#shared/domain/handler.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import type { Secret } from '#shared/domain/secrets/schema.ts';
@@ -22,7 +21,10 @@ import { DetectorError, scorePicture, SUSPICIOUS_SCORE } from './printguard.ts';
 
 const CAMERA_WAIT_MS = 10 * SECOND_MS;
 /** A PNG of one grey pixel, which tests the connection where no camera has a picture. */
-const BLANK = Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==', 'base64');
+const BLANK = Buffer.from(
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==',
+  'base64',
+);
 
 export type SetupPorts = Omit<DetectorPorts, 'shop'> &
   Readonly<{
@@ -77,7 +79,8 @@ export class DetectorSetup {
     signal: AbortSignal,
   ): Promise<DetectorResult> {
     const { shop, loopbackOnly } = this.#ports;
-    if (id !== undefined && !shop().printers.has(id)) return notFound('printers', id);
+    if (id !== undefined && !shop().printers.has(id))
+      return { ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } };
     const printer = this.#printerWithCamera(id);
     const { frame, problem: cameraProblem } = await this.#look(printer);
     const test: DetectorTest = {

@@ -62,7 +62,8 @@ it.each<[string, Answer, DetectorProblem]>([
 });
 
 it('follows no redirect', async () => {
-  const [server, elsewhere] = [await startPrintGuard(), await startPrintGuard()];
+  const server = await startPrintGuard();
+  const elsewhere = await startPrintGuard();
   server.answer = redirectTo(`${elsewhere.url}/api/v1/classify`);
   await expect(scorePicture(server, JPEG, signal)).rejects.toMatchObject({ problem: 'redirected' });
   expect(elsewhere.requests).toEqual([]);

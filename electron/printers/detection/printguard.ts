@@ -66,9 +66,7 @@ async function post(
   const headers = { 'content-type': 'image/jpeg', ...(token !== '' && { authorization: `Bearer ${token}` }) };
   // PrintGuard refuses a token before it reads the picture. If it then closed the connection, that answer would be lost.
   const request = { headers, bytes: jpeg, maxBytes: MAX_ANSWER_BYTES, keepAlive: true, signal };
-  return http
-    .request('POST', '/api/v1/classify', request)
-    .finally(() => session.abort());
+  return http.request('POST', '/api/v1/classify', request).finally(() => session.abort());
 }
 
 function networkProblem(cause: unknown): DetectorProblem {

@@ -63,7 +63,8 @@ it('words a finding in German, and keeps an English text for programs', () => {
 });
 
 it('takes only a standing finding about the print for a sign of failure', () => {
-  const [spaghetti, object] = [bambuFaults('0C00-8042')[0]!, bambuFaults('0500-806E')[0]!];
+  const spaghetti = bambuFaults('0C00-8042')[0]!;
+  const object = bambuFaults('0500-806E')[0]!;
   expect(failureFinding({ faults: [object, spaghetti] })).toBe('spaghetti');
   expect(failureFinding({ faults: [object, { ...spaghetti, past: true }] })).toBeUndefined();
 });

@@ -38,7 +38,12 @@ export function DetectorDialog({ detector, onConnected, onClose }: Props) {
         send={connect}
         onClose={onClose}
       >
-        <TextField name="url" label={t('detector.url')} placeholder="192.168.1.20:8000" hint={t('detector.urlHint')} />
+        <TextField
+          name="url"
+          label={t('detector.url')}
+          placeholder="192.168.1.20:8000"
+          hint={t('detector.urlHint')}
+        />
         <CredentialField
           kind="deviceKey"
           name="token"

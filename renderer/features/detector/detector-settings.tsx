@@ -62,10 +62,18 @@ export function DetectorSettings() {
         {detector !== null && tested !== null && tested !== 'busy' && <TestResult tested={tested} />}
       </div>
       {dialog === 'connect' && (
-        <DetectorDialog detector={detector} onConnected={(test) => setTested({ ok: true, test })} onClose={close} />
+        <DetectorDialog
+          detector={detector}
+          onConnected={(test) => setTested({ ok: true, test })}
+          onClose={close}
+        />
       )}
       {dialog === 'remove' && (
-        <Modal title={t('detector.remove.title')} description={t('detector.remove.description')} onClose={close}>
+        <Modal
+          title={t('detector.remove.title')}
+          description={t('detector.remove.description')}
+          onClose={close}
+        >
           <AccessForm
             danger
             submit={t('detector.remove.submit')}
@@ -104,7 +112,9 @@ function TestResult({ tested }: Readonly<{ tested: Tested }>) {
   const { picture, printer, problem } = tested.test;
   return (
     <>
-      {picture && printer && <img src={picture} alt={translator.t('cameras.picture', { printer: printer.id })} />}
+      {picture && printer && (
+        <img src={picture} alt={translator.t('cameras.picture', { printer: printer.id })} />
+      )}
       <p className={problem ? 'field-error' : undefined}>{formatDetectorTest(translator, tested.test)}</p>
     </>
   );

@@ -9,7 +9,8 @@ export function AlarmReport({ alarms }: Readonly<{ alarms: AlarmFigures }>) {
   const { t, number } = useTranslator();
   const { watched, missed } = alarms;
   const sources = SeenBy.options.filter(
-    (seenBy) => (seenBy === 'detector' && watched > 0) || VERDICTS.some((verdict) => alarms[seenBy][verdict] > 0),
+    (seenBy) =>
+      (seenBy === 'detector' && watched > 0) || VERDICTS.some((verdict) => alarms[seenBy][verdict] > 0),
   );
   return (
     <section className="card report-alarms">
@@ -36,7 +37,9 @@ export function AlarmReport({ alarms }: Readonly<{ alarms: AlarmFigures }>) {
           ))}
         </tbody>
       </table>
-      {watched > 0 && <p>{t('detector.report.missed', { missed: number(missed), watched: number(watched) })}</p>}
+      {watched > 0 && (
+        <p>{t('detector.report.missed', { missed: number(missed), watched: number(watched) })}</p>
+      )}
     </section>
   );
 }

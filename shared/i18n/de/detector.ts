@@ -14,7 +14,8 @@ export const detector: Translation<typeof english> = {
   url: 'Adresse',
   urlHint: 'Bilder laufender Drucke gehen an diese Adresse und an keine andere.',
   token: 'Token',
-  tokenHint: 'In PrintGuard unter Settings > API and MCP eines mit dem Scope „read“ erstellen. Hat es keines, das Feld leer lassen.',
+  tokenHint:
+    'In PrintGuard unter Settings > API and MCP eines mit dem Scope „read“ erstellen. Hat es keines, das Feld leer lassen.',
   tokenAgain: 'Erneut eingeben, da das gespeicherte Token gelöscht wird.',
   remove: {
     submit: 'Trennen',
@@ -40,12 +41,16 @@ export const detector: Translation<typeof english> = {
     timeout: 'PrintGuard hat nicht rechtzeitig geantwortet.',
     busy: 'Bei PrintGuard warten zu viele Bilder.',
     certificate: 'Das Zertifikat von PrintGuard ist nicht vertrauenswürdig.',
-    unauthorized: 'PrintGuard braucht ein gültiges Token. Dort eines erstellen und in den Einstellungen eingeben.',
-    unknownHost: 'PrintGuard antwortet nicht auf diesen Namen. Die IP-Adresse verwenden oder den Namen dort in PRINTGUARD_ORIGINS eintragen.',
-    redirected: 'Die Adresse leitet auf eine andere um, an die kein Bild gesendet wird. Die endgültige Adresse eingeben.',
+    unauthorized:
+      'PrintGuard braucht ein gültiges Token. Dort eines erstellen und in den Einstellungen eingeben.',
+    unknownHost:
+      'PrintGuard antwortet nicht auf diesen Namen. Die IP-Adresse verwenden oder den Namen dort in PRINTGUARD_ORIGINS eintragen.',
+    redirected:
+      'Die Adresse leitet auf eine andere um, an die kein Bild gesendet wird. Die endgültige Adresse eingeben.',
     badPicture: 'PrintGuard kann das Bild der Kamera nicht lesen. Es nimmt nur JPEG und PNG an.',
     badResponse: 'Die Antwort ist keine Bewertung von PrintGuard. Adresse und Port prüfen.',
-    secretMissing: 'Das Token für PrintGuard ist nicht mehr gespeichert. In den Einstellungen erneut eingeben.',
+    secretMissing:
+      'Das Token für PrintGuard ist nicht mehr gespeichert. In den Einstellungen erneut eingeben.',
     keyMissing: 'Kein erreichbarer Computer hat den Schlüssel zum Token für PrintGuard.',
     loopbackOnly: 'Mit --no-auth muss PrintGuard auf diesem Computer laufen.',
   },

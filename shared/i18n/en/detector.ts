@@ -12,7 +12,8 @@ export const detector = {
   url: 'Address',
   urlHint: 'Pictures of running prints go to this address, and nowhere else.',
   token: 'Token',
-  tokenHint: 'Make one with the scope “read” in PrintGuard, under Settings > API and MCP. If it has none, leave this empty.',
+  tokenHint:
+    'Make one with the scope “read” in PrintGuard, under Settings > API and MCP. If it has none, leave this empty.',
   tokenAgain: 'Enter it again, since the saved token is deleted.',
   remove: {
     submit: 'Disconnect',
@@ -39,7 +40,8 @@ export const detector = {
     busy: 'PrintGuard has too many pictures waiting.',
     certificate: 'PrintGuard’s certificate is not trusted.',
     unauthorized: 'PrintGuard needs a valid token. Make one there, and enter it in Settings.',
-    unknownHost: 'PrintGuard does not answer to this name. Use its IP address, or add the name to its PRINTGUARD_ORIGINS.',
+    unknownHost:
+      'PrintGuard does not answer to this name. Use its IP address, or add the name to its PRINTGUARD_ORIGINS.',
     redirected: 'The address redirects to another, where no picture is sent. Enter the final address.',
     badPicture: 'PrintGuard cannot read the camera’s picture. It takes only JPEG and PNG.',
     badResponse: 'The answer is not a score from PrintGuard. Check the address and port.',

@@ -44,11 +44,13 @@ export async function startPrintGuard(token = '') {
     standIn.requests.push({ authorization, picture });
     if (request.url !== '/api/v1/classify') return json(404, { detail: 'Not Found' });
     // It then closes the connection if it may, and a client that is still sending loses the answer.
-    if (isRefused && connection === 'close' && Number(request.headers['content-length']) > 1_000_000) return 'dead';
+    if (isRefused && connection === 'close' && Number(request.headers['content-length']) > 1_000_000)
+      return 'dead';
     if (isRefused) return json(401, { detail: 'missing or invalid token' });
     if (picture.length > MAX_PICTURE_BYTES)
       return json(413, { detail: 'that upload is over the 32 MB limit' });
-    if (!/^(ffd8|89504e47)/.test(picture.toString('hex', 0, 4))) return json(400, { detail: 'could not decode image' });
+    if (!/^(ffd8|89504e47)/.test(picture.toString('hex', 0, 4)))
+      return json(400, { detail: 'could not decode image' });
     const answer = standIn.next.shift() ?? standIn.answer;
     return typeof answer === 'function' ? answer(picture) : answer;
   }
