@@ -49,7 +49,8 @@ export function plateItem({
   agenda,
 }: PrinterFacts): AttentionItem | null {
   const { connection, state } = printer;
-  // This workstation's clock may be wrong, so a confirmation counts until the shop has voided it.
+  // No time is passed, because this workstation's clock may be wrong. A confirmation counts until the shop has voided
+  // it.
   const block = printerBlock(asIfOn(printer), settingsOf(shop));
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
@@ -78,6 +79,7 @@ export function plateItem({
   };
 }
 
+/** A stack is low with this many plates left, or a quarter of its size if that is less: 2 of 10, or 1 of 4. */
 const LOW_STACK = 2;
 
 export function stackItem({ printer, subject }: PrinterFacts): AttentionItem | null {
@@ -91,16 +93,16 @@ export function stackItem({ printer, subject }: PrinterFacts): AttentionItem | n
 export function nextStepItems(facts: PrinterFacts): AttentionItem[] {
   const { shop, printer, agenda, isPrinting } = facts;
   const stall = agenda?.stalls.get(printer.id);
-  const remaining = stall?.afterwards && waitingItem(facts, { ...stall, wait: stall.afterwards });
-  const later = remaining ? [{ ...remaining, id: `${remaining.id}/later`, later: true as const }] : [];
+  const laterItem = stall?.laterWait && waitingItem(facts, { ...stall, wait: stall.laterWait });
+  const later = laterItem ? [{ ...laterItem, id: `${laterItem.id}/later`, later: true as const }] : [];
   if (isPrinting) return later;
   const change = agenda?.spoolChanges.find((candidate) => candidate.printer === printer.id);
   const waiting = stall && waitingItem(facts, stall);
-  // A wait for filament is the spool change itself.
-  const isOwn = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
+  // A wait for filament gets no item beside the spool change that ends it.
+  const isOtherWait = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
   const steps = [
     change && spoolChangeItem(shop, printer, change),
-    (isOwn || !change) && waiting,
+    (isOtherWait || !change) && waiting,
     !change && !stall && startItem(facts),
   ];
   return [...steps.flatMap((step) => step || []), ...later];

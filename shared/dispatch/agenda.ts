@@ -1,4 +1,4 @@
-/** What the simulation's first stage answers, and its round for the printers that wait for a person. */
+/** The result of the simulation's first stage, and the round for the printers that wait for a person. */
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import type { Id } from '../domain/text.ts';
@@ -14,7 +14,10 @@ import type { Stall } from './stalls.ts';
 import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } from './supply.ts';
 import { awakeWait, type Wait } from './waits.ts';
 
-/** `job` would print next. The change unblocks `jobs` jobs on this printer, whose copies take `workMs`. */
+/**
+ * A suggested spool change, after which `job` would print next. It unblocks `jobs` jobs on this printer, whose copies
+ * take `workMs`.
+ */
 export type SpoolChange = Readonly<{
   printer: Id;
   job: Id;
@@ -56,18 +59,19 @@ const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
 
 /**
- * Gives a job to each printer that has no print, and got none in the first round. It chooses for now even at night,
- * because whoever reads the answer may act on it at once, but expects the start only when people are in.
+ * Gives a job to each printer that has no print and got none in the first round. Even at night it chooses as if a
+ * person were there now, because whoever reads the answer may act at once. The start itself is still planned for
+ * staffed hours.
  */
 export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
   const { model } = schedule;
   const { now } = model;
-  // These are busy only for a moment, and then go on with the spools that they hold.
-  const following = schedule.waiting.filter(
+  // These printers' waits pass within moments, and they then go on with the spools that they hold.
+  const brieflyBusy = schedule.withoutJob.filter(
     ({ printer }) => awakeWait(model, printer) !== null && lastingWaits(model, printer).length === 0,
   );
   const unaided = new Round(model, 'start', now);
-  yield* unaided.assign(following, (match) =>
+  yield* unaided.assign(brieflyBusy, (match) =>
     schedule.place(schedule.book(unaided, match), now + UPLOAD_MS, true),
   );
 
@@ -75,19 +79,19 @@ export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
   const spoolChanges: SpoolChange[] = [];
   const byHand: Tasks['byHand'][number][] = [];
   // A clear plate wins a tie. Next come the printers that may hold a spool that the records have on the shelf.
-  const waiting = schedule.waiting.sort(
+  const waiting = schedule.withoutJob.sort(
     (a, b) =>
       Number(a.printer.state === NEEDS_CLEARING) - Number(b.printer.state === NEEDS_CLEARING) ||
       Number(hasUnlinkedSlot(b)) - Number(hasUnlinkedSlot(a)),
   );
-  const all: Booked[] = [];
+  const bookings: Booked[] = [];
   yield* round.assign(waiting, (match) => {
     const printer = match.printer.printer.id;
-    const job = match.fit.work.job.id;
+    const job = match.fit.jobState.job.id;
     const unblocked = match.supplies.every(({ isLoaded }) => isLoaded) ? null : unblockedBy(match);
     const decision = unblocked === null && match.fit.automatic ? round.explain(match) : null;
     const booked = schedule.book(round, match, decision);
-    all.push(booked);
+    bookings.push(booked);
     if (unblocked !== null)
       spoolChanges.push({
         printer,
@@ -98,19 +102,20 @@ export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
       });
     else if (needsManualStart(match)) byHand.push({ printer, job });
   });
-  for (const booked of all) schedule.place(booked, schedule.readyAt(booked.state), false);
-  for (const state of schedule.waiting) schedule.pass(state, now);
+  for (const booked of bookings) schedule.place(booked, schedule.readyAt(booked.state), false);
+  for (const state of schedule.withoutJob) schedule.markIdle(state, now);
   return { spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs), byHand };
 }
 
 function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
-  const changed: PrinterState = { ...printer, slots: [] };
+  const afterChange: PrinterState = { ...printer, slots: [] };
   for (const { need, spool } of supplies) {
-    const slot = need.slots?.find((candidate) => !changed.slots[candidate - 1]) ?? changed.slots.length + 1;
-    changed.slots[slot - 1] = spool;
+    const slot =
+      need.slots?.find((candidate) => !afterChange.slots[candidate - 1]) ?? afterChange.slots.length + 1;
+    afterChange.slots[slot - 1] = spool;
   }
   const fits = [...printer.group.fits.values()].filter(
-    (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
+    (fit) => hasFilament(afterChange, fit) && !hasFilament(printer, fit),
   );
   return { jobs: fits.length, workMs: sumBy(fits, (fit) => fit.ms * copiesOn(fit)) };
 }

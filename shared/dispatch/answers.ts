@@ -1,4 +1,4 @@
-/** What a workstation's planning answers, and the form in which they travel to a window. */
+/** The planner's results, and how they are packed as JSON for a window. */
 import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Id } from '../domain/text.ts';
 import { getOrAdd } from '../lib/maps.ts';
@@ -29,8 +29,8 @@ type Entries<T> = {
 /** Plain JSON. */
 export type PackedAgenda = Entries<Agenda>;
 
-/** A job's status says these in better words, and thousands of jobs may have them. */
-const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
+/** The waits that are not sent to a window. A job's status already says them, and thousands of jobs may have one. */
+const SHOWN_BY_STATUS: ReadonlySet<Wait['code']> = new Set([
   'held',
   'unapproved',
   'failedStarts',
@@ -39,14 +39,14 @@ const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
   'noPrinter',
 ]);
 
-const isNews = (wait: Wait) =>
-  !PLAIN_WAITS.has(wait.code) || (wait.code === 'noFreePrinter' && wait.nearest !== undefined);
+const addsToStatus = (wait: Wait) =>
+  !SHOWN_BY_STATUS.has(wait.code) || (wait.code === 'noFreePrinter' && wait.nearest !== undefined);
 
-/** Of the jobs' waits, it keeps only those that their status does not show. */
+/** Leaves out the jobs' waits that their status already shows. */
 export const packAgenda = ({ printers, jobs, next, stalls, held, ...rest }: Agenda): PackedAgenda => ({
   ...rest,
   printers: [...printers],
-  jobs: [...jobs].filter(([, wait]) => isNews(wait)),
+  jobs: [...jobs].filter(([, wait]) => addsToStatus(wait)),
   next: [...next],
   stalls: [...stalls],
   held: [...held],
@@ -66,19 +66,19 @@ export function packForecast({ timelines, jobs, plates, late, now }: TimedForeca
   const positions = new Map<string, number>();
   const known = new Map<JobPlate, number>();
   const add = (jobPlate: JobPlate) => {
-    // A plate may be a whole job.
+    // The object may be a whole job, so only the fields of a plate are copied.
     const { fileId, plateIndex, printerModel, nozzleUm, estimateSeconds, partsPerPlate, materials } =
       jobPlate;
     const plate = { fileId, plateIndex, printerModel, nozzleUm, estimateSeconds, partsPerPlate, materials };
-    const own = { ...plate, ...(jobPlate.jobTools && { jobTools: jobPlate.jobTools }) };
-    return getOrAdd(positions, JSON.stringify(own), () => jobPlates.push(own) - 1);
+    const packed = { ...plate, ...(jobPlate.jobTools && { jobTools: jobPlate.jobTools }) };
+    return getOrAdd(positions, JSON.stringify(packed), () => jobPlates.push(packed) - 1);
   };
   return {
     timelines: [...timelines],
     jobs: [...jobs],
     plates: Array.from(plates, ([job, planned]) => [
       job,
-      planned.map((entry) => getOrAdd(known, entry, add)),
+      planned.map((plate) => getOrAdd(known, plate, add)),
     ]),
     jobPlates,
     late,

@@ -21,7 +21,7 @@ export const TURNAROUND_MS = 600_000;
 /** The time from an ejection until the next file is uploaded. */
 export const UPLOAD_MS = 60_000;
 
-export type Surroundings = WaitInput &
+export type AvailabilityInput = WaitInput &
   Readonly<{ shop: Pick<Shop, 'prints' | 'jobs'>; settings: Settings; staffed: readonly Period[] }>;
 
 export type Availability = {
@@ -30,18 +30,18 @@ export type Availability = {
   /** Whether the printer's last print clears the plate, so that nobody has to be there at `freeAt`. */
   isUnattended: boolean;
   /** How many more prints may clear the plate from `freeAt` on. */
-  left: ReturnType<typeof ejectionsLeft>;
+  remainingEjections: ReturnType<typeof ejectionsLeft>;
 };
 
 /**
- * The waits that outlast a printer's present print, unless somebody acts. Dispatch stops at the first reason, which may
- * hide others: a manual printer can also be offline.
+ * All the waits that will outlast a printer's present print unless someone acts. `printerWait` gives only the first,
+ * which may hide others: a manual printer can also be offline.
  */
-export function lastingWaits(around: WaitInput, printer: Printer): Wait[] {
-  const { statuses, halt } = around;
+export function lastingWaits(input: WaitInput, printer: Printer): Wait[] {
+  const { statuses, halt } = input;
   const status = statuses.get(printer.id);
   const awake = isOnStandby(printer, status) ? asIfOn(printer) : printer;
-  const first = awakeWait(around, printer);
+  const first = awakeWait(input, printer);
   const waits: Wait[] = [
     ...(first ? [first] : []),
     ...recordBlockers(awake),
@@ -52,22 +52,25 @@ export function lastingWaits(around: WaitInput, printer: Printer): Wait[] {
 }
 
 /** Whether the forecast can count on a printer. One that a person has switched off at its plug is meant to stay off. */
-export const isInService = (around: WaitInput, printer: Printer): boolean =>
-  (shutdownOf(printer) === null || isOnStandby(printer, around.statuses.get(printer.id))) &&
-  !lastingWaits(around, printer).some((wait) => ruleOf(wait).isOpenEnded);
+export const isInService = (input: WaitInput, printer: Printer): boolean =>
+  (shutdownOf(printer) === null || isOnStandby(printer, input.statuses.get(printer.id))) &&
+  !lastingWaits(input, printer).some((wait) => ruleOf(wait).isOpenEnded);
 
 /** The wait that keeps an automatic printer out of the forecast although it is in service, if there is one. */
-export function suspension(around: Surroundings, printer: Printer): Wait | undefined {
+export function suspendingWait(input: AvailabilityInput, printer: Printer): Wait | undefined {
   if (!isAutomatic(printer)) return undefined;
   // The plate's next confirmation is a routine step, and deals with heaters and prompts too.
   const willBeConfirmed = printer.state === NEEDS_CLEARING || hasPrint(printer);
-  return lastingWaits(around, printer).find(
+  return lastingWaits(input, printer).find(
     (wait) => ruleOf(wait).suspends && !(willBeConfirmed && needsConsent(wait)),
   );
 }
 
-/** The times of the print that is on a printer, with its ejection, or null. Unless it is `estimated`, the end is a guess. */
-export function runningTimes({ shop, statuses, now }: Surroundings, printer: Printer) {
+/**
+ * When a printer's running print started and will end, including its ejection. Null without a print. Unless
+ * `estimated`, the end is a guess.
+ */
+export function runningTimes({ shop, statuses, now }: AvailabilityInput, printer: Printer) {
   const print = shop.prints.get(printer.print);
   const startAt = (print ?? printer.connection?.external)?.startedAt;
   if (startAt === undefined) return null;
@@ -81,39 +84,61 @@ export function runningTimes({ shop, statuses, now }: Surroundings, printer: Pri
   return { startAt, endAt, estimated: (remaining ?? estimate) !== null };
 }
 
-export function availabilityOf(around: Surroundings, printer: Printer): Availability {
-  const { shop, staffed, now } = around;
-  const left = ejectionsLeft(printer);
-  if (!isInService(around, printer)) return { freeAt: Infinity, isUnattended: false, left };
-  const running = runningTimes(around, printer);
+export function availabilityOf(input: AvailabilityInput, printer: Printer): Availability {
+  const { shop, staffed, now } = input;
+  const remainingEjections = ejectionsLeft(printer);
+  if (!isInService(input, printer)) return { freeAt: Infinity, isUnattended: false, remainingEjections };
+  const running = runningTimes(input, printer);
   if (running === null) {
     const isUnattended = printer.state === 'ready' && printer.connection?.confirmation?.byEjection === true;
-    return { freeAt: now, isUnattended, left: printer.state === 'ready' ? left : attended(printer, left) };
+    return {
+      freeAt: now,
+      isUnattended,
+      remainingEjections:
+        printer.state === 'ready' ? remainingEjections : afterClearing(printer, remainingEjections),
+    };
   }
   const print = shop.prints.get(printer.print);
   const ejects = isAutomatic(printer) && willEject(print) && !hasOpenAlarm(print);
-  return afterPrint(staffed, { printer, left }, running.endAt, ejects);
+  return afterPrint(staffed, { printer, remainingEjections }, running.endAt, ejects);
 }
 
-/** @param mayEject whether the print clears the plate as long as the printer has cycles and plates left */
+/**
+ * A printer's availability after a print. If that ends at 22:00 and ejects, the printer is free at 22:01. Otherwise it
+ * is free when staff return.
+ * @param mayEject whether the print clears the plate, provided that the printer has cycles and plates left
+ */
 export function afterPrint(
   staffed: readonly Period[],
-  { printer, left }: Readonly<{ printer: Printer; left: Availability['left'] }>,
+  {
+    printer,
+    remainingEjections,
+  }: Readonly<{ printer: Printer; remainingEjections: Availability['remainingEjections'] }>,
   endAt: number,
   mayEject: boolean,
 ): Availability {
-  const { cycles, plates } = left;
+  const { cycles, plates } = remainingEjections;
   return mayEject && Math.min(cycles, plates) > 0
-    ? { freeAt: endAt + UPLOAD_MS, isUnattended: true, left: { cycles: cycles - 1, plates: plates - 1 } }
+    ? {
+        freeAt: endAt + UPLOAD_MS,
+        isUnattended: true,
+        remainingEjections: { cycles: cycles - 1, plates: plates - 1 },
+      }
     : {
         freeAt: nextWithin(staffed, endAt + TURNAROUND_MS),
         isUnattended: false,
-        left: attended(printer, left),
+        remainingEjections: afterClearing(printer, remainingEjections),
       };
 }
 
-/** Whoever clears the plate is expected to refill an empty stack too. */
-const attended = ({ maxCycles, stackSize }: Printer, { plates }: Availability['left']) => ({
+/**
+ * The ejections left once a person has cleared the plate. That resets the cycles, and they are expected to refill an
+ * empty stack.
+ */
+const afterClearing = (
+  { maxCycles, stackSize }: Printer,
+  { plates }: Availability['remainingEjections'],
+) => ({
   cycles: maxCycles,
   plates: plates > 0 ? plates : (stackSize ?? Infinity),
 });

@@ -1,29 +1,29 @@
 import { expect, it } from 'vitest';
 import { Backlog } from './backlog.ts';
-import type { Claim } from './model.ts';
+import type { TimeClaim } from './model.ts';
 
 /** Each job is its order, its time, and the time until it is due. An order in capitals has been moved. */
-function slackOf(...jobs: readonly (readonly [order: string, ms: number, supplyMs: number])[]) {
+function slackOf(...jobs: readonly (readonly [order: string, ms: number, availableMs: number])[]) {
   const orders = new Map(jobs.map(([name]) => [name, { isStarted: false, isMoved: /[A-Z]/.test(name) }]));
   const backlog = new Backlog(0);
-  const claims = jobs.map(([name, ms, supplyMs]): Claim => {
+  const claims = jobs.map(([name, ms, availableMs]): TimeClaim => {
     const order = orders.get(name) ?? expect.unreachable();
     return {
       order,
       priority: 0,
       ms,
-      supplyMs,
+      availableMs,
       startBy: 0,
       dueAt: 0,
       isLate: false,
       isMissed: false,
-      ownMs: 0,
-      sharedMs: 0,
+      ownSlackMs: 0,
+      sharedSlackMs: 0,
     };
   });
   for (const claim of claims) backlog.add(claim);
   backlog.shareSlack();
-  return claims.map(({ isLate, sharedMs }) => (isLate ? 'late' : sharedMs));
+  return claims.map(({ isLate, sharedSlackMs }) => (isLate ? 'late' : sharedSlackMs));
 }
 
 it('leaves a job no more slack than those behind it', () => {

@@ -1,20 +1,26 @@
-/** The dated jobs of one priority on a group of printers, and the orders that yield if not all can be on time. */
+/**
+ * The jobs with a due date and the same priority on a group of printers. If not all can be on time, it chooses the
+ * orders to be late.
+ */
 import { Heap } from '../lib/heap.ts';
-import type { Claim, OrderState } from './model.ts';
+import type { TimeClaim, OrderState } from './model.ts';
 
-/** A claim with the earlier ones of its order. `ms` is their total, and `place` is that of the first in the backlog. */
-type Share = Readonly<{ claim: Claim; earlier: Share | undefined; ms: number; place: number }>;
+/**
+ * An order's claims so far, as a linked list. `ms` is their total, and `place` is the position of the first in the
+ * backlog.
+ */
+type OrderTotal = Readonly<{ claim: TimeClaim; earlier: OrderTotal | undefined; ms: number; place: number }>;
 
-const yieldsFirst = (a: Share, b: Share) => a.ms > b.ms || (a.ms === b.ms && a.place > b.place);
+const yieldsFirst = (a: OrderTotal, b: OrderTotal) => a.ms > b.ms || (a.ms === b.ms && a.place > b.place);
 
 export class Backlog {
   /** The time that the claims need, with the work ahead of them. */
   totalMs: number;
-  readonly #claims: Claim[] = [];
-  /** The claims are grouped by order only once one has to yield. This many have been. */
+  readonly #claims: TimeClaim[] = [];
+  /** How many claims are in `#byOrder`. Grouping is put off until an order has to yield. */
   #grouped = 0;
-  readonly #byOrder = new Map<OrderState, Share>();
-  /** It keeps an order's earlier shares, which are smaller and so never come first. */
+  readonly #byOrder = new Map<OrderState, OrderTotal>();
+  /** An order's outdated totals stay in the heap. They are smaller than its latest, so they never come out first. */
   readonly #largest = new Heap(yieldsFirst);
 
   constructor(aheadMs: number) {
@@ -22,38 +28,44 @@ export class Backlog {
   }
 
   /** Call it in queue order. */
-  add(claim: Claim): void {
+  add(claim: TimeClaim): void {
     this.#claims.push(claim);
     this.totalMs += claim.ms;
-    if (this.totalMs > claim.supplyMs) this.#sacrificeLargest();
+    if (this.totalMs > claim.availableMs) this.#makeLargestLate();
   }
 
-  /** A job can spare no more than any job behind it, since it has to be printed first. */
+  /**
+   * Sets each claim's shared slack. A job delays those behind it, so it has no more slack than they do: if jobs of 2 h
+   * and 7 h are both due in 10 h, each has 1 h.
+   */
   shareSlack(): void {
-    let sharedMs = Infinity;
+    let sharedSlackMs = Infinity;
     let aheadMs = this.totalMs;
     for (let index = this.#claims.length - 1; index >= 0; index--) {
-      const claim = this.#claims[index] as Claim;
+      const claim = this.#claims[index] as TimeClaim;
       if (claim.isLate) continue;
-      sharedMs = Math.min(sharedMs, claim.supplyMs - aheadMs);
+      sharedSlackMs = Math.min(sharedSlackMs, claim.availableMs - aheadMs);
       aheadMs -= claim.ms;
-      claim.sharedMs = sharedMs;
+      claim.sharedSlackMs = sharedSlackMs;
     }
   }
 
-  /** Gives up the order that takes longest, as in Moore and Hodgson's rule for the fewest late jobs. */
-  #sacrificeLargest(): void {
+  /**
+   * Makes the longest order late, as in Moore and Hodgson's rule for the fewest late jobs. If orders of 8 h, 2 h and 2
+   * h are all due in 10 h, the first yields. An order that a person has moved never does.
+   */
+  #makeLargestLate(): void {
     for (; this.#grouped < this.#claims.length; this.#grouped++) {
-      const claim = this.#claims[this.#grouped] as Claim;
+      const claim = this.#claims[this.#grouped] as TimeClaim;
       const earlier = this.#byOrder.get(claim.order);
-      const share = {
+      const total = {
         claim,
         earlier,
         ms: (earlier?.ms ?? 0) + claim.ms,
         place: earlier?.place ?? this.#grouped,
       };
-      this.#byOrder.set(claim.order, share);
-      if (!claim.order.isMoved) this.#largest.push(share);
+      this.#byOrder.set(claim.order, total);
+      if (!claim.order.isMoved) this.#largest.push(total);
     }
     if (this.#byOrder.size === 1) return;
     let largest = this.#largest.pop();
@@ -61,6 +73,6 @@ export class Backlog {
     if (largest === undefined) return;
     this.totalMs -= largest.ms;
     this.#byOrder.delete(largest.claim.order);
-    for (let share: Share | undefined = largest; share; share = share.earlier) share.claim.isLate = true;
+    for (let total: OrderTotal | undefined = largest; total; total = total.earlier) total.claim.isLate = true;
   }
 }

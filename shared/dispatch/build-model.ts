@@ -19,7 +19,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { type Id, inIdOrder } from '../domain/text.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { availabilityOf, type Surroundings } from './availability.ts';
+import { availabilityOf, type AvailabilityInput } from './availability.ts';
 import { periodsOf } from './hours.ts';
 import {
   enqueue,
@@ -32,7 +32,7 @@ import {
   type PlanInput,
   type PrinterState,
   type Records,
-  type Requirement,
+  type SuitableSpools,
   type SpoolState,
 } from './model.ts';
 import { hasPrint } from './waits.ts';
@@ -47,7 +47,10 @@ const PAST_DAYS = 3;
 /** A printer whose print ended longer ago than this is no longer expected to go on with that job. */
 const JUST_PRINTED_MS = 0.75 * HOUR_MS;
 
-/** Given a model, it builds one in which nothing is booked, and shares the records and what is known about them. */
+/**
+ * If `input` is itself a model, the result is a fresh one with nothing booked, which shares its records and cached
+ * checks.
+ */
 export function* buildModel(input: PlanInput | Model): Generator<undefined, Model> {
   const { now, halt, isOnline } = input;
   const { shop, statuses, facts } = 'facts' in input ? input : snapshotOf(input);
@@ -80,11 +83,11 @@ export function* buildModel(input: PlanInput | Model): Generator<undefined, Mode
   const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
   const orderOf = orderResolver(shop.jobs.values(), queue);
   const jobs = new Map<Id, JobState>();
-  const peersByPart = new Map<Id | null, JobState[]>();
+  const jobsByPart = new Map<Id | null, JobState[]>();
   for (const job of queue) {
-    const peers = isOwned(job) ? getOrAdd(peersByPart, job.part, () => []) : [];
+    const samePartJobs = isOwned(job) ? getOrAdd(jobsByPart, job.part, () => []) : [];
     const waitingSince = shop.prints.get(job.print)?.startedAt ?? job.createdAt;
-    const work: JobState = {
+    const jobState: JobState = {
       job,
       position: jobs.size / queue.length,
       priority: job.priority,
@@ -92,8 +95,8 @@ export function* buildModel(input: PlanInput | Model): Generator<undefined, Mode
       order: orderOf(job),
       isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
-      peers,
-      waiting: waitingParts(facts.view(job)),
+      samePartJobs,
+      unbookedParts: waitingParts(facts.view(job)),
       waitingSince,
     };
     for (const group of groups) {
@@ -105,8 +108,8 @@ export function* buildModel(input: PlanInput | Model): Generator<undefined, Mode
         isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
       const choices = facts.choices(job, sample);
       const { jobPlate, ms, ejects, needs } = nextPlate({ facts, needsOf }, job, { group, automatic });
-      work.fits.push({
-        work,
+      jobState.fits.push({
+        jobState,
         group,
         automatic,
         choices,
@@ -116,30 +119,34 @@ export function* buildModel(input: PlanInput | Model): Generator<undefined, Mode
         needs,
         claim: null,
         isChanged: true,
-        isShort: null,
+        lacksFilament: null,
       });
     }
-    enqueue(work);
-    jobs.set(job.id, work);
-    if (job.order !== null) peers.push(work);
+    enqueue(jobState);
+    jobs.set(job.id, jobState);
+    if (job.order !== null) samePartJobs.push(jobState);
     yield;
   }
-  for (const work of jobs.values())
-    if (work.job.stockKey !== null) peersByPart.get(work.job.part)?.push(work);
+  for (const jobState of jobs.values())
+    if (jobState.job.stockKey !== null) jobsByPart.get(jobState.job.part)?.push(jobState);
   return { shop, statuses, now, halt, isOnline, settings, staffed, printers, jobs, facts, needsOf };
 }
 
-/** @param queue in queue order */
-function orderResolver(all: Iterable<Job>, queue: readonly Job[]): (job: Job) => OrderState {
+/**
+ * Returns a function that finds the shared state of a job's order.
+ * @param queue in queue order
+ */
+function orderResolver(jobs: Iterable<Job>, queue: readonly Job[]): (job: Job) => OrderState {
   const orders = new Map<Id | Job, OrderState>();
   const orderOf = (job: Job) => {
     const order = orders.get(job.order ?? job) ?? { isStarted: false, isMoved: false };
     orders.set(job.order ?? job, order);
     return order;
   };
-  for (const job of all)
+  for (const job of jobs)
     if (job.order !== null && job.running + job.done + job.coveredParts > 0) orderOf(job).isStarted = true;
-  // Only a move puts a job ahead of an older one with the same priority and date, or gives it another job's date.
+  // A person must have moved a job that is ahead of an older one with the same priority and date, or that is sorted by
+  // a date other than its own.
   let oldest: Job | undefined;
   for (const job of queue.toReversed()) {
     if (
@@ -191,21 +198,24 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
   ]);
 
 /**
- * The job of a stopped print that a person wants retried, or null. A person who did not want a retry has put the job on
- * hold or given up the copy. A failure that nobody has answered for counts too, since the answer is usually a retry, and
- * would otherwise take that job from another printer and move every other printer's next job along.
+ * The job to print again on the same printer after its last print stopped early, or null.
+ * A failure that nobody has answered yet counts as a retry, which is the usual answer. Planning that job elsewhere
+ * would shift every printer's next job as soon as the answer came.
  */
-function askedAgain(print: Print | undefined, isOnPlate: boolean): Id | null {
+function jobToRetry(print: Print | undefined, isOnPlate: boolean): Id | null {
   if (print?.resolution) return print.resolution.retry ? print.job : null;
   return print?.outcome === 'failed' && (isOnPlate || !isUnresolved(print)) ? print.job : null;
 }
 
-/** The longest idle printer comes first, so that it wins a tie. */
+/**
+ * Returns the printers' states, each with its group. The printer that has been idle longest comes first, so it wins a
+ * tie.
+ */
 function groupPrinters(
   shop: Records,
   facts: ShopFacts,
   spools: Table<SpoolState>,
-  around: Surroundings,
+  input: AvailabilityInput,
 ): PrinterState[] {
   const groups = new Map<string, Group>();
   const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint);
@@ -213,32 +223,32 @@ function groupPrinters(
     .sort((a, b) => (lastPrint(a)?.endedAt ?? 0) - (lastPrint(b)?.endedAt ?? 0))
     .map((printer) => {
       const key = groupKey(printer, facts);
-      const present = facts.about(printer).slots;
+      const initialSlots = facts.about(printer).slots;
       const group: Group = groups.get(key) ?? {
         sample: printer,
         printers: [],
         fits: new Map(),
         demand: new Map(),
-        measured: { at: -Infinity, changes: 0, ownMs: Infinity, sharedMs: Infinity },
+        measured: { at: -Infinity, changes: 0, ownSlackMs: Infinity, sharedSlackMs: Infinity },
         ejectMs: { file: 0, snippet: 0 },
       };
       const last = lastPrint(printer);
       const state: PrinterState = {
-        ...availabilityOf(around, printer),
+        ...availabilityOf(input, printer),
         printer,
         group,
-        slots: present.map((slot) =>
+        slots: initialSlots.map((slot) =>
           slot.inDoubt
             ? undefined
-            : (spools.get(slot.linked?.spool.id) ?? withoutRecord(facts, slot, present)),
+            : (spools.get(slot.linked?.spool.id) ?? unrecordedFilament(facts, slot, initialSlots)),
         ),
-        present,
+        initialSlots,
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
-        servedOldest: last?.decision === 'waited',
-        again: askedAgain(last, printer.state === NEEDS_CLEARING),
+        tookOldestJob: last?.decision === 'waited',
+        retryJob: jobToRetry(last, printer.state === NEEDS_CLEARING),
         sharedWith: [],
         mix: NO_MIX,
-        lastJob: last && around.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
+        lastJob: last && input.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
       };
       for (const spool of state.slots) if (spool) spool.holder = state;
       groups.set(key, group);
@@ -249,8 +259,11 @@ function groupPrinters(
     });
 }
 
-/** A shop that keeps no spools is expected to load what a job needs into a slot that nobody has described. */
-function withoutRecord(
+/**
+ * The filament in a slot that has no spool on record. In a shop that keeps no spools, an undescribed slot counts as
+ * holding whatever a job needs.
+ */
+function unrecordedFilament(
   facts: ShopFacts,
   slot: SlotState,
   slots: readonly SlotState[],
@@ -265,7 +278,7 @@ function withoutRecord(
 
 function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonly PrinterState[]): void {
   const shelved = [...spools.values()].filter(({ holder }) => holder === null);
-  for (const slot of printers.flatMap(({ present }) => present)) {
+  for (const slot of printers.flatMap(({ initialSlots }) => initialSlots)) {
     if (!slot.unrecorded || slot.isStated) continue;
     const spool = shelved.find(
       (candidate) => !candidate.mayBeLoaded && mayAlreadyHold(slot, candidate.filament, candidate.tag),
@@ -275,41 +288,41 @@ function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonl
 }
 
 function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState[]) {
-  const all = new Set([
+  const allSpools = new Set([
     ...spools.values(),
     ...printers.flatMap(({ slots }) => slots.flatMap((spool) => spool ?? [])),
   ]);
-  const requirements = new Map<string, Requirement>();
-  const byFilament = Map.groupBy(all, ({ filament }) => filament);
-  const inTrays = [...all].filter((spool) => spool.trayColour !== null);
+  const byKey = new Map<string, SuitableSpools>();
+  const byFilament = Map.groupBy(allSpools, ({ filament }) => filament);
+  const inTrays = [...allSpools].filter((spool) => spool.trayColour !== null);
 
-  function resolve(entry: JobMaterial): Requirement {
+  function resolve(entry: JobMaterial): SuitableSpools {
     const assigned = spools.get(entry.spool);
     if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
-    const requirement = new Map<SpoolState, boolean>();
-    for (const [filament, same] of byFilament) {
-      const isAny = filament.material === '';
-      if (!isAny && !filamentSuits(entry, filament)) continue;
-      const hasColour = isAny || entry.colour === null || colourMatches(entry.colour, filament);
-      for (const spool of same) requirement.set(spool, hasColour);
+    const suitableSpools = new Map<SpoolState, boolean>();
+    for (const [filament, ofFilament] of byFilament) {
+      const isUndescribed = filament.material === '';
+      if (!isUndescribed && !filamentSuits(entry, filament)) continue;
+      const hasColour = isUndescribed || entry.colour === null || colourMatches(entry.colour, filament);
+      for (const spool of ofFilament) suitableSpools.set(spool, hasColour);
     }
     for (const spool of inTrays)
-      if (suitsByTray(entry, spool.filament, spool.trayColour)) requirement.set(spool, true);
-    return requirement;
+      if (suitsByTray(entry, spool.filament, spool.trayColour)) suitableSpools.set(spool, true);
+    return suitableSpools;
   }
 
-  const byEntry = new WeakMap<JobMaterial, Requirement>();
-  function requirementOf(entry: JobMaterial): Requirement {
+  const byEntry = new WeakMap<JobMaterial, SuitableSpools>();
+  function spoolsFor(entry: JobMaterial): SuitableSpools {
     const key = entry.spool === null ? wantedKey(entry) : JSON.stringify(entry.spool);
-    const requirement = requirements.get(key) ?? resolve(entry);
-    requirements.set(key, requirement);
-    byEntry.set(entry, requirement);
-    return requirement;
+    const suitableSpools = byKey.get(key) ?? resolve(entry);
+    byKey.set(key, suitableSpools);
+    byEntry.set(entry, suitableSpools);
+    return suitableSpools;
   }
 
   /**
-   * Tools that can share a spool share a need. The need with the fewest spools comes first, so that no other need takes
-   * its spool.
+   * Tools that can use the same spool get one need: two tools with 30 g and 20 g of red PLA need 50 g. The need with
+   * the fewest suitable spools comes first, so that no other need takes its only spool.
    */
   return (tools: readonly ToolNeed[]): Need[] => {
     const needs: Need[] = [];
@@ -317,19 +330,19 @@ function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState
       // Nothing has to be loaded for it before the start.
       if (sample.byHand) continue;
       const { entry, slots } = sample;
-      const requirement = byEntry.get(entry) ?? requirementOf(entry);
+      const suitableSpools = byEntry.get(entry) ?? spoolsFor(entry);
       const index = needs.findIndex(
-        (need) => need.requirement === requirement && String(need.slots) === String(slots),
+        (need) => need.suitableSpools === suitableSpools && String(need.slots) === String(slots),
       );
       const { mg = 0, tools: earlier = [] } = needs[index] ?? {};
       needs[index < 0 ? needs.length : index] = {
-        requirement,
+        suitableSpools,
         mg: entry.spool === null ? mg + entry.weightMg : 0,
         tools: [...earlier, entry.tool],
         sample,
         slots,
       };
     }
-    return needs.sort((a, b) => a.requirement.size - b.requirement.size);
+    return needs.sort((a, b) => a.suitableSpools.size - b.suitableSpools.size);
   };
 }

@@ -2,16 +2,16 @@
  * How much time each job with a due date can spare. See docs/development/printing.md#dispatch.
  *
  * A job's own slack is the time until its first round of copies must start. Its shared slack is what remains if all
- * jobs that are due print on these printers in queue order. Two long jobs on one printer may each have time, and
- * together have none. Orders are judged within each group of equal printers, so a part that is late on one model does
- * not make the others less urgent on another.
+ * jobs that are due print in queue order. Two jobs of 6 h for one printer, both due in 10 h, each have about 4 h of
+ * their own, but together are 2 h short. Each group of equal printers is judged separately, so a part that is late on
+ * one model does not make the order less urgent on another.
  */
 import { sum, sumBy } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { Backlog } from './backlog.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
-import { type Claim, copiesOn, type Fit, type Group, type JobState, type OrderState } from './model.ts';
+import { type TimeClaim, copiesOn, type Fit, type Group, type JobState, type OrderState } from './model.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
@@ -32,15 +32,18 @@ const ROUGH = { ms: 2 * HOUR_MS, share: 1 / 20 };
 
 const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
-/** How many of the group's printers would make parts as fast as all of the job's printers do, each with its own plate. */
-const printersLike = ({ work, ms, jobPlate }: Fit) =>
+/**
+ * All of a job's printers, counted in units of this group's speed. Two printers here that make 4 parts an hour, and one
+ * elsewhere that makes 8, count as 4.
+ */
+const equivalentPrinters = ({ jobState, ms, jobPlate }: Fit) =>
   sumBy(
-    work.fits,
+    jobState.fits,
     (other) =>
       (other.group.printers.length * other.jobPlate.partsPerPlate * ms) / (jobPlate.partsPerPlate * other.ms),
   );
 
-/** Whether so many jobs wait that the forecast saves time on them. */
+/** Whether the queue is so long that the forecast uses shortlists and rough measurements. */
 export const hasLongQueue = ({ fits }: Group) => fits.size > LONG_QUEUE;
 
 /**
@@ -58,15 +61,15 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
 
 /** It runs for most planned prints, so whatever does not depend on `at` belongs in `newClaim`. */
 function measure(staffed: readonly Period[], group: Group, at: number): void {
-  const supply = supplyOf(staffed, group, at);
-  const claims: Claim[] = [];
+  const capacity = capacityOf(staffed, group, at);
+  const claims: TimeClaim[] = [];
   const missed = new Set<OrderState>();
   for (const fit of group.fits.values()) {
     const claim = claimOf(staffed, fit);
     claims.push(claim);
-    // A person's move overrules that an order cannot be on time.
-    const isTight = claim.startBy < supply.meanFreeAt && !claim.order.isMoved;
-    if (isTight && !canFinish(staffed, fit.work, at)) missed.add(claim.order);
+    // An order that a person has moved is never given up as missed.
+    const isTight = claim.startBy < capacity.meanFreeAt && !claim.order.isMoved;
+    if (isTight && !canFinish(staffed, fit.jobState, at)) missed.add(claim.order);
   }
   let backlog = new Backlog(0);
   let priority: number | undefined;
@@ -85,25 +88,25 @@ function measure(staffed: readonly Period[], group: Group, at: number): void {
     claim.isMissed = missed.size > 0 && missed.has(claim.order);
     claim.isLate = claim.isMissed;
     if (claim.isLate) continue;
-    claim.ownMs = claim.startBy - supply.meanFreeAt;
-    claim.supplyMs = supply.until(claim.dueAt);
+    claim.ownSlackMs = claim.startBy - capacity.meanFreeAt;
+    claim.availableMs = capacity.until(claim.dueAt);
     backlog.add(claim);
   }
   backlog.shareSlack();
-  const measured = { at, changes: 0, ownMs: Infinity, sharedMs: Infinity };
-  for (const { dueAt, isLate, ownMs, sharedMs } of claims) {
+  const measured = { at, changes: 0, ownSlackMs: Infinity, sharedSlackMs: Infinity };
+  for (const { dueAt, isLate, ownSlackMs, sharedSlackMs } of claims) {
     if (isLate || dueAt === Infinity) continue;
-    measured.ownMs = Math.min(measured.ownMs, ownMs);
-    measured.sharedMs = Math.min(measured.sharedMs, sharedMs);
+    measured.ownSlackMs = Math.min(measured.ownSlackMs, ownSlackMs);
+    measured.sharedSlackMs = Math.min(measured.sharedSlackMs, sharedSlackMs);
   }
   group.measured = measured;
 }
 
-/** How long one of a job's plates may keep other jobs from a printer. */
-export const turnMs = ({ ms }: Fit): number => ms * OVERRUN + PAUSE_MS;
+/** How long one plate may occupy a printer at worst: 2.6 h for an estimate of 2 h. */
+export const occupiedMs = ({ ms }: Fit): number => ms * OVERRUN + PAUSE_MS;
 
 /** The working time that a group's printers have, per printer. */
-function supplyOf(staffed: readonly Period[], group: Group, at: number) {
+function capacityOf(staffed: readonly Period[], group: Group, at: number) {
   const inService = group.printers.flatMap(({ freeAt }) => (freeAt < Infinity ? Math.max(at, freeAt) : []));
   const times = (inService.length > 0 ? inService : [at]).map((start) =>
     workingTime(staffed, start, nightMs(group)),
@@ -118,10 +121,10 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
 }
 
 /** An order has its parts only once they are off the printer, so its last print must end while someone is there. */
-const latestEnd = (staffed: readonly Period[], { work, ejects }: Fit, dueAt: number) =>
-  ejects || work.job.order === null ? dueAt : lastWithin(staffed, dueAt, 0);
+const latestEnd = (staffed: readonly Period[], { jobState, ejects }: Fit, dueAt: number) =>
+  ejects || jobState.job.order === null ? dueAt : lastWithin(staffed, dueAt, 0);
 
-function claimOf(staffed: readonly Period[], fit: Fit): Claim {
+function claimOf(staffed: readonly Period[], fit: Fit): TimeClaim {
   if (fit.claim === null || fit.isChanged) fit.claim = newClaim(staffed, fit);
   fit.isChanged = false;
   return fit.claim;
@@ -129,11 +132,11 @@ function claimOf(staffed: readonly Period[], fit: Fit): Claim {
 
 const UNDATED = { startBy: Infinity, dueAt: Infinity };
 
-function newClaim(staffed: readonly Period[], fit: Fit): Claim {
-  // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
-  const { order, priority, orderDueAt } = fit.work;
+function newClaim(staffed: readonly Period[], fit: Fit): TimeClaim {
+  // Unlike the job's `dueAt`, `orderDueAt` follows moves in the queue and ignores submitters' dates.
+  const { order, priority, orderDueAt } = fit.jobState;
   const { startBy, dueAt } = orderDueAt === null ? UNDATED : datesOf(staffed, fit, orderDueAt);
-  const ms = (copiesOn(fit) / printersLike(fit)) * (orderDueAt === null ? fit.ms : fit.ms + PAUSE_MS);
+  const ms = (copiesOn(fit) / equivalentPrinters(fit)) * (orderDueAt === null ? fit.ms : fit.ms + PAUSE_MS);
   return {
     order,
     priority,
@@ -142,35 +145,42 @@ function newClaim(staffed: readonly Period[], fit: Fit): Claim {
     dueAt,
     isLate: false,
     isMissed: false,
-    supplyMs: NaN,
-    ownMs: NaN,
-    sharedMs: NaN,
+    availableMs: NaN,
+    ownSlackMs: NaN,
+    sharedSlackMs: NaN,
   };
 }
 
-/** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
-function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<Claim, 'startBy' | 'dueAt'> {
+/**
+ * Counts back from the due date, one round of copies at a time. 8 copies on 4 printers take 2 rounds, or 4 rounds if
+ * only 2 spools suit the job.
+ */
+function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<TimeClaim, 'startBy' | 'dueAt'> {
   const { group, needs, ejects } = fit;
   const printers = Math.max(
     1,
-    Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)),
+    Math.min(equivalentPrinters(fit), ...needs.map(({ suitableSpools }) => suitableSpools.size)),
   );
   const rounds = Math.ceil(copiesOn(fit) / printers);
   const counted = Math.min(rounds, MAX_ROUNDS);
   let startAt = latestEnd(staffed, fit, dueAt);
   for (let round = counted; round > 0; round--) {
-    startAt -= turnMs(fit);
+    startAt -= occupiedMs(fit);
     // The first round may need a spool change.
     if (!ejects || round === 1) startAt = lastWithin(staffed, startAt, LAST_START_MS);
   }
-  const clock = (at: number) => workingTime(staffed, at, nightMs(group));
-  const startBy = clock(dueAt) - ((clock(dueAt) - clock(startAt)) * rounds) / counted;
-  const lastChance = clock(ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS));
-  return { startBy, dueAt: lastChance + LAST_NIGHT_SHARE * (clock(dueAt) - lastChance) };
+  const toWorkingTime = (at: number) => workingTime(staffed, at, nightMs(group));
+  const startBy = toWorkingTime(dueAt) - ((toWorkingTime(dueAt) - toWorkingTime(startAt)) * rounds) / counted;
+  const lastChance = toWorkingTime(ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS));
+  return { startBy, dueAt: lastChance + LAST_NIGHT_SHARE * (toWorkingTime(dueAt) - lastChance) };
 }
 
 /** Whether the waiting parts could be on time if every suitable printer took a plate as soon as it is free. */
-function canFinish(staffed: readonly Period[], { orderDueAt, fits, waiting }: JobState, at: number): boolean {
+function canFinish(
+  staffed: readonly Period[],
+  { orderDueAt, fits, unbookedParts }: JobState,
+  at: number,
+): boolean {
   const dueAt = orderDueAt ?? Infinity;
   if (dueAt < at) return false;
   let parts = 0;
@@ -182,7 +192,7 @@ function canFinish(staffed: readonly Period[], { orderDueAt, fits, waiting }: Jo
       const before = parts;
       for (const { freeAt } of group.printers) {
         if (freeAt <= startAt) parts += jobPlate.partsPerPlate;
-        if (parts >= waiting) return true;
+        if (parts >= unbookedParts) return true;
       }
       if (parts === before) break;
       endAt = startAt - TURNAROUND_MS;

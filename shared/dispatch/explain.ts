@@ -20,7 +20,10 @@ export const sensorBlockers = ({ facts }: Model, job: Job, printer: Printer): Bl
     ? []
     : emptySensors(facts, printer, facts.compatibility(job, printer).requirements);
 
-/** Among the first `MAX_PAIRS` pairs, finds the one whose filament blockers are easiest to resolve. */
+/**
+ * Among the first `MAX_PAIRS` pairs of job and printer, finds the one whose filament is easiest to put right: one that
+ * only needs a question answered, or else the first that is blocked.
+ */
 export function nearestFilament(
   { facts }: Model,
   pairs: Iterable<readonly [Job, Printer]>,
@@ -41,7 +44,10 @@ export function nearestFilament(
   return nearest;
 }
 
-/** Finds the first pair of job and printer that is incompatible although the printer's model is right. */
+/**
+ * Finds the first job and printer that are incompatible for a reason other than the printer's model, such as its
+ * nozzle.
+ */
 function nearestIncompatible(
   { facts }: Model,
   pairs: Iterable<readonly [Job, Printer]>,

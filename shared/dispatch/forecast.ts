@@ -1,4 +1,4 @@
-/** What the whole simulation expects. Times are epoch milliseconds. */
+/** The result of the whole simulation: each printer's timeline and each job's outlook. Times are epoch milliseconds. */
 import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Id } from '../domain/text.ts';
 import { runningTimes } from './availability.ts';
@@ -22,7 +22,7 @@ export type Forecast = Readonly<{
 
 /** Sums up a finished schedule for each job. */
 export function* forecastOf(schedule: Schedule): Generator<undefined, Forecast> {
-  const { model, timelines, extras, plates, inService, idle } = schedule;
+  const { model, timelines, collections, plates, inService, idle } = schedule;
   const ending = { horizon: schedule.reachedAt, inService, idle };
   const started = new Map<Id | null, Booking>();
   const bookings = new Map<Id, Booking[]>();
@@ -37,7 +37,7 @@ export function* forecastOf(schedule: Schedule): Generator<undefined, Forecast> 
       approximate ||= !entry.estimated;
       if (job === null) continue;
       const changesSpool = entry.loads.some(({ link }) => !link);
-      const { collectAt = entry.endAt, sharedWith = [] } = extras.get(entry) ?? {};
+      const { collectAt = entry.endAt, sharedWith = [] } = collections.get(entry) ?? {};
       const booking = {
         ...entry,
         printer,
@@ -54,7 +54,7 @@ export function* forecastOf(schedule: Schedule): Generator<undefined, Forecast> 
   const late: Forecast['late'][number][] = [];
   for (const job of model.shop.jobs.values()) {
     if (job.completedAt !== null) continue;
-    const covering = job.coveredBy.flatMap((print) => started.get(print) ?? offTimeline(model, print));
+    const covering = job.coveredBy.flatMap((print) => started.get(print) ?? bookingOffTimeline(model, print));
     const outlook = outlookOf(model, job, [...(bookings.get(job.id) ?? []), ...covering], ending);
     jobs.set(job.id, outlook);
     if (outlook.late && job.dueAt !== null) late.push({ ...outlook, job: job.id, dueAt: job.dueAt });
@@ -63,8 +63,11 @@ export function* forecastOf(schedule: Schedule): Generator<undefined, Forecast> 
   return { timelines, plates, jobs, late: late.sort((a, b) => a.dueAt - b.dueAt) };
 }
 
-/** The booking of a plate that waits to be cleared, or of an outside print. */
-function offTimeline(model: Model, id: Id): Booking | [] {
+/**
+ * The booking for a print that no timeline has under a job: one that waits to be cleared, or was started at the
+ * printer.
+ */
+function bookingOffTimeline(model: Model, id: Id): Booking | [] {
   const print = model.shop.prints.get(id);
   const printer = model.shop.printers.get(print?.printer);
   if (print === undefined || printer === undefined) return [];

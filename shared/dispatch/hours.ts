@@ -44,7 +44,11 @@ export function nextOutside(periods: readonly Period[], at: number): number {
 
 export const isWithin = (periods: readonly Period[], at: number): boolean => nextWithin(periods, at) === at;
 
-/** The last time up to `at` that is within a period and `marginMs` before its end. Outside the calendar, it is `at`. */
+/**
+ * The last time up to `at` that is within a period, and at least `marginMs` before its end. With periods from 9:00 to
+ * 17:00 and a margin of 30 minutes, Tuesday 7:00 gives Monday 16:30. Before the first period and after the last, it is
+ * `at`.
+ */
 export function lastWithin(periods: readonly Period[], at: number, marginMs: number): number {
   const index = periods.findIndex(({ endAt }) => endAt - marginMs >= at);
   const period = periods[index];
@@ -53,8 +57,9 @@ export function lastWithin(periods: readonly Period[], at: number, marginMs: num
 }
 
 /**
- * Converts `at` to working time, in which each gap between periods counts for at most `gapMs`. Only differences between
- * two results are meaningful.
+ * Converts `at` to working time, in which each gap between periods counts for at most `gapMs`. With periods from 9:00
+ * to 17:00 and a `gapMs` of 5 h, Monday 16:00 to Tuesday 10:00 is 1 + 5 + 1 = 7 h. Only differences between results are
+ * meaningful.
  */
 export function workingTime(periods: readonly Period[], at: number, gapMs: number): number {
   let lostMs = 0;

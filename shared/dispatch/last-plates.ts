@@ -8,11 +8,12 @@ import { hasFilament } from './supply.ts';
 type IsAvailable = (printer: PrinterState, fit: Fit) => boolean;
 
 /**
- * The available printers that would make the rest of a job better than `fit` would from `at`: less late, or else with
- * fewer spares and plates. The best come first. Empty until one plate can end the job.
+ * The available printers that would make a job's last parts better than `fit` would from `at`, best first. Better means
+ * less late, or else with fewer spares and plates. Two groups are compared only if one of them can finish the job with
+ * a single plate.
  */
-export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvailable: IsAvailable) {
-  const { job, fits, waiting } = fit.work;
+export function betterForLastParts({ staffed }: Model, fit: Fit, at: number, isAvailable: IsAvailable) {
+  const { job, fits, unbookedParts } = fit.jobState;
   function rate(option: Fit) {
     const printers = option.group.printers.filter((printer) => isAvailable(printer, option));
     const startAt = option === fit ? at : Math.max(at, ...printers.map(({ freeAt }) => freeAt));
@@ -21,7 +22,12 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
       endAt = (option.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + option.ms;
     if (job.order !== null && !option.ejects) endAt = nextWithin(staffed, endAt);
     const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
-    return { fit: option, printers, lateMs, cost: plateScore(option.jobPlate, option.choices, waiting) };
+    return {
+      fit: option,
+      printers,
+      lateMs,
+      cost: plateScore(option.jobPlate, option.choices, unbookedParts),
+    };
   }
   type Rating = ReturnType<typeof rate>;
   const compare = (a: Rating, b: Rating) => a.lateMs - b.lateMs || a.cost - b.cost;
@@ -33,24 +39,25 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
   );
   const available = others.map(rate).filter(({ printers }) => printers.length > 0);
   if (available.length === 0) return [];
-  const own = rate(fit);
+  const ownRating = rate(fit);
   return available
-    .filter((other) => compare(other, own) < 0)
+    .filter((other) => compare(other, ownRating) < 0)
     .sort(compare)
     .flatMap((other) => other.printers.map((printer) => ({ printer, fit: other.fit })));
 }
 
 /**
- * Whether a plate that would make spares leaves the rest to a printer that is already on the job. That ends as soon as
- * the other printer turns to something else, so the job never waits behind other work.
+ * Whether a printer should leave a job's last parts to another that is already printing that job. If 2 parts remain, a
+ * printer with a plate of 12 leaves them to one with a plate of 1. This ends as soon as the other printer takes a
+ * different job, so the parts never wait behind other work.
  */
-export function leavesRest(model: Model, fit: Fit, at: number): boolean {
-  const { work, jobPlate } = fit;
-  if (jobPlate.partsPerPlate <= work.waiting || work.fits.length === 1) return false;
+export function leavesLastParts(model: Model, fit: Fit, at: number): boolean {
+  const { jobState, jobPlate } = fit;
+  if (jobPlate.partsPerPlate <= jobState.unbookedParts || jobState.fits.length === 1) return false;
   const isOnJob = ({ lastJob, freeAt }: PrinterState) =>
-    lastJob === work.job.id && freeAt >= at && freeAt < Infinity;
+    lastJob === jobState.job.id && freeAt >= at && freeAt < Infinity;
   if (!model.printers.some(isOnJob)) return false;
-  const goesOn: IsAvailable = (printer, other) =>
+  const hasSmallerPlate: IsAvailable = (printer, other) =>
     isOnJob(printer) && other.jobPlate.partsPerPlate < jobPlate.partsPerPlate && hasFilament(printer, other);
-  return betterForRest(model, fit, at, goesOn).length > 0;
+  return betterForLastParts(model, fit, at, hasSmallerPlate).length > 0;
 }

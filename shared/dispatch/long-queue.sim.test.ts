@@ -24,7 +24,7 @@ const inputOf = (shop: ShopFixture) => ({ shop, statuses: new Map(), now: shop.n
 function stepsFor(shop: ShopFixture): number {
   let steps = 0;
   const methods = [
-    [Scorer.prototype, 'merit'],
+    [Scorer.prototype, 'basePoints'],
     [Backlog.prototype, 'add'],
   ] as const;
   const originals = methods.map(([owner, name]) => {

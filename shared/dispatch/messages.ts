@@ -93,7 +93,7 @@ export const formatMissingPlates = (
     time,
   });
 
-/** Stands in for a finish that the forecast does not have: `Not before 18 Jan` or `Unknown`. */
+/** The text for a job or order without an expected finish: `Not before 18 Jan` or `Unknown`. */
 export const formatNoFinish = (
   { t, upcoming }: Translator,
   obstacle: Obstacle | OrderObstacle | null,

@@ -44,18 +44,18 @@ export function* missingPlates(
       isInService(input, printer),
   );
   const facts = new ShopFacts(shop);
-  const gaps = awaitedJobs(shop, order).flatMap((job) =>
+  const unsliced = awaitedJobs(shop, order).flatMap((job) =>
     idle.flatMap((printer) =>
       facts.compatibility(job, printer).blockers.some(needsSlicing) ? { job, printer } : [],
     ),
   );
-  if (gaps.length === 0) return null;
+  if (unsliced.length === 0) return null;
 
-  const { jobs, timelines } = yield* simulate({ ...input, shop: withPlates(shop, gaps) });
+  const { jobs, timelines } = yield* simulate({ ...input, shop: withPlates(shop, unsliced) });
   const expectedAt = orderOutlook(shop, order, { jobs, now })?.finishAt ?? Infinity;
-  // A gap is repeated for each print that it got.
-  const used = gaps.flatMap((gap) =>
-    (timelines.get(gap.printer.id) ?? []).filter(({ job }) => job === gap.job.id).map(() => gap),
+  // Each pair of job and printer appears once for each print that the new forecast gives it.
+  const used = unsliced.flatMap((pair) =>
+    (timelines.get(pair.printer.id) ?? []).filter(({ job }) => job === pair.job.id).map(() => pair),
   );
   if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
   const parts = used.map(({ job }) => ({ id: job.part ?? '', name: viewJob(shop, job).name }));
@@ -64,7 +64,7 @@ export function* missingPlates(
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }
 
-/** When a printer's work would end without its waits for a spool, during which it stands idle. */
+/** When a printer's planned work would end, if the idle time before each spool change were left out. */
 const busyUntil = (timeline: readonly TimelineEntry[], now: number) =>
   timeline.reduce(
     (at, { startAt, endAt, loads }, position) =>
@@ -73,10 +73,13 @@ const busyUntil = (timeline: readonly TimelineEntry[], now: number) =>
   );
 
 /** Copies each part's plates for each printer's model. The copies keep their quantity, time, nozzle and size. */
-function withPlates(shop: Records, gaps: readonly Readonly<{ job: Job; printer: Printer }>[]): Records {
+function withPlates(shop: Records, unsliced: readonly Readonly<{ job: Job; printer: Printer }>[]): Records {
   const files = new Map(shop.files);
   const parts = new Map(shop.parts);
-  for (const { job, printer } of distinctBy(gaps, (gap) => `${gap.job.part} ${modelOf(gap.printer)}`)) {
+  for (const { job, printer } of distinctBy(
+    unsliced,
+    (pair) => `${pair.job.part} ${modelOf(pair.printer)}`,
+  )) {
     const id = job.part;
     if (id === null) continue;
     const part = parts.get(id);

@@ -1,4 +1,4 @@
-/** Books the other jobs that a print makes parts for, on a mixed plate that is sliced already or is yet to be. */
+/** Chooses the other jobs whose parts share a print's plate, whether that plate is sliced already or not. */
 import { entryOf, findPart } from '../domain/parts/plates.ts';
 import { canSharePlate } from '../domain/jobs/mixing.ts';
 import { awaitsFile, type Part } from '../domain/parts/schema.ts';
@@ -12,31 +12,36 @@ import { nextWithin } from './hours.ts';
 import type { Fit, JobState, Mix, Model, Records } from './model.ts';
 import type { Match } from './supply.ts';
 
-/** How long a printer waits for the models that arrived with its job, and then for their plate. It then prints one. */
+/**
+ * How long a printer waits for more models to arrive, and then again for their plate to be sliced. After that it prints
+ * its job alone.
+ */
 const WAIT_MS = 2 * MINUTE_MS;
 /** A plate is sliced this long before its start. */
 export const AHEAD_MS = 10 * MINUTE_MS;
 
-export const NO_MIX: Mix = { others: [], ms: 0, mg: 0, wanted: null, isComing: false };
+export const NO_MIX: Mix = { others: [], ms: 0, mg: 0, wanted: null, isAwaited: false };
 
-/** Its members' jobs get their parts in queue order. */
-function slicedMix({ shop }: Model, { work: lead, jobPlate, group }: Fit): Mix {
+/** The mix on a plate that is sliced already. Its parts go to its members' jobs in queue order. */
+function slicedMix({ shop }: Model, { jobState: lead, jobPlate, group }: Fit): Mix {
   const taken = new Map([[lead.job.part, jobPlate.partsPerPlate]]);
-  const others = [...group.fits.keys()].flatMap((work) => {
-    const { id, part } = work.job;
+  const others = [...group.fits.keys()].flatMap((jobState) => {
+    const { id, part } = jobState.job;
     const { member, quantity = 0 } = entryOf(findPart(shop, part), jobPlate) ?? {};
-    const parts = member?.jobs.includes(id) ? Math.min(work.waiting, quantity - (taken.get(part) ?? 0)) : 0;
+    const parts = member?.jobs.includes(id)
+      ? Math.min(jobState.unbookedParts, quantity - (taken.get(part) ?? 0))
+      : 0;
     if (parts > 0) taken.set(part, (taken.get(part) ?? 0) + parts);
-    return parts > 0 ? { work, parts } : [];
+    return parts > 0 ? { jobState, parts } : [];
   });
   return { ...NO_MIX, others };
 }
 
 /** The profile with which PrintRaft has sliced the job's next plate. */
-const profileOf = ({ shop }: Model, { work, jobPlate }: Fit) =>
-  entryOf(findPart(shop, work.job.part), jobPlate)?.slice?.profile;
+const profileOf = ({ shop }: Model, { jobState, jobPlate }: Fit) =>
+  entryOf(findPart(shop, jobState.job.part), jobPlate)?.slice?.profile;
 
-/** The request that each job is a member of, unless that has lapsed. */
+/** Maps each job's id to the request for a mixed plate that still includes it. */
 const requestsIn = weakMemo((shop: Records) => {
   const requests = [...shop.slicings.values()].flatMap(({ mix }) => mix ?? []);
   return new Map(
@@ -44,27 +49,35 @@ const requestsIn = weakMemo((shop: Records) => {
   );
 });
 
-/** When the latest part was made whose model is being rendered, or sliced for the first time. */
+/** The creation time of the newest part whose model is still being rendered, or sliced for the first time. */
 const latestArrival = weakMemo(({ parts, slicings }: Records) => {
-  function isOnItsWay(part: Part): boolean {
+  function isBeingPrepared(part: Part): boolean {
     const attempts = slicings.get(part.id)?.attempts ?? [];
-    const isMade = awaitsFile(part) ? parts.get(part.personal?.of)?.template : part.personal && part.model;
-    return part.plates.length === 0 && !attempts.some(hasFailed) && (Boolean(isMade) || attempts.length > 0);
+    const isGenerated = awaitsFile(part)
+      ? parts.get(part.personal?.of)?.template
+      : part.personal && part.model;
+    return (
+      part.plates.length === 0 && !attempts.some(hasFailed) && (Boolean(isGenerated) || attempts.length > 0)
+    );
   }
   return parts
     .values()
-    .reduce((at, part) => (isOnItsWay(part) ? Math.max(at, part.createdAt) : at), -Infinity);
+    .reduce((at, part) => (isBeingPrepared(part) ? Math.max(at, part.createdAt) : at), -Infinity);
 });
 
-/** A plate that a person clears should be finished by closing time, or else by opening time. */
+/**
+ * The limits for filling a plate. One that a person clears must end by the next closing or opening time that the job's
+ * own plate allows. With staff from 9:00 to 17:00 and a start at 14:00, a 1 h plate is filled until 17:00, and a 4 h
+ * plate until 9:00.
+ */
 function limitsOf(model: Model, { printer, fit, supplies }: Match, at: number): Omit<Limits, 'bed'> {
   const { staffed } = model;
   const startAt = printer.freeAt < Infinity ? Math.max(at, printer.freeAt) : at;
-  const changes = fit.ejects ? [] : staffed.flatMap((period) => [period.startAt, period.endAt]);
+  const shiftChanges = fit.ejects ? [] : staffed.flatMap((period) => [period.startAt, period.endAt]);
   const mg = sumBy(fit.jobPlate.materials, 'weightMg');
   return {
     startAt,
-    endBy: changes.find((change) => change >= startAt + fit.ms) ?? Infinity,
+    endBy: shiftChanges.find((changeAt) => changeAt >= startAt + fit.ms) ?? Infinity,
     readyAt: (endAt) => (fit.ejects ? endAt : nextWithin(staffed, endAt)),
     mg: Math.min(
       ...supplies.map(({ need, spool }) => (need.mg > 0 ? (spool.leftMg * mg) / need.mg : Infinity)),
@@ -77,28 +90,32 @@ export function mixOf(model: Model, match: Match, at: number): Mix {
   const { shop, now, isOnline = () => true } = model;
   const { fit } = match;
   if (fit.jobPlate.member) return slicedMix(model, fit);
-  const profile = shop.files.get(fit.work.job.order === null ? null : profileOf(model, fit));
+  const profile = shop.files.get(fit.jobState.job.order === null ? null : profileOf(model, fit));
   if (!profile?.profile || !hasSlicer(shop, profile, isOnline)) return NO_MIX;
   const { id: profileId } = profile;
-  const mixable = ({ job, waiting }: JobState) =>
-    mixableOf(shop, shop.jobs.get(job.id) ?? job, waiting, profileId);
-  const lead = mixable(fit.work);
-  const request = requestsIn(shop).get(fit.work.job.id);
+  const mixable = ({ job, unbookedParts }: JobState) =>
+    mixableOf(shop, shop.jobs.get(job.id) ?? job, unbookedParts, profileId);
+  const lead = mixable(fit.jobState);
+  const request = requestsIn(shop).get(fit.jobState.job.id);
   const isOverdue = request !== undefined && at === now && now > request.at + WAIT_MS;
-  // Its full plates come first.
-  if (lead?.quantity !== fit.work.waiting || request?.hasFailed || isOverdue) return NO_MIX;
+  // Only a job's last parts are mixed, so its full plates are printed first.
+  if (lead?.quantity !== fit.jobState.unbookedParts || request?.hasFailed || isOverdue) return NO_MIX;
   function* queue(): Generator<Mixable> {
     for (const other of fit.group.fits.values()) {
-      const { work, automatic, ejects } = other;
-      const isAlike = work !== fit.work && automatic === fit.automatic && ejects === fit.ejects;
-      if (!isAlike || requestsIn(shop).get(work.job.id) !== request || !canSharePlate(work.job, fit.work.job))
+      const { jobState, automatic, ejects } = other;
+      const isAlike = jobState !== fit.jobState && automatic === fit.automatic && ejects === fit.ejects;
+      if (
+        !isAlike ||
+        requestsIn(shop).get(jobState.job.id) !== request ||
+        !canSharePlate(jobState.job, fit.jobState.job)
+      )
         continue;
-      const found = profileOf(model, other) === profileId && mixable(work);
+      const found = profileOf(model, other) === profileId && mixable(jobState);
       if (found) yield found;
     }
   }
   const bed = bedOf(profile, areaFor(shop, profile));
-  // A name that arrives while a plate is being sliced takes the next one.
+  // Once a plate has been requested, its members are fixed, and a job that arrives later takes the next plate.
   const members = request
     ? [lead, ...queue()]
     : fillPlate(lead, queue(), { ...limitsOf(model, match, at), bed });
@@ -111,12 +128,12 @@ export function mixOf(model: Model, match: Match, at: number): Mix {
   };
   return {
     others: others.flatMap(({ job, quantity: parts }) => {
-      const work = model.jobs.get(job.id);
-      return work ? { work, parts } : [];
+      const jobState = model.jobs.get(job.id);
+      return jobState ? { jobState, parts } : [];
     }),
     ms: sumBy(others, 'ms'),
     mg: sumBy(others, 'mg'),
     wanted: request || isGathering || others.length === 0 ? null : wanted,
-    isComing: isGathering || others.length > 0,
+    isAwaited: isGathering || others.length > 0,
   };
 }

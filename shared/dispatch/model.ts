@@ -1,4 +1,4 @@
-/** A working copy of the shop, in which the planner books prints. */
+/** The planner's working copy of the shop. Booking a print changes only this copy, never the records. */
 import { ejectionObstacle } from '../domain/ejection/rules.ts';
 import type { JobPlate } from '../domain/jobs/plates.ts';
 import type { Filament, Job, Printer, Shop } from '../domain/model.ts';
@@ -29,7 +29,7 @@ export const PLANNED_TABLES = [
 
 export type Records = Pick<Shop, (typeof PLANNED_TABLES)[number]>;
 
-/** The tables are copied in a generator's first step, and may change afterwards. */
+/** What the planner reads. It copies the tables in its first step, so the caller may change them afterwards. */
 export type PlanInput = Omit<WaitInput, 'shop'> &
   Readonly<{
     shop: Records;
@@ -37,34 +37,39 @@ export type PlanInput = Omit<WaitInput, 'shop'> &
     isOnline?: ((id: Id) => boolean) | undefined;
   }>;
 
-/** A spool, or the filament in a slot that has none. That has no id, never runs out, and cannot be moved. */
+/**
+ * A spool, or filament in a slot that has no spool on record. Such filament has no id, never runs out and cannot be
+ * moved.
+ */
 export type SpoolState = {
   readonly id: Id | null;
-  /** Its material is empty if nobody has described it. It then suits every job that a person starts. */
+  /** If nobody has described the filament, its material is empty, and it suits any job that a person starts. */
   readonly filament: Filament;
   /** The spool's RFID tag, or empty. */
   readonly tag: string;
   readonly trayColour: string | null;
   leftMg: number;
   holder: PrinterState | null;
-  /** The records have it on the shelf, but it may well be the filament that a slot without a spool reports. */
+  /** The spool is on the shelf according to the records, but a slot without a spool reports filament just like it. */
   mayBeLoaded?: true;
 };
 
 /** The spools that suit a material, each mapped to whether it has the wanted colour. Equal materials share a map. */
-export type Requirement = ReadonlyMap<SpoolState, boolean>;
+export type SuitableSpools = ReadonlyMap<SpoolState, boolean>;
+
+/** One filament that a plate needs. */
 export type Need = Readonly<{
-  requirement: Requirement;
-  /** The filament that one copy needs. 0 for an assigned spool, where it is already reserved. */
+  suitableSpools: SuitableSpools;
+  /** The weight that one copy needs. It is 0 if the job has an assigned spool, on which that weight is already reserved. */
   mg: number;
   tools: readonly number[];
-  /** One of `tools`, which stands for them all. */
+  /** Any one of `tools`. They all want the same filament. */
   sample: ToolNeed;
   /** The slots that can feed those tools, counted from 1. Null means any. */
   slots: readonly number[] | null;
 }>;
 
-/** What the jobs of an order share. A job without an order has its own. */
+/** The state that an order's jobs share. A job without an order gets one of its own. */
 export type OrderState = {
   /** Whether a copy is printed, printing or booked. Always false for a job without an order. */
   isStarted: boolean;
@@ -73,11 +78,14 @@ export type OrderState = {
 };
 
 export type JobState = {
-  /** The job's record, changed so that preflight chooses the colours and the plate that follow its booked prints. */
+  /**
+   * The job's record, updated with the colours and counts of its booked prints, so that preflight chooses the right
+   * next plate.
+   */
   job: Job;
   /** The job's relative place in the queue, from 0 (first) up to 1. */
   readonly position: number;
-  /** The job's own. A round reads them for every print, and the record is slow to reach. */
+  /** Copied from `job`, like `orderDueAt`, because every round reads them and this is faster. */
   readonly priority: number;
   readonly orderDueAt: number | null;
   readonly order: OrderState;
@@ -85,21 +93,21 @@ export type JobState = {
   readonly isStock: boolean;
   readonly fits: Fit[];
   /** The jobs for orders and stock that make the same part, in the order in which they get spares. Empty for any other job. */
-  readonly peers: readonly JobState[];
+  readonly samePartJobs: readonly JobState[];
   /** The parts that no print has been booked for. */
-  waiting: number;
+  unbookedParts: number;
   /** When the job was created, or its last copy started, in epoch ms. */
   waitingSince: number;
 };
 
 /**
- * What a job asks of a group's printers, which holds until one of its plates is booked. It is in working time: staffed
- * hours, plus the part of each night that a printer fills on average.
+ * The printer time that a job needs from one group, and by when. It is valid until one of the job's plates is booked.
+ * Times are in working time: staffed hours, plus the part of each night that a printer fills on average.
  */
-export type Claim = Readonly<{
+export type TimeClaim = Readonly<{
   order: OrderState;
   priority: number;
-  /** The job's share of each printer's time. */
+  /** The time that the job takes on each printer: 8 copies of 1 h on 4 printers take 2 h, plus pauses between them. */
   ms: number;
   /** When its first round of copies must start. Like `dueAt`, it is Infinity for a job without a date. */
   startBy: number;
@@ -109,22 +117,25 @@ export type Claim = Readonly<{
 
 /** How long a job can wait and still be on time, as it was last measured. */
 type Urgency = {
-  /** Whether its order cannot be on time, or would then make smaller orders late. If so, it has no slack. */
+  /**
+   * The job's order will be late: it is `isMissed`, or it yields so that smaller orders are on time. It then has no
+   * slack.
+   */
   isLate: boolean;
-  /** Whether its order cannot be on time, whatever the others do. */
+  /** The job's order would be late even if it had the printers to itself. */
   isMissed: boolean;
   /** The time that each printer has until the job is due. */
-  supplyMs: number;
+  availableMs: number;
   /** The slack if the job had its printers to itself. */
-  ownMs: number;
+  ownSlackMs: number;
   /** The slack if all jobs of the same priority are to be on time. */
-  sharedMs: number;
+  sharedSlackMs: number;
 };
 
 /** The plate that a job's next copy would use on a group's printers. */
 type NextPlate = {
   jobPlate: JobPlate;
-  /** The time that it takes, with its ejection. */
+  /** The print time, including the ejection. */
   ms: number;
   /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
   ejects: boolean;
@@ -133,37 +144,39 @@ type NextPlate = {
 
 /** How a job would print on a group's printers. */
 export type Fit = Readonly<{
-  work: JobState;
+  jobState: JobState;
   group: Group;
+  /** Whether dispatch may start the job on these printers. Otherwise, a person has to. */
   automatic: boolean;
-  /** The plates that the printers choose among. */
+  /** All of the job's plates that these printers can print. */
   choices: readonly JobPlate[];
 }> &
   NextPlate & {
     /** Null until the group is first measured. */
-    claim: Claim | null;
+    claim: TimeClaim | null;
     /** Whether the waiting parts have changed since `claim` was made. */
     isChanged: boolean;
-    /** Whether other jobs leave too little filament for the plate. Null until someone asks. */
-    isShort: boolean | null;
+    /** Whether the filament that other jobs leave is too little for the plate. Null until a round needs to know. */
+    lacksFilament: boolean | null;
   };
 
-/** The copies that are waiting, if the group's printers made them all. */
-export const copiesOn = ({ work, jobPlate }: Fit) => Math.ceil(work.waiting / jobPlate.partsPerPlate);
+/** The plates that the job still needs on this group's printers: 10 parts at 4 to a plate need 3. */
+export const copiesOn = ({ jobState, jobPlate }: Fit) =>
+  Math.ceil(jobState.unbookedParts / jobPlate.partsPerPlate);
 
-export type Work = { ms: number; mg: number; copies: number };
-export const noWork = (): Work => ({ ms: 0, mg: 0, copies: 0 });
+export type Workload = { ms: number; mg: number; copies: number };
+export const noWorkload = (): Workload => ({ ms: 0, mg: 0, copies: 0 });
 
 /** Printers that fit the same jobs. */
 export type Group = Readonly<{
-  /** One of the printers, which stands for the group in checks. */
+  /** Any one of the printers. A compatibility check on it holds for them all. */
   sample: Printer;
   printers: PrinterState[];
   /** The jobs that have copies waiting, in queue order. */
   fits: Map<JobState, Fit>;
-  /** The total work of those copies for each material requirement, leaving out jobs for stock. */
-  demand: Map<Requirement, Work & { ejecting: Work }>;
-  /** The longest that one of the printers takes to eject a part, by what ejects it. */
+  /** The total workload of those copies for each kind of filament. Jobs for stock are left out. */
+  demand: Map<SuitableSpools, Workload & { ejecting: Workload }>;
+  /** The slowest printer's ejection time, for a file that ejects and for the shop's snippet. */
   ejectMs: { file: number; snippet: number };
 }> & { measured: Measurement };
 
@@ -171,20 +184,23 @@ export type Group = Readonly<{
  * The start time for which a group's claims were measured, how many of its jobs have changed since, and the least slack
  * among the jobs that can be on time.
  */
-export type Measurement = { readonly at: number; changes: number } & Pick<Urgency, 'ownMs' | 'sharedMs'>;
+export type Measurement = { readonly at: number; changes: number } & Pick<
+  Urgency,
+  'ownSlackMs' | 'sharedSlackMs'
+>;
 
 export type WantedMix = Pick<MixRequest, 'profile' | 'members'>;
 
-/** The other jobs whose parts a print makes too. */
+/** The parts of other jobs that share a print's plate. */
 export type Mix = Readonly<{
-  others: readonly Readonly<{ work: JobState; parts: number }>[];
+  others: readonly Readonly<{ jobState: JobState; parts: number }>[];
   /** The time and the filament that they add to the job's own plate. */
   ms: number;
   mg: number;
-  /** What the leader has yet to ask for. */
+  /** The mixed plate that the leader still has to have sliced, if any. */
   wanted: WantedMix | null;
-  /** Whether the printer should wait for the plate, or for the models that are to go on it. */
-  isComing: boolean;
+  /** Whether the printer should wait, because the plate is not sliced yet or more models are about to arrive for it. */
+  isAwaited: boolean;
 }>;
 
 export type PrinterState = Availability & {
@@ -193,17 +209,17 @@ export type PrinterState = Availability & {
   /** The spools that can be trusted to be in their slots. */
   readonly slots: (SpoolState | undefined)[];
   /** The slots as they are before anything is booked. */
-  readonly present: readonly SlotState[];
+  readonly initialSlots: readonly SlotState[];
   busyUntil: number;
   /** Whether the printer's last print was chosen because its job had waited too long. */
-  servedOldest: boolean;
+  tookOldestJob: boolean;
   /** The job of the printer's last print, if that stopped early and a person has asked for a retry. */
-  again: Id | null;
+  retryJob: Id | null;
   /** The job that the printer is printing, or has just printed. */
   lastJob: Id | null;
   /** The other jobs that get parts from the print that was booked last. */
   sharedWith: readonly Id[];
-  /** What else is on the plate of that print. */
+  /** The other jobs' parts on the plate of that print. */
   mix: Mix;
 };
 
@@ -234,48 +250,49 @@ export function nextPlate(
 }
 
 /**
- * Takes parts off a job's waiting ones, as starting their print will in the records.
- * @param job with the colours that the print decides
+ * Reduces a job's unbooked parts, as starting their print will in the records.
+ * @param job the job's record with the colours that this print fixes
  */
-export function takeParts(model: Model, work: JobState, parts: number, job: Job): void {
-  for (const fit of work.fits) addDemand(fit, -copiesOn(fit));
-  work.waiting = Math.max(0, work.waiting - parts);
+export function takeParts(model: Model, jobState: JobState, parts: number, job: Job): void {
+  for (const fit of jobState.fits) addDemand(fit, -copiesOn(fit));
+  jobState.unbookedParts = Math.max(0, jobState.unbookedParts - parts);
   const countsCopies = job.parts === null && parts === model.facts.view(job).partsPerPlate;
   const counted = countsCopies
     ? { running: job.running + 1 }
-    : { parts: job.goodParts + job.runningParts + job.coveredParts + work.waiting };
-  // Preflight checks a changed record afresh, which is slow, and the counts matter only to a choice of plates.
-  const next = work.fits.some(({ choices }) => choices.length > 1) ? { ...job, ...counted } : job;
-  if (next !== work.job && work.waiting > 0) {
-    work.job = next;
-    for (const fit of work.fits) Object.assign(fit, nextPlate(model, next, fit));
+    : { parts: job.goodParts + job.runningParts + job.coveredParts + jobState.unbookedParts };
+  // A new record makes preflight run again, which is slow. So the counts are updated only if they can change the choice
+  // of plate.
+  const next = jobState.fits.some(({ choices }) => choices.length > 1) ? { ...job, ...counted } : job;
+  if (next !== jobState.job && jobState.unbookedParts > 0) {
+    jobState.job = next;
+    for (const fit of jobState.fits) Object.assign(fit, nextPlate(model, next, fit));
   }
-  enqueue(work);
+  enqueue(jobState);
 }
 
 /** Adds a job's waiting parts to the queue and the demand of each of its groups. */
-export function enqueue(work: JobState): void {
-  for (const fit of work.fits) {
-    if (work.waiting > 0) fit.group.fits.set(work, fit);
-    else fit.group.fits.delete(work);
+export function enqueue(jobState: JobState): void {
+  for (const fit of jobState.fits) {
+    if (jobState.unbookedParts > 0) fit.group.fits.set(jobState, fit);
+    else fit.group.fits.delete(jobState);
     fit.isChanged = true;
-    fit.isShort = null;
+    fit.lacksFilament = null;
     fit.group.measured.changes += 1;
     addDemand(fit, copiesOn(fit));
   }
 }
 
-function addDemand({ group: { demand }, work, needs, ms, ejects }: Fit, copies: number): void {
-  if (work.isStock) return;
-  for (const { requirement, mg } of needs) {
-    const total = demand.get(requirement) ?? { ...noWork(), ejecting: noWork() };
-    demand.set(requirement, total);
-    addWork(total, { ms, mg, copies: 1 }, copies);
-    if (ejects) addWork(total.ejecting, { ms, mg, copies: 1 }, copies);
+function addDemand({ group: { demand }, jobState, needs, ms, ejects }: Fit, copies: number): void {
+  if (jobState.isStock) return;
+  for (const { suitableSpools, mg } of needs) {
+    const total = demand.get(suitableSpools) ?? { ...noWorkload(), ejecting: noWorkload() };
+    demand.set(suitableSpools, total);
+    addWorkload(total, { ms, mg, copies: 1 }, copies);
+    if (ejects) addWorkload(total.ejecting, { ms, mg, copies: 1 }, copies);
   }
 }
 
-export function addWork(total: Work, { ms, mg, copies }: Work, times = 1): void {
+export function addWorkload(total: Workload, { ms, mg, copies }: Workload, times = 1): void {
   total.ms += times * ms;
   total.mg += times * mg;
   total.copies += times * copies;

@@ -18,7 +18,7 @@ import type { Forecast } from './forecast.ts';
 import { simulate } from './simulation.ts';
 import { missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
-import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
+import { shortagesCausedBy, purchasesFor, shortagesWith } from './order-filament.ts';
 import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';
 import type { Outlook } from './outlook.ts';
 
@@ -77,7 +77,8 @@ class TrialShop extends ShopOverlay {
 }
 
 /**
- * Adds the cost. Parts from stock cost what their prints did, and the thread that plans lacks the archived ones.
+ * Adds the cost, which the planning thread cannot: parts from stock cost what their prints did, and it has no archived
+ * prints.
  * @param base the shop that the trial started from, with its archives
  */
 export function priceTrial(base: State, trial: Trial): Estimated {
@@ -98,7 +99,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
     const accepted = yield* run(shop, { type: 'order.accept', id: answer.id }, input);
     if (!accepted.ok) return accepted;
   }
-  // An estimate is for the slices that wait for a person's approval.
+  // The estimate assumes that any slice which waits for a person is approved.
   for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
     if (toSlice) yield* run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
   const order = liveOrArchived(shop, 'orders', answer.id);
@@ -106,7 +107,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
 
   const saved = yield* scenarioOf(shop, input);
   const shortages = shortagesWith(shop, order.id, saved.jobs);
-  const toBuy = causedBy(order.id, input.shop, shortages);
+  const toBuy = shortagesCausedBy(order.id, input.shop, shortages);
   yield;
   const outlook = outlookIn(saved, order);
   const supplied = outlook.obstacle && (yield* withFilament(shop, order, shortages, input));
@@ -155,7 +156,7 @@ function outlookIn(scenario: Scenario, order: Order): OrderOutlook {
   return outlook;
 }
 
-/** Returns null if the order lacks no filament. */
+/** The scenario in which the order's missing filament has been bought. Null if none is missing. */
 function* withFilament(
   saved: State,
   order: Order,

@@ -17,8 +17,8 @@ const kindOf = ({ material, colour }: Shortfall) =>
 const jobsOf = ({ jobs }: Shop, order: Id) => [...jobs.values()].filter((job) => job.order === order);
 
 /**
- * Lists what the shop lacks. The allocation counts the grams of each job's own plate, so it misses the plates that no one
- * spool has enough for, and a lighter plate that would do. The forecast finds those.
+ * Lists the filament that the shop lacks. The allocation only adds up grams, so it misses a 600 g plate that neither of
+ * two 400 g spools can print, and reports a shortage where a lighter plate would do. The forecast corrects both.
  */
 export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs']): readonly Shortage[] {
   const shortages = shortagesOf(shop).filter(({ jobs }) => jobs.some((id) => forecast.get(id)?.obstacle));
@@ -43,10 +43,11 @@ export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs'])
 }
 
 /**
- * Subtracts what the shop would lack without the order. What is left includes the filament that it takes from other jobs.
+ * The shortages that the order causes. If the shop is 200 g short without it and 500 g with it, that is 300 g. It
+ * includes filament that the order takes from other jobs.
  * @param shortages with the order
  */
-export function causedBy(order: Id, before: Shop, shortages: readonly Shortage[]): Shortfall[] {
+export function shortagesCausedBy(order: Id, before: Shop, shortages: readonly Shortage[]): Shortfall[] {
   if (shortages.length === 0) return [];
   const { filaments, spools, printers } = before;
   const jobs = new Map([...before.jobs].filter(([, job]) => job.order !== order));
@@ -74,7 +75,7 @@ export function purchasesFor(order: Id, shop: Shop, shortages: readonly Shortage
     .map(({ material, colour, shortMg, jobs, filament }) => {
       const plateMg = Math.max(1, ...jobs.map((id) => weightOf(shop.jobs.get(id), material)));
       const totalMg = Math.max(MG_PER_KG, plateMg);
-      // What is left at the end of a spool is too little for another plate, so it does not count.
+      // Only whole plates count: a 1 kg spool gives 900 g to plates of 300 g, so a shortage of 1,900 g needs 3 spools.
       const count = Math.min(MAX_SPOOLS, Math.ceil(shortMg / (totalMg - (totalMg % plateMg))));
       const hex = colour !== null && isHex(colour) ? colour : null;
       const product = { material, colour: colour ?? 'Black', hex };

@@ -18,8 +18,8 @@ export type OrderObstacle = Readonly<
 >;
 
 /**
- * Like a job's `Outlook`. `finishAt` is when the last part is collected or, once the order is ready, when it did. It is null if
- * there is an obstacle, or the order is cancelled.
+ * Like a job's `Outlook`. `finishAt` is when the last part will be collected or, for a ready order, when it became
+ * ready. It is null if there is an obstacle, or the order is cancelled.
  */
 export type OrderOutlook = Pick<Outlook, 'finishAt' | 'approximate' | 'late' | 'lateMs'> &
   Readonly<{ obstacle: OrderObstacle | null }>;
@@ -64,7 +64,10 @@ export function orderOutlook(
   };
 }
 
-/** Leaves out a job that is finishing a plate whose parts are no longer wanted. */
+/**
+ * The open jobs that an order waits for. A job that is finishing a plate of parts that are no longer wanted is left
+ * out.
+ */
 export const awaitedJobs = ({ jobs }: Pick<Shop, 'jobs'>, order: Order): Job[] =>
   order.items
     .flatMap((item) => (neededParts(order, item) > 0 ? item.jobs : []))

@@ -74,7 +74,7 @@ export type Ending = Readonly<{
 
 /** @param model after the forecast has booked its prints */
 export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], ending: Ending): Outlook {
-  const unplanned = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
+  const unplanned = model.jobs.get(job.id)?.unbookedParts ?? waitingCopies(job);
   const obstacle = unplanned > 0 ? obstacleOf(model, job, ending) : null;
   const earliest = bookings.reduce(
     (at, { estimated, startAt, endAt, collectAt }) =>
@@ -111,12 +111,13 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
     printer,
     blockers: blockers.length > 0 ? blockers : [otherwise],
   });
-  const suited = model.jobs.get(job.id)?.fits.flatMap(({ group }) => group.printers) ?? [];
-  const [first] = suited;
+  const suitablePrinters = model.jobs.get(job.id)?.fits.flatMap(({ group }) => group.printers) ?? [];
+  const [first] = suitablePrinters;
   if (first === undefined) {
     const printers = model.printers.map(({ printer }) => printer);
     const { compatible, nearest } = compatibilityAmong(facts, job, printers);
-    // The planner does not expect anyone to make up for missing slots by changing spools.
+    // A printer can be compatible and still not fit, if a person would have to change spools mid-print for lack of
+    // slots.
     const blockers = compatible[0] ? facts.compatibility(job, compatible[0]).blockers : nearest;
     return blocked(job.printer, blockers, { code: 'noPrinter' });
   }
@@ -126,7 +127,7 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
   if (shortfalls.length > 0) return { code: 'blocked', printer: null, blockers: shortfalls };
   const canPrint = (state: PrinterState) =>
     inService.has(state) && sensorBlockers(model, job, state.printer).length === 0;
-  if (!suited.some(canPrint)) {
+  if (!suitablePrinters.some(canPrint)) {
     const { printer } = first;
     const code = printerWait(model, printer)?.code;
     if (code === 'paused' || code === 'controlOff' || code === 'clock' || code === 'superseded')
@@ -139,23 +140,25 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
     const lasting = blockers.filter(({ code }) => code !== 'busy' && code !== NEEDS_CLEARING);
     return blocked(printer.id, lasting.slice(0, 1), { code: 'notReady' });
   }
-  const free = suited.find((state) => idle.has(state) && canPrint(state));
+  const free = suitablePrinters.find((state) => idle.has(state) && canPrint(state));
   if (free === undefined) return { code: 'beyond', horizon };
-  const unclear = suited.filter(
+  const withUnknownSlot = suitablePrinters.filter(
     (state) =>
-      canPrint(state) && state.present.some((slot, _, slots) => !slot.unrecorded && uncountedIn(slot, slots)),
+      canPrint(state) &&
+      state.initialSlots.some((slot, _, slots) => !slot.unrecorded && uncountedIn(slot, slots)),
   );
-  const asked = nearestFilament(
+  const nearest = nearestFilament(
     model,
-    unclear.map(({ printer }) => [job, printer]),
+    withUnknownSlot.map(({ printer }) => [job, printer]),
   );
-  const questions = asked?.blockers.filter(isQuestion) ?? [];
-  if (asked && questions.length > 0) return { code: 'blocked', printer: asked.printer, blockers: questions };
+  const questions = nearest?.blockers.filter(isQuestion) ?? [];
+  if (nearest && questions.length > 0)
+    return { code: 'blocked', printer: nearest.printer, blockers: questions };
   const blockers = preflight(facts, job, free.printer, { shelf: true }).blockers.filter(
     (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
   );
-  const work = model.jobs.get(job.id);
-  const fit = work && free.group.fits.get(work);
+  const jobState = model.jobs.get(job.id);
+  const fit = jobState && free.group.fits.get(jobState);
   const unmet =
     fit && facts.keepsSpools ? fit.needs.flatMap((need) => unmetNeed(need, copiesOn(fit), canPrint)) : [];
   // Preflight judges today's stock, whereas the forecast judges what the other jobs leave of it.
@@ -164,18 +167,21 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
     : blocked(job.printer, blockers, { code: 'noSpool' });
 }
 
-/** Why no spool was left for a need at the end of the forecast. Empty if one was. */
+/**
+ * Why the forecast found no spool for a need: none has enough left, or all are in printers that cannot print. Otherwise
+ * empty.
+ */
 function unmetNeed(
-  { requirement, mg, sample }: Need,
+  { suitableSpools, mg, sample }: Need,
   copies: number,
   canPrint: (printer: PrinterState) => boolean,
 ): Blocker[] {
-  const holders = [...requirement.keys()].filter(({ leftMg }) => leftMg >= mg).map(({ holder }) => holder);
+  const holders = [...suitableSpools.keys()].filter(({ leftMg }) => leftMg >= mg).map(({ holder }) => holder);
   const [holder] = holders;
   const { material, colour, colourRequired } = sample.entry;
   if (holder === undefined && material !== null)
     return [{ code: 'shortfall', material, colour: colourRequired ? colour : null, shortMg: copies * mg }];
-  return holder && holders.every((user) => user && !canPrint(user))
+  return holder && holders.every((printer) => printer && !canPrint(printer))
     ? [{ code: 'spoolElsewhere', printer: holder.printer.id }]
     : [];
 }

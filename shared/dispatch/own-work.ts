@@ -1,4 +1,4 @@
-/** A submitter's own prints, where each stands, and which printers are busy. */
+/** What a submitter sees: their own prints, the stage of each, and which printers are free. */
 import type { OwnPrint, OwnWork, PrinterUse, Stage } from '../contract/own-work.ts';
 import {
   awaitsApproval,
@@ -35,7 +35,10 @@ type Input = Pick<PlanInput, 'statuses'> &
     outlooks: Forecast['jobs'];
   }>;
 
-/** A job's parts leave with its order. If that is cancelled first, they are no longer for the submitter. */
+/**
+ * The stage of a finished job. Its parts are collected when its order ships them, and count as cancelled if the order
+ * is cancelled first.
+ */
 function stageOfDone(shop: State, job: Job): Stage {
   const order = job.order === null ? undefined : liveOrArchived(shop, 'orders', job.order);
   if (order === undefined) return 'ready';
@@ -97,7 +100,8 @@ function describeJob(input: Input, job: Job, onPlate: Print | undefined): OwnPri
   );
   const stage = stageOf(input.shop, job, onPlate);
   const order = input.own.orders.get(job.order);
-  // An order would go on lacking the parts of a cancelled job.
+  // Cancelling only the job would leave its order waiting for the parts, so an unstarted order of one item is cancelled
+  // whole.
   const withdrawal: OwnPrint['withdrawal'] =
     order?.items.length === 1 && !isStarted([job])
       ? { type: 'order.cancel', id: order.id }
@@ -145,15 +149,15 @@ function useOf({ statuses }: Input, printer: Printer): PrinterUse {
   return state === 'free' && printer.fault === null && isReady ? 'free' : 'unavailable';
 }
 
-/** The first items, for as long as their descriptions fit. */
-function within<T, D>(bytes: number, items: readonly T[], describe: (item: T) => D): Map<T, D> {
+/** Describes items from the start of the list, until their JSON would exceed `bytes`. */
+function describeUpTo<T, D>(bytes: number, items: readonly T[], describe: (item: T) => D): Map<T, D> {
   const taken = new Map<T, D>();
-  let left = bytes;
+  let bytesLeft = bytes;
   for (const item of items) {
     const description = describe(item);
     // One character for each byte of UTF-8.
-    left -= encodeURI(JSON.stringify(description)).replaceAll(/%../g, '.').length + 1;
-    if (left < 0) break;
+    bytesLeft -= encodeURI(JSON.stringify(description)).replaceAll(/%../g, '.').length + 1;
+    if (bytesLeft < 0) break;
     taken.set(item, description);
   }
   return taken;
@@ -168,7 +172,7 @@ export function ownWork(input: Input): OwnWork {
   );
   const finished = printsOnPlates(shop).filter(({ outcome }) => outcome === 'done');
   const onPlates = new Map(finished.map((print) => [print.job, print]));
-  const shown = within(
+  const shown = describeUpTo(
     PRINTS_BYTES,
     all.toSorted((a, b) => Number(isOpen(b)) - Number(isOpen(a))),
     (work) =>
@@ -176,10 +180,13 @@ export function ownWork(input: Input): OwnWork {
   );
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const listOf = (use: PrinterUse) => {
-    const some = printers
+    const inThatUse = printers
       .filter((printer) => useOf(input, printer) === use)
       .sort((a, b) => compareNatural(a.name, b.name));
-    return { count: some.length, names: [...within(NAMES_BYTES, some, ({ name }) => name).values()] };
+    return {
+      count: inThatUse.length,
+      names: [...describeUpTo(NAMES_BYTES, inThatUse, ({ name }) => name).values()],
+    };
   };
   return {
     prints: all.flatMap((work) => shown.get(work) ?? []),

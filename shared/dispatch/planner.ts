@@ -24,7 +24,7 @@ export type FirstRound = Readonly<{
   wakes: readonly Pick<Start, 'job' | 'printer'>[];
   /** The mixed plates to have sliced. */
   mixes: readonly WantedMix[];
-  /** Whether a printer waits for a plate. That may end with time alone. */
+  /** Whether a printer waits for a plate to be sliced. That wait can time out, so the caller must plan again soon. */
   awaitsPlate: boolean;
 }>;
 
@@ -32,13 +32,16 @@ export type FirstRound = Readonly<{
 export type Delays = Readonly<{ printers: ReadonlyMap<Id, Wait>; jobs: ReadonlyMap<Id, Wait> }>;
 
 /**
- * Whether a status shows what the printer is really doing. `off` does not: a host that has lost its printer reports it
- * too, and would not see a print from the printer's own card.
+ * Whether a status shows what the printer is really doing. `off` does not: a host also reports it after losing its
+ * printer, which may then be printing from its own card.
  */
 export const isObserved = (status: LiveStatus | undefined): status is LiveStatus =>
   status !== undefined && !status.stale && status.state !== 'offline' && status.state !== 'off';
 
-/** Returns why no printer may start at this time. */
+/**
+ * Returns why no printer may start now: quiet hours or staggering. With 120 s between starts and a printer that began
+ * to heat at 10:00, the next may start at 10:02.
+ */
 export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: number }> | null {
   const { quietHours, timeZone, staggerSeconds } = settingsOf(shop);
   let until = nextOutside(periodsOf(quietHours, timeZone, now, 7), now);
@@ -56,11 +59,11 @@ export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: numbe
 }
 
 /**
- * Maps each printer that could start, but waits for a spool change, to the time at which that wait ends. A printer that
- * clears its own plate would otherwise never stand still for a change. It waits only in staffed hours, and a person's
- * confirmation ends the wait.
+ * Maps each printer that is held for a spool change to the time at which it goes on anyway. A self-clearing printer
+ * would otherwise never stand still for a change. If its print ended at 14:00, it waits until 14:45, or until closing
+ * time if that is sooner. A person's confirmation ends the wait.
  */
-function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<Id, number>> {
+function* heldForSpoolChange(model: Model): Generator<undefined, ReadonlyMap<Id, number>> {
   const { shop, staffed, now } = model;
   const closesAt = isWithin(staffed, now) ? (periodFrom(staffed, now)?.endAt ?? now) : now;
   const candidates = new Map<Id, number>();
@@ -80,7 +83,7 @@ function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<Id, numb
     const { id } = match.printer.printer;
     const until = candidates.get(id);
     const loads = round.book(match);
-    if (until !== undefined && loads.length > 0 && !match.fit.work.isStock) waiting.set(id, until);
+    if (until !== undefined && loads.length > 0 && !match.fit.jobState.isStock) waiting.set(id, until);
   });
   return waiting;
 }
@@ -89,15 +92,15 @@ function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<Id, numb
 export function* startNow(schedule: Schedule): Generator<undefined, FirstRound & Delays> {
   const { model } = schedule;
   const { now, settings } = model;
-  const awaited = yield* awaitingSpool(model);
+  const held = yield* heldForSpoolChange(model);
   const ready = model.printers.filter(
-    ({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null,
+    ({ printer }) => !held.has(printer.id) && printerWait(model, printer) === null,
   );
   const round = new Round(model, 'start', now);
   const chosen: Readonly<{ booked: Booked; decision: Decision; score: number }>[] = [];
   yield* round.assign(ready, (match) => {
-    const job = match.fit.work.job.id;
-    // The copy that decides the colour has to start first.
+    const job = match.fit.jobState.job.id;
+    // A job's first copy fixes its colour, so no later copy may outscore it and start first.
     const limit = chosen.findLast(({ booked }) => booked.job.id === job)?.score ?? Infinity;
     const decision = round.explain(match);
     chosen.push({
@@ -111,7 +114,7 @@ export function* startNow(schedule: Schedule): Generator<undefined, FirstRound &
   const starts: Start[] = [];
   const printers = new Map<Id, Wait>();
   const jobs = new Map<Id, Wait>();
-  for (const [printer, until] of awaited) printers.set(printer, { code: 'spoolChange', until });
+  for (const [printer, until] of held) printers.set(printer, { code: 'spoolChange', until });
   let delay = shopWait(model);
   for (const { booked, decision } of chosen.sort((a, b) => b.score - a.score)) {
     const { id: printer, connection } = booked.state.printer;
@@ -128,11 +131,11 @@ export function* startNow(schedule: Schedule): Generator<undefined, FirstRound &
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
   const wakes: Pick<Start, 'job' | 'printer'>[] = [];
-  for (const { booked, isComingUp } of standby) {
+  for (const { booked, isSwitchingOn } of standby) {
     const wake = { job: booked.job.id, printer: booked.state.printer.id };
     schedule.place(booked, now + UPLOAD_MS, true);
-    if (!isComingUp && delay === null) wakes.push(wake);
-    const wait = isComingUp || delay === null ? ({ code: 'switchingOn' } as const) : delay;
+    if (!isSwitchingOn && delay === null) wakes.push(wake);
+    const wait = isSwitchingOn || delay === null ? ({ code: 'switchingOn' } as const) : delay;
     printers.set(wake.printer, wait);
     if (!jobs.has(wake.job)) jobs.set(wake.job, wait);
     if (settings.staggerSeconds > 0)
@@ -149,11 +152,12 @@ export function* startNow(schedule: Schedule): Generator<undefined, FirstRound &
 function* assignStandby(schedule: Schedule, round: Round) {
   const { model } = schedule;
   const standby = model.printers.filter(({ printer }) => canWake(model, printer));
-  const assigned: Readonly<{ booked: Booked; isComingUp: boolean }>[] = [];
+  const assigned: Readonly<{ booked: Booked; isSwitchingOn: boolean }>[] = [];
   for (const phase of ['switchingOn', 'off'] as const)
     yield* round.assign(
       standby.filter(({ printer }) => shutdownOf(printer)?.phase === phase),
-      (match) => assigned.push({ booked: schedule.book(round, match), isComingUp: phase === 'switchingOn' }),
+      (match) =>
+        assigned.push({ booked: schedule.book(round, match), isSwitchingOn: phase === 'switchingOn' }),
     );
   return assigned;
 }

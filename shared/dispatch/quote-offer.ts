@@ -4,13 +4,16 @@ import { DAY_MS } from '../lib/time.ts';
 import type { TimedEstimate } from './answers.ts';
 import type { OrderEstimate } from './order-estimate.ts';
 
-/** Null while some part is not sliced, or no printer can make it. */
+/**
+ * When the order would be ready, once any missing filament has arrived. Null while a part is not sliced, or no printer
+ * can make it.
+ */
 export const finishOf = ({ outlook, onceSupplied }: OrderEstimate): number | null =>
   (onceSupplied ?? outlook).finishAt;
 
 /**
- * Gives lines without a price the suggested one, and a quote without a date the days that it would take, but at least the
- * shop's usual ones.
+ * Gives each line without a price the suggested one, and a quote without a date a lead time. Work of 4 days is offered
+ * in 7 if the shop usually takes 7, and work of 10 days in 10.
  * @param now epoch milliseconds
  */
 export function offerOf(quote: Order, estimate: OrderEstimate, now: number, usualDays: number): Order {
@@ -31,7 +34,7 @@ export function offerOf(quote: Order, estimate: OrderEstimate, now: number, usua
 type NewQuote = Pick<Order, 'dueAt' | 'leadDays'> &
   Readonly<{ lines: readonly Readonly<{ priceCents: number | null }>[] }>;
 
-/** A new quote with as much of its offer as the estimate is sure of. A price that lacks some cost is left to a person. */
+/** Fills in only what the estimate is sure of: the lead time if the finish is known, and the prices if every cost is. */
 export function withFirmOffer<Q extends NewQuote>(
   quote: Q,
   timed: TimedEstimate | null,

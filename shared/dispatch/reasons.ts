@@ -6,7 +6,7 @@ import type { Job } from '../domain/model.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { incompatibilities, nearestFilament } from './explain.ts';
-import { leavesRest } from './last-plates.ts';
+import { leavesLastParts } from './last-plates.ts';
 import type { Model, PrinterState } from './model.ts';
 import { hasFilament } from './supply.ts';
 import { hasPrint, obstructions, printerWait, type Wait } from './waits.ts';
@@ -31,7 +31,7 @@ export function* explainWaits(model: Model, plan: FirstRound & Delays): Generato
     yield;
   }
   for (const job of model.shop.jobs.values()) {
-    const waiting = model.jobs.get(job.id)?.waiting ?? waitingCopies(job);
+    const waiting = model.jobs.get(job.id)?.unbookedParts ?? waitingCopies(job);
     if (job.completedAt === null && waiting > 0 && !jobs.has(job.id))
       jobs.set(
         job.id,
@@ -44,14 +44,14 @@ export function* explainWaits(model: Model, plan: FirstRound & Delays): Generato
 
 /** Returns null if no waiting job could start on the printer, whatever is loaded. */
 function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null {
-  const jobs = [...group.fits.values()].filter(({ automatic }) => automatic);
-  if (jobs.length === 0) return null;
-  if (jobs.every((fit) => leavesRest(model, fit, model.now))) return { code: 'spares' };
+  const fits = [...group.fits.values()].filter(({ automatic }) => automatic);
+  if (fits.length === 0) return null;
+  if (fits.every((fit) => leavesLastParts(model, fit, model.now))) return { code: 'spares' };
   return {
     code: 'needsSpool',
     nearest: nearestFilament(
       model,
-      jobs.map(({ work }) => [work.job, printer] as const),
+      fits.map(({ jobState }) => [jobState.job, printer] as const),
     ),
   };
 }
@@ -90,15 +90,16 @@ function jobWait(model: Model, job: Job, waits: Reasons['printers']): Wait | nul
   const [first] = loaded;
   if (first !== undefined) {
     // While any of these printers is working, the job only waits its turn.
-    const isMoving = loaded.some((printer) => hasPrint(printer) || !waits.has(printer.id));
-    const blockers = isMoving ? [] : obstructions(first, statuses.get(first.id));
+    const isAnyWorking = loaded.some((printer) => hasPrint(printer) || !waits.has(printer.id));
+    const blockers = isAnyWorking ? [] : obstructions(first, statuses.get(first.id));
     const nearest = blockers.length > 0 ? { job: job.id, printer: first.id, blockers } : undefined;
     return { code: 'noFreePrinter', nearest };
   }
-  // Only one printer is checked, since a queue can be long.
+  // The blockers come from just one printer, since this runs for every job in a queue that can be long.
   const printers = fits.flatMap(({ automatic, group }) => (automatic ? group.printers : []));
   const idle = printers.filter(({ printer }) => waits.get(printer.id)?.code === 'needsSpool');
-  const chosen = idle.find(({ present }) => present.some(({ inDoubt }) => inDoubt)) ?? idle[0] ?? printers[0];
+  const chosen =
+    idle.find(({ initialSlots }) => initialSlots.some(({ inDoubt }) => inDoubt)) ?? idle[0] ?? printers[0];
   const pairs = chosen ? [[job, chosen.printer] as const] : [];
   return { code: 'notLoaded', nearest: nearestFilament(model, pairs) };
 }

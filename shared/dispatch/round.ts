@@ -13,17 +13,17 @@ import { hasLongQueue, measureSlack } from './deadlines.ts';
 import { isQuestion, sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
 import { type Fit, type Model, type PrinterState, type SpoolState, takeParts } from './model.ts';
-import { betterForRest, leavesRest } from './last-plates.ts';
+import { betterForLastParts, leavesLastParts } from './last-plates.ts';
 import { followingWork } from './night.ts';
 import { sharePlate } from './sharing.ts';
 import { isNearlyEmpty, POINTS, Scorer } from './score.ts';
 import { shortlistOf, type Shortlists } from './shortlists.ts';
-import { Spares } from './spares.ts';
+import { SpareSpools } from './spare-spools.ts';
 import {
-  feeding,
+  spoolsFeeding,
   hasFilament,
   hasOtherColour,
-  load,
+  loadSpool,
   type Load,
   loadedSpool,
   type Match,
@@ -33,10 +33,11 @@ import { mixOf } from './mixing.ts';
 import { sumBy } from '../lib/arrays.ts';
 
 /**
- * - `start`: only what `job.dispatch` accepts now.
- * - `prepare`: also what could start after a spool change.
- * - `predict`: the same at a later time, when the records no longer apply. At night, it changes no spool of a
- *   printer that has cleared its own plate.
+ * What a round may choose:
+ * - `start`: only prints that `job.dispatch` would accept now.
+ * - `prepare`: also prints that could start now after a spool change.
+ * - `predict`: like `prepare`, for a later time, so it trusts the model instead of preflight. Outside staffed hours, it
+ * plans no spool change on a printer that has cleared its own plate.
  */
 type Mode = 'start' | 'prepare' | 'predict';
 
@@ -47,11 +48,11 @@ export class Round {
   readonly #scorer: Scorer;
   readonly #isStaffed: boolean;
   /** Caches, for each printer, whether a job that is not for stock could use it with a person's help. */
-  readonly #isWanted = new Map<PrinterState, boolean>();
-  readonly #spares = new Map<PrinterState, Spares>();
+  readonly #hasOtherWork = new Map<PrinterState, boolean>();
+  readonly #spareSpools = new Map<PrinterState, SpareSpools>();
   readonly #shortlists: Shortlists | undefined;
 
-  /** @param shortlists lets the round choose roughly from a long queue */
+  /** @param shortlists if given, a printer with a long queue compares only a shortlist of its jobs */
   constructor(model: Model, mode: Mode, at: number, shortlists?: Shortlists) {
     this.#shortlists = shortlists;
     this.#model = model;
@@ -62,7 +63,8 @@ export class Round {
   }
 
   /**
-   * Pairs printers with jobs so that neither has a better partner left.
+   * Pairs printers with jobs. If printer A likes a job best (5 points) but the job scores higher on B (8 points), B
+   * chooses first, and A then chooses from what is left.
    * @param accept called with each match, which it must `book`
    */
   *assign(printers: Iterable<PrinterState>, accept: (match: Match) => void): Generator<undefined, void> {
@@ -82,15 +84,15 @@ export class Round {
       }
   }
 
-  /** Compares the match with the first job in the queue that the printer could start. Call it before `book`. */
+  /** Says why the match was chosen over the first job in the queue that the printer could start. Call it before `book`. */
   explain({ printer, fit, supplies }: Match): Decision {
     const first =
-      printer.group.fits.values().find((candidate) => this.#improve(printer, candidate, null)) ?? fit;
+      printer.group.fits.values().find((candidate) => this.#tryMatch(printer, candidate, null)) ?? fit;
     const decision = this.#scorer.explain(fit, printer, first);
     if (decision !== null || first === fit) return decision ?? 'next';
-    const skipped = this.#improve(printer, first, null);
+    const skipped = this.#tryMatch(printer, first, null);
     if (skipped !== null && hasOtherColour(skipped)) return 'colour';
-    if (skipped !== null && this.#nightLoss(skipped) > this.#nightLoss({ printer, fit, supplies }))
+    if (skipped !== null && this.#nightPenalty(skipped) > this.#nightPenalty({ printer, fit, supplies }))
       return 'overnight';
     return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
   }
@@ -99,35 +101,39 @@ export class Round {
   lacks(match: Match): readonly Blocker[] {
     const { fit, supplies } = match;
     if (!fit.automatic || this.#mode === 'start') return [];
-    if (this.#mode === 'prepare') return this.#check(match).lacks;
-    // Of a later start, only this is known already: nobody has said what a slot holds.
+    if (this.#mode === 'prepare') return this.#runPreflight(match).lacks;
+    // For a later start, the only blocker that is known now is a slot whose filament nobody has described.
     const isUndescribed = supplies.some(({ spool }) => spool.filament.material === '');
-    return isUndescribed ? this.#check(match).lacks.filter(isQuestion) : [];
+    return isUndescribed ? this.#runPreflight(match).lacks.filter(isQuestion) : [];
   }
 
   /** Records the print in the model, and returns the spool changes that it needs. */
   book(match: Match): Load[] {
     const { printer, fit, supplies } = match;
-    printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
-    printer.again = null;
-    printer.lastJob = fit.work.job.id;
+    printer.tookOldestJob = this.#scorer.explain(fit, printer, fit) === 'waited';
+    printer.retryJob = null;
+    printer.lastJob = fit.jobState.job.id;
     const mix = mixOf(this.#model, match, this.#at);
     printer.mix = mix;
     printer.busyUntil = this.#at + fit.ms + mix.ms;
     Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
-    this.#isWanted.clear();
-    this.#spares.clear();
-    fit.work.waitingSince = this.#at;
-    fit.work.order.isStarted = fit.work.job.order !== null;
-    const isLast = fit.jobPlate.partsPerPlate >= fit.work.waiting;
-    const served = sharePlate(this.#model, match, isLast ? fit.work.job : this.#withColours(match));
-    for (const { work, parts } of mix.others) takeParts(this.#model, work, parts, work.job);
-    printer.sharedWith = [...served, ...mix.others.map(({ work }) => work.job.id)];
+    this.#hasOtherWork.clear();
+    this.#spareSpools.clear();
+    fit.jobState.waitingSince = this.#at;
+    fit.jobState.order.isStarted = fit.jobState.job.order !== null;
+    const isLastPlate = fit.jobPlate.partsPerPlate >= fit.jobState.unbookedParts;
+    const givenSpares = sharePlate(
+      this.#model,
+      match,
+      isLastPlate ? fit.jobState.job : this.#withColours(match),
+    );
+    for (const { jobState, parts } of mix.others) takeParts(this.#model, jobState, parts, jobState.job);
+    printer.sharedWith = [...givenSpares, ...mix.others.map(({ jobState }) => jobState.job.id)];
     const growth = mix.mg > 0 ? 1 + mix.mg / sumBy(fit.jobPlate.materials, 'weightMg') : 1;
-    const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
+    const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : loadSpool(match, supply)));
     for (const { need, spool } of supplies) {
       let mg = need.mg * growth;
-      for (const source of [spool, ...feeding(printer, need)]) {
+      for (const source of [spool, ...spoolsFeeding(printer, need)]) {
         if (source?.filament !== spool.filament) continue;
         const takenMg = Math.min(mg, source.leftMg);
         source.leftMg -= takenMg;
@@ -138,9 +144,9 @@ export class Round {
   }
 
   /** Returns the job with the colours that starting the copy will fix. */
-  #withColours({ printer: { printer }, fit: { work, jobPlate }, supplies }: Match): Job {
+  #withColours({ printer: { printer }, fit: { jobState, jobPlate }, supplies }: Match): Job {
     const { facts } = this.#model;
-    const { job } = work;
+    const { job } = jobState;
     if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return job;
     const supplied = (tool: number) => {
       const supply = supplies.find(({ need }) => need.tools.includes(tool));
@@ -158,16 +164,16 @@ export class Round {
       return this.#bestOf(printer, group.fits.values(), best);
     measureSlack(this.#model.staffed, group, this.#at, true);
     const ranking = this.#shortlists.ranking(printer, (fit) =>
-      this.#isShort(fit) ? null : this.#scorer.merit(fit, printer),
+      this.#lacksFilament(fit) ? null : this.#scorer.basePoints(fit, printer),
     );
-    // Equal printers share a ranking, so it does not know what this one is to print again.
-    const again = this.#model.jobs
-      .get(printer.again ?? '')
-      ?.fits.filter((fit) => group.fits.get(fit.work) === fit);
-    const isWaiting = ({ work }: Fit) => work.waiting > 0;
-    // A printer is left idle only if it can take no job at all.
+    // The ranking is shared by the whole group, so this printer's retry is added separately.
+    const retries = this.#model.jobs
+      .get(printer.retryJob ?? '')
+      ?.fits.filter((fit) => group.fits.get(fit.jobState) === fit);
+    const isWaiting = ({ jobState }: Fit) => jobState.unbookedParts > 0;
+    // If nothing on the shortlist can start, all jobs are tried before the printer is left idle.
     return (
-      this.#bestOf(printer, [...(again ?? []), ...shortlistOf(ranking)], best) ??
+      this.#bestOf(printer, [...(retries ?? []), ...shortlistOf(ranking)], best) ??
       this.#bestOf(
         printer,
         ranking.flatMap((kind) => kind.filter(isWaiting)),
@@ -177,14 +183,14 @@ export class Round {
   }
 
   #bestOf(printer: PrinterState, fits: Iterable<Fit>, best: Match | null): Match | null {
-    for (const fit of fits) best = this.#improve(printer, fit, best) ?? best;
+    for (const fit of fits) best = this.#tryMatch(printer, fit, best) ?? best;
     return best;
   }
 
   #bestPrinter(printers: Iterable<PrinterState>, best: Match): Match {
     for (const printer of printers) {
-      const fit = printer.group.fits.get(best.fit.work);
-      if (fit !== undefined) best = this.#improve(printer, fit, best) ?? best;
+      const fit = printer.group.fits.get(best.fit.jobState);
+      if (fit !== undefined) best = this.#tryMatch(printer, fit, best) ?? best;
     }
     return best;
   }
@@ -195,35 +201,44 @@ export class Round {
     const isLoaded = hasFilament(match.printer, match.fit);
     const canStart = (printer: PrinterState, fit: Fit) =>
       free.has(printer) && (!isLoaded || hasFilament(printer, fit));
-    for (const { printer, fit } of betterForRest(this.#model, match.fit, this.#at, canStart)) {
-      const better = this.#improve(printer, fit, null);
+    for (const { printer, fit } of betterForLastParts(this.#model, match.fit, this.#at, canStart)) {
+      const better = this.#tryMatch(printer, fit, null);
       if (better !== null) return this.#bestJob(printer, better) ?? better;
     }
     return match;
   }
 
   /** Returns the match if it is possible and better than `best`. The costly checks come last. */
-  #improve(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
+  #tryMatch(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
     const toBeat = best?.score ?? -Infinity;
-    let score = this.#scorer.merit(fit, printer);
+    let score = this.#scorer.basePoints(fit, printer);
     if (score + POINTS.usesUpSpool <= toBeat) return null;
-    const hasHelp =
+    const isPersonThere =
       this.#mode === 'predict' ? this.#isStaffed || !printer.isUnattended : this.#mode === 'prepare';
     if (!fit.automatic && isAutomatic(printer.printer)) {
-      if (!hasHelp) return null;
+      if (!isPersonThere) return null;
       score += POINTS.manual;
     }
-    score += this.#scorer.timing(fit, printer);
+    score += this.#scorer.timingPoints(fit, printer);
     if (score + POINTS.usesUpSpool <= toBeat) return null;
-    const match = this.#supply(printer, fit, score, toBeat, hasHelp ? 'any' : 'loaded');
+    const match = this.#matchWithSpools(printer, fit, score, toBeat, isPersonThere ? 'any' : 'loaded');
     // The loaded spool may be enough for this print, but not for the night.
-    const mayRefill = hasHelp && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
+    const mayRefill = isPersonThere && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
     if (!mayRefill || !this.#scorer.beginsNight(fit, printer)) return match;
-    return this.#supply(printer, fit, score, match?.score ?? toBeat, 'spare') ?? match;
+    return this.#matchWithSpools(printer, fit, score, match?.score ?? toBeat, 'spare') ?? match;
   }
 
-  /** Finds the print's spools, and adds their points. Returns null unless it then beats `toBeat`. */
-  #supply(printer: PrinterState, fit: Fit, points: number, toBeat: number, from: 'loaded' | 'spare' | 'any') {
+  /**
+   * Finds the print's spools and adjusts its score for them. Returns null unless the score then beats `toBeat`.
+   * @param from `loaded` uses only spools in the printer, `spare` only others, and `any` prefers the loaded ones
+   */
+  #matchWithSpools(
+    printer: PrinterState,
+    fit: Fit,
+    points: number,
+    toBeat: number,
+    from: 'loaded' | 'spare' | 'any',
+  ) {
     let score = points;
     const supplies: Supply[] = [];
     for (const need of fit.needs) {
@@ -234,68 +249,73 @@ export class Round {
         const isForNight = this.#scorer.beginsNight(fit, printer);
         if (score - (isForNight ? POINTS.nightChange : POINTS.spoolChange - POINTS.lastingChange) <= toBeat)
           return null;
-        const spares = this.#sparesOf(printer);
-        if (!spares.isReported(need)) score -= isForNight ? POINTS.nightChange : spares.cost(need);
-        if (score <= toBeat || this.#isShort(fit)) return null;
+        const spareSpools = this.#spareSpoolsOf(printer);
+        if (!spareSpools.isReported(need)) score -= isForNight ? POINTS.nightChange : spareSpools.cost(need);
+        if (score <= toBeat || this.#lacksFilament(fit)) return null;
         const taken =
           from === 'any' ? supplies : printer.slots.flatMap((loaded) => (loaded ? { spool: loaded } : []));
-        spool = spares.best(need, taken);
+        spool = spareSpools.best(need, taken);
         if (spool === undefined) return null;
       }
-      if (!need.requirement.get(spool)) score -= POINTS.otherColour;
+      if (!need.suitableSpools.get(spool)) score -= POINTS.otherColour;
       supplies.push({ need, spool, isLoaded });
     }
     const isReady = supplies.every(({ isLoaded }) => isLoaded);
-    // The more of the remainder a print uses, the less is thrown away.
-    const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
-    if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
-    if (score > toBeat) score -= this.#nightLoss({ printer, fit, supplies });
+    // Using up a nearly empty spool earns points in proportion: 90 g of the last 120 g earn three quarters of them.
+    const nearlyEmpty = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
+    if (nearlyEmpty)
+      score += POINTS.usesUpSpool * Math.min(1, nearlyEmpty.need.mg / (nearlyEmpty.spool.leftMg + 1));
+    if (score > toBeat) score -= this.#nightPenalty({ printer, fit, supplies });
     const match: Match = { printer, fit, supplies, score };
-    if (score <= toBeat || (fit.work.isStock && this.#delaysWork(match, from === 'loaded'))) return null;
-    if (leavesRest(this.#model, fit, this.#at)) return null;
-    if (sensorBlockers(this.#model, fit.work.job, printer.printer).length > 0) return null;
-    if (this.#mode === 'predict') return this.#isShort(fit) ? null : match;
-    const { isPermitted, lacks } = this.#check(match);
+    if (score <= toBeat || (fit.jobState.isStock && this.#delaysOtherWork(match, from === 'loaded')))
+      return null;
+    if (leavesLastParts(this.#model, fit, this.#at)) return null;
+    if (sensorBlockers(this.#model, fit.jobState.job, printer.printer).length > 0) return null;
+    if (this.#mode === 'predict') return this.#lacksFilament(fit) ? null : match;
+    const { isPermitted, lacks } = this.#runPreflight(match);
     if (!isPermitted || (lacks.length > 0 && this.#mode === 'start')) return null;
     if (lacks.length === 0 || !fit.automatic) return match;
-    // The printer would rather start any job that lacks nothing.
+    // A match that needs a person to start it ranks below every match that does not.
     return score + POINTS.manual > toBeat ? { ...match, score: score + POINTS.manual } : null;
   }
 
   /** The points that a self-clearing printer loses by stopping before people return. */
-  #nightLoss({ printer, fit, supplies }: Pick<Match, 'printer' | 'fit' | 'supplies'>): number {
+  #nightPenalty({ printer, fit, supplies }: Pick<Match, 'printer' | 'fit' | 'supplies'>): number {
     if (!this.#scorer.beginsNight(fit, printer)) return 0;
     const { ms, isCapped } = followingWork(printer, fit, supplies);
-    // Once people have left, the order of the prints matters only if not all of them can start.
+    // After closing time, the order of the prints matters only if the printer has too few ejections left for them all.
     return this.#isStaffed || isCapped ? this.#scorer.nightCost(printer, fit.ms + ms) : 0;
   }
 
   /**
-   * Whether a print for stock would keep a printer or a spool from other work.
-   * @param isUnaided only jobs for the loaded filament have been compared with it
+   * Whether a print for stock would keep a printer or a spool from other work. If nobody is in until 9:00, a print from
+   * 20:00 to 23:00 delays nothing.
+   * @param isUnaided whether this round allows no spool change, so that jobs which need one have not been considered
    */
-  #delaysWork({ printer, fit, supplies }: Match, isUnaided: boolean): boolean {
+  #delaysOtherWork({ printer, fit, supplies }: Match, isUnaided: boolean): boolean {
     const { staffed, printers } = this.#model;
     if (isUnaided && this.#at + fit.ms <= nextWithin(staffed, this.#at)) return false;
     if (supplies.some(({ spool }) => isOnlySpool(printers, spool))) return true;
     if (!isUnaided) return false;
-    let isWanted = this.#isWanted.get(printer);
-    if (isWanted === undefined) {
-      const aided = new Round(this.#model, this.#mode === 'start' ? 'prepare' : 'predict', this.#at);
-      const fits = [...printer.group.fits.values()].filter(({ work }) => !work.isStock);
-      isWanted = fits.some((candidate) => aided.#supply(printer, candidate, 0, -Infinity, 'any') !== null);
-      this.#isWanted.set(printer, isWanted);
+    let hasOtherWork = this.#hasOtherWork.get(printer);
+    if (hasOtherWork === undefined) {
+      const withPerson = new Round(this.#model, this.#mode === 'start' ? 'prepare' : 'predict', this.#at);
+      const fits = [...printer.group.fits.values()].filter(({ jobState }) => !jobState.isStock);
+      hasOtherWork = fits.some(
+        (candidate) => withPerson.#matchWithSpools(printer, candidate, 0, -Infinity, 'any') !== null,
+      );
+      this.#hasOtherWork.set(printer, hasOtherWork);
     }
-    return isWanted;
+    return hasOtherWork;
   }
 
   /**
-   * Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available.
-   * `lacks` prevents only an automatic start.
+   * Runs preflight, which also protects the filament of other jobs. It ignores whether the printer is available, since
+   * callers choose the printers. The blockers in `lacks` prevent only an automatic start.
    */
-  #check({ printer: { printer, slots }, fit, supplies }: Match) {
+  #runPreflight({ printer: { printer, slots }, fit, supplies }: Match) {
     const { facts } = this.#model;
-    const { job } = fit.work;
+    const { job } = fit.jobState;
     const isReady = supplies.every(({ isLoaded }) => isLoaded);
     const chosen = isReady
       ? []
@@ -310,26 +330,32 @@ export class Round {
     return { isPermitted, lacks: result.manual.filter(remains) };
   }
 
-  /** Whether a later round must leave the filament to other jobs. In the present, preflight decides that. */
-  #isShort(fit: Fit): boolean {
+  /**
+   * Whether other jobs have been promised the filament. Only a `predict` round asks, since preflight checks this for
+   * the others.
+   */
+  #lacksFilament(fit: Fit): boolean {
     if (this.#mode !== 'predict') return false;
-    return (fit.isShort ??= !this.#model.facts.allocation.coversNextCopy(fit.work.job, fit.jobPlate));
+    return (fit.lacksFilament ??= !this.#model.facts.allocation.coversNextCopy(
+      fit.jobState.job,
+      fit.jobPlate,
+    ));
   }
 
-  #sparesOf(printer: PrinterState): Spares {
-    return getOrAdd(this.#spares, printer, () => new Spares(printer, this.#at));
+  #spareSpoolsOf(printer: PrinterState): SpareSpools {
+    return getOrAdd(this.#spareSpools, printer, () => new SpareSpools(printer, this.#at));
   }
 }
 
-/** Whether waiting work on a printer in service depends on this very spool. */
+/** Whether a waiting job on a printer in service has no suitable spool but this one. */
 const isOnlySpool = (printers: readonly PrinterState[], spool: SpoolState) =>
   printers.some(
     ({ group, freeAt }) =>
       freeAt < Infinity &&
       [...group.demand].some(
-        ([requirement, { ms }]) =>
+        ([suitableSpools, { ms }]) =>
           ms > 0 &&
-          requirement.has(spool) &&
-          ![...requirement.keys()].some((otherSpool) => otherSpool !== spool && otherSpool.leftMg > 0),
+          suitableSpools.has(spool) &&
+          ![...suitableSpools.keys()].some((otherSpool) => otherSpool !== spool && otherSpool.leftMg > 0),
       ),
   );

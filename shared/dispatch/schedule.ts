@@ -15,7 +15,7 @@ import {
   isInService,
   lastingWaits,
   runningTimes,
-  suspension,
+  suspendingWait,
   TURNAROUND_MS,
 } from './availability.ts';
 import { CALENDAR_DAYS } from './build-model.ts';
@@ -68,28 +68,31 @@ export type Booked = Pick<Fit, 'automatic' | 'jobPlate' | 'ms' | 'ejects'> &
     job: Job;
     loads: readonly Load[];
     lacks: readonly Blocker[];
-    /** The printer's ejections before this print. */
-    left: PrinterState['left'];
+    /** How many ejections the printer had left before this print. */
+    remainingEjections: PrinterState['remainingEjections'];
     /** Whether the printer is kept for the job while a better plate is sliced. */
     isSlicing: boolean;
   }>;
 
-/** When the parts of a print leave the printer, and the other jobs that get some if it is only planned. */
-type Extra = Readonly<{ collectAt: number; sharedWith: readonly Id[] }>;
+/** When a print's parts are taken off the printer and, for a planned print, which other jobs get some of them. */
+type Collection = Readonly<{ collectAt: number; sharedWith: readonly Id[] }>;
 
 export class Schedule {
   readonly model: Model;
   readonly timelines = new Map<Id, TimelineEntry[]>();
-  readonly extras = new Map<TimelineEntry, Extra>();
+  readonly collections = new Map<TimelineEntry, Collection>();
   /** The plate of each planned print, by job id. */
   readonly plates = new Map<Id, JobPlate[]>();
   /** The mixed plates that have to be sliced for the prints that start soon. */
   readonly mixes: WantedMix[] = [];
-  /** By printer id. A printer that finds no job at its first turn has none, whatever it gets later. */
+  /**
+   * Each printer's next job, by printer id. A printer that finds no job at its first turn has no entry, even if it gets
+   * one later.
+   */
   readonly next = new Map<Id, NextJob>();
   /** The printers that the plan counts on. */
   readonly inService = new Set<PrinterState>();
-  /** The printers that would be in service if the shop did not wait for something, such as the end of a pause. */
+  /** The printers that are left out only until someone ends a wait, such as a pause of auto-start. */
   readonly suspended: PrinterState[] = [];
   /** The printers that found no job on their last try. */
   readonly idle = new Set<PrinterState>();
@@ -98,10 +101,10 @@ export class Schedule {
   readonly #undecided = new Set<PrinterState>();
   readonly #shortlists = new Shortlists();
   readonly #quiet: readonly Period[];
-  /** The automatic starts that later ones must keep their distance from, in order. */
+  /** The times of the recent automatic starts, in order. Later starts are staggered against them. */
   #staggered: number[] = [];
   readonly #opensAt: number;
-  #prints = 0;
+  #printCount = 0;
   #reachedAt: number;
 
   /** @param opensAt no automatic printer starts before this */
@@ -116,9 +119,12 @@ export class Schedule {
       const running = runningEntry(model, state);
       this.timelines.set(printer.id, running ? [running] : []);
       if (running)
-        this.extras.set(running, { collectAt: collectionAt(model, state, running.endAt), sharedWith: [] });
+        this.collections.set(running, {
+          collectAt: collectionAt(model, state, running.endAt),
+          sharedWith: [],
+        });
       if (!isInService(model, printer)) continue;
-      if (suspension(model, printer)) this.suspended.push(state);
+      if (suspendingWait(model, printer)) this.suspended.push(state);
       else this.admit(state);
     }
   }
@@ -129,34 +135,35 @@ export class Schedule {
   }
 
   /** The printers in service that have no print and have yet to choose one. */
-  get waiting(): PrinterState[] {
+  get withoutJob(): PrinterState[] {
     return [...this.#undecided].filter(({ printer }) => !hasPrint(printer));
   }
 
-  /** Counts on a printer from now on. */
+  /** Puts a printer into service. */
   admit(state: PrinterState): void {
     this.inService.add(state);
     this.#undecided.add(state);
-    this.#free(state, resumesAt(this.model, state));
+    this.#setFreeAt(state, resumesAt(this.model, state));
   }
 
   /** Takes a match's parts and filament. `place` then gives it its time. */
   book(round: Round, match: Match, decision: Decision | null = null): Booked {
     const { printer: state, fit, supplies } = match;
-    const { automatic, jobPlate, ms: ownMs, ejects } = fit;
-    const { job, waiting } = fit.work;
+    const { automatic, jobPlate, ms: plateMs, ejects } = fit;
+    const { job, unbookedParts } = fit.jobState;
     const { shop, isOnline = () => true } = this.model;
-    const { left, printer } = state;
+    const { remainingEjections, printer } = state;
     const isNext = this.#undecided.delete(state);
     const lacks = isNext ? round.lacks(match) : [];
-    // An order for one must not start the last order's plate of a hundred.
+    // The printer waits if a plate of the right size is being sliced, so that an order for 1 does not print an old
+    // plate of 100.
     const isResliced =
       decision !== null &&
       !jobPlate.member &&
-      isPlateComing(shop, shop.jobs.get(job.id) ?? job, waiting, printer, isOnline);
+      isPlateComing(shop, shop.jobs.get(job.id) ?? job, unbookedParts, printer, isOnline);
     const loads = round.book(match);
-    const isSlicing = isResliced || (decision !== null && state.mix.isComing);
-    const ms = ownMs + state.mix.ms;
+    const isSlicing = isResliced || (decision !== null && state.mix.isAwaited);
+    const ms = plateMs + state.mix.ms;
     if (isNext)
       this.next.set(printer.id, {
         job: job.id,
@@ -168,7 +175,7 @@ export class Schedule {
         decision: isSlicing || lacks.length > 0 ? null : decision,
         otherColour: hasOtherColour(match),
       });
-    return { state, job, automatic, jobPlate, ms, ejects, loads, lacks, left, isSlicing };
+    return { state, job, automatic, jobPlate, ms, ejects, loads, lacks, remainingEjections, isSlicing };
   }
 
   /**
@@ -176,16 +183,20 @@ export class Schedule {
    * @param isUnaided whether the printer gets ready for it without a person
    */
   place(
-    { state, job, automatic, jobPlate, ms, ejects, loads, lacks, left }: Booked,
+    { state, job, automatic, jobPlate, ms, ejects, loads, lacks, remainingEjections }: Booked,
     at: number,
     isUnaided: boolean,
   ): void {
     const { model } = this;
     const startAt = automatic ? this.#reserveStart(at) : at;
     const endAt = startAt + ms;
-    Object.assign(state, afterPrint(model.staffed, { printer: state.printer, left }, endAt, ejects), {
-      busyUntil: endAt,
-    });
+    Object.assign(
+      state,
+      afterPrint(model.staffed, { printer: state.printer, remainingEjections }, endAt, ejects),
+      {
+        busyUntil: endAt,
+      },
+    );
     const collectAt = collectionAt(model, state, endAt);
     const entry = {
       job: job.id,
@@ -199,16 +210,16 @@ export class Schedule {
       loads,
     };
     this.timelines.get(state.printer.id)?.push(entry);
-    this.extras.set(entry, { collectAt, sharedWith: state.sharedWith });
-    // A job's own figures are its share of a mixed plate.
+    this.collections.set(entry, { collectAt, sharedWith: state.sharedWith });
+    // For a mixed plate, each job records only its own share.
     getOrAdd(this.plates, job.id, () => []).push(jobPlate.member ? model.facts.view(job) : jobPlate);
-    for (const { work } of state.mix.others)
-      getOrAdd(this.plates, work.job.id, () => []).push(model.facts.view(work.job));
-    // Whoever clears a plate in staffed hours may be quicker than the forecast.
+    for (const { jobState } of state.mix.others)
+      getOrAdd(this.plates, jobState.job.id, () => []).push(model.facts.view(jobState.job));
+    // The plate is requested early, because a person may clear the printer sooner than the forecast assumes.
     if (state.mix.wanted && at - TURNAROUND_MS <= model.now + AHEAD_MS) this.mixes.push(state.mix.wanted);
-    this.#free(state, state.freeAt);
+    this.#setFreeAt(state, state.freeAt);
     this.idle.delete(state);
-    this.#prints += 1;
+    this.#printCount += 1;
   }
 
   /** When a printer that waits for a person could start. */
@@ -216,24 +227,24 @@ export class Schedule {
     return this.#freeAt.get(state) ?? Infinity;
   }
 
-  /** Notes that a printer has found no job at `at`. */
-  pass(state: PrinterState, at: number): void {
+  /** Notes that a printer has found no job at `at`, and sets the time of its next try. */
+  markIdle(state: PrinterState, at: number): void {
     const { staffed } = this.model;
     const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + RETRY_MS : at);
-    this.#free(state, state.group.fits.size === 0 ? Infinity : retryAt);
+    this.#setFreeAt(state, state.group.fits.size === 0 ? Infinity : retryAt);
     this.#undecided.delete(state);
     this.idle.add(state);
   }
 
   /** Plays rounds until each printer has chosen its next job, or `prints` more have been planned. */
   *untilDecided(prints: number): Generator<undefined, void> {
-    const limit = this.#prints + prints;
-    yield* this.#play(() => this.#undecided.size === 0 || this.#prints >= limit);
+    const limit = this.#printCount + prints;
+    yield* this.#play(() => this.#undecided.size === 0 || this.#printCount >= limit);
   }
 
   /** Plays rounds up to the horizon, or until `prints` have been planned in all. */
   *untilHorizon(prints: number): Generator<undefined, void> {
-    yield* this.#play(() => this.#prints >= prints);
+    yield* this.#play(() => this.#printCount >= prints);
   }
 
   /** Plays a round whenever printers become free. */
@@ -253,12 +264,13 @@ export class Schedule {
       const unmatched = new Set(free);
       yield* round.assign(free, (match) => {
         const state = match.printer;
-        // An idle printer that could go on by itself has had its turn in the first round.
+        // A printer with an empty timeline had its chance to start unaided in the first round, so it needs a person
+        // now.
         const isUnaided = state.isUnattended && this.timelines.get(state.printer.id)?.length !== 0;
         this.place(this.book(round, match), at, isUnaided);
         unmatched.delete(state);
       });
-      for (const state of unmatched) this.pass(state, at);
+      for (const state of unmatched) this.markIdle(state, at);
     }
   }
 
@@ -277,7 +289,7 @@ export class Schedule {
     return startAt;
   }
 
-  #free(state: PrinterState, at: number): void {
+  #setFreeAt(state: PrinterState, at: number): void {
     this.#freeAt.set(state, isAutomatic(state.printer) ? nextOutside(this.#quiet, at) : at);
   }
 }

@@ -5,14 +5,16 @@
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { clamp } from '../lib/numbers.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
-import { measureSlack, turnMs } from './deadlines.ts';
+import { measureSlack, occupiedMs } from './deadlines.ts';
 import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
-import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
+import type { Fit, PrinterState, SuitableSpools, SpoolState } from './model.ts';
 
 export const POINTS = {
+  /** For a retry of the print that has just failed on this printer. */
   again: 200_000,
   /** For a job that has waited longer than `MAX_WAIT_MS`. It outranks every priority. */
   waited: 100_000,
+  /** For each step of priority. No due date outweighs it. */
   priority: 1_000,
   /** The job has to start now. */
   urgent: 60,
@@ -22,9 +24,11 @@ export const POINTS = {
   /** The least that a late job gets. It yields to urgent jobs, but not to jobs that have time. */
   late: 15,
   startedOrder: 6,
+  /** The difference between the first job in the queue and the last. */
   queueOrder: 1,
   /** The cost per staffed hour of a long print that could have filled a night instead. */
   longByDay: 0.2,
+  /** The cost of a colour that the job accepts, but does not prefer. */
   otherColour: 8,
   usesUpSpool: 1.5,
   spoolChange: 20,
@@ -39,41 +43,49 @@ export const POINTS = {
   stock: -2_000_000,
 } as const;
 
-/** The slack at which points begin, and at which they are given in full. */
+/** The slack at which each kind of points begins, and is given in full. A slack of 25 h earns half of `dueSoon`. */
 const SLACK_MS = {
   urgent: { from: 8 * HOUR_MS, to: -10 * HOUR_MS },
   crowded: { from: 10 * HOUR_MS, to: 0 },
   dueSoon: { from: 50 * HOUR_MS, to: 0 },
 } as const;
 
-/** A self-clearing printer that stands still could have printed, so its hours count more, and urgency has to match them. */
+/**
+ * An idle hour costs this many times more on a self-clearing printer, which could have printed. Its `urgent` points are
+ * scaled to match.
+ */
 const SELF_CLEARING_WEIGHT = 4;
 const MAX_WAIT_MS = 7 * DAY_MS;
 const NEARLY_EMPTY_MG = 200_000;
-/** A print that ends later than this before closing time may not be cleared that day. */
+/** A print that ends within this time of closing may not be cleared that day. */
 const CLOSING_MS = 0.75 * HOUR_MS;
-/** A longer print is no better at filling a night. */
+/** A print of this length fills a night, and a longer one fills it no better. */
 const NIGHT_MS = 12 * HOUR_MS;
 
 export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_MG;
 
 const weightOf = ({ printer }: PrinterState) => (printer.selfClearing ? SELF_CLEARING_WEIGHT : 1);
 
-const isAskedAgain = ({ work }: Fit, { again }: PrinterState) => again !== null && work.job.id === again;
+const isRetry = ({ jobState }: Fit, { retryJob }: PrinterState) =>
+  retryJob !== null && jobState.job.id === retryJob;
 
 /** Whether the printer would go on without a person after this print. */
-const goesOn = ({ left }: PrinterState, { ejects }: Fit) => ejects && left.cycles > 0 && left.plates > 0;
+const continuesUnattended = ({ remainingEjections }: PrinterState, { ejects }: Fit) =>
+  ejects && remainingEjections.cycles > 0 && remainingEjections.plates > 0;
 
-/** The cost of loading a spool. It is lower the more work waits for it, per printer that has the filament. */
-export function changeCost({ group }: PrinterState, requirement: Requirement): number {
-  let equipped = 0;
+/**
+ * The points that loading a spool costs: 20, falling to 8 as the work that it would get approaches a day. If 24 h of
+ * red work wait and one printer has red already, a second would get 12 h, so the change costs 14.
+ */
+export function changeCost({ group }: PrinterState, suitableSpools: SuitableSpools): number {
+  let withFilament = 0;
   for (const { slots } of group.printers)
-    if (slots.some((spool) => spool && requirement.has(spool))) equipped++;
-  const workMs = (group.demand.get(requirement)?.ms ?? 0) / (equipped + 1);
+    if (slots.some((spool) => spool && suitableSpools.has(spool))) withFilament++;
+  const workMs = (group.demand.get(suitableSpools)?.ms ?? 0) / (withFilament + 1);
   return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY_MS);
 }
 
-const shareOf = ({ from, to }: Readonly<{ from: number; to: number }>, slackMs: number) =>
+const ramp = ({ from, to }: Readonly<{ from: number; to: number }>, slackMs: number) =>
   clamp((from - slackMs) / (from - to), 0, 1);
 
 /** Scores the prints that would start at one time, apart from their filament. */
@@ -92,50 +104,61 @@ export class Scorer {
   }
 
   /** The points that do not depend on the time of day. */
-  merit(fit: Fit, printer: PrinterState): number {
-    const { priority, position, waitingSince, order, isStock } = fit.work;
+  basePoints(fit: Fit, printer: PrinterState): number {
+    const { priority, position, waitingSince, order, isStock } = fit.jobState;
     if (isStock) return POINTS.stock - position * POINTS.queueOrder;
-    if (isAskedAgain(fit, printer)) return POINTS.again;
-    if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR_MS;
+    if (isRetry(fit, printer)) return POINTS.again;
+    if (this.#hasWaitedTooLong(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR_MS;
     const points = priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
-    // A job that a person moved stays ahead of an order that has begun.
+    // A moved order gets the same points as a started one, so that the started one does not overtake it.
     return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
 
-  /** Counts against a print the hours that its plate would wait, and the staffed hours that shorter prints could use. */
-  timing(fit: Fit, printer: PrinterState): number {
-    if (this.#closesAt === Infinity || this.#isForced(fit, printer)) return 0;
+  /**
+   * The negative points for starting a print at this time of day: mainly the hours that its printer would then wait for
+   * a person. With staff from 9:00 to 17:00, a 4 h print at 15:00 loses about 14 points, and a 1 h print almost none.
+   */
+  timingPoints(fit: Fit, printer: PrinterState): number {
+    if (this.#closesAt === Infinity || this.#skipsQueue(fit, printer)) return 0;
     const staffedMs = Math.min(fit.ms, this.#closesAt - this.#at);
-    const cost = goesOn(printer, fit) ? this.#ejectionCost(fit) : this.#idleHours(fit.ms);
+    const cost = continuesUnattended(printer, fit) ? this.#ejectionCost(fit) : this.#idleHours(fit.ms);
     return -weightOf(printer) * (cost + (POINTS.longByDay * staffedMs) / HOUR_MS);
   }
 
-  /** Counts the hours that a self-clearing printer would stand still, if it stops after `ms` and the night has begun. */
+  /**
+   * The points for the hours that a self-clearing printer stands idle overnight, if its work runs out after `ms`. With
+   * 10 h of work from 16:00 and staff back at 9:00, it is idle from 2:00 to 8:15, which costs 6.25 × 4 = 25.
+   */
   nightCost(printer: PrinterState, ms: number): number {
     const idleMs = nextWithin(this.#staffed, this.#closesAt) - CLOSING_MS - this.#at - ms;
     return (weightOf(printer) * Math.max(0, idleMs)) / HOUR_MS;
   }
 
-  /** Whether this is the last print before which someone can change a self-clearing printer's spool. */
+  /**
+   * Whether a self-clearing printer's print runs up to closing time or beyond, so nobody can change its spool
+   * afterwards.
+   */
   beginsNight(fit: Fit, printer: PrinterState): boolean {
     return (
-      this.#at + fit.ms + CLOSING_MS > this.#closesAt && goesOn(printer, fit) && !this.#isForced(fit, printer)
+      this.#at + fit.ms + CLOSING_MS > this.#closesAt &&
+      continuesUnattended(printer, fit) &&
+      !this.#skipsQueue(fit, printer)
     );
   }
 
   /**
-   * Returns null if only its filament or its place in the queue speaks for the job.
+   * Says why the job is preferred. Returns null if that is only for its filament or its place in the queue.
    * @param first the job that the queue alone would have chosen
    */
   explain(fit: Fit, printer: PrinterState, first: Fit): Decision | null {
-    const { job, order, isStock } = fit.work;
+    const { job, order, isStock } = fit.jobState;
     if (isStock) return 'stock';
-    if (isAskedAgain(fit, printer)) return 'again';
-    if (this.#hasWaited(fit, printer)) return 'waited';
+    if (isRetry(fit, printer)) return 'again';
+    if (this.#hasWaitedTooLong(fit, printer)) return 'waited';
     if (job.priority > 0) return 'priority';
     if (this.#duePoints(fit, printer) >= POINTS.dueSoon / 2) return 'due';
-    if (order.isStarted && !first.work.order.isStarted) return 'order';
-    if (this.timing(fit, printer) <= this.timing(first, printer)) return null;
+    if (order.isStarted && !first.jobState.order.isStarted) return 'order';
+    if (this.timingPoints(fit, printer) <= this.timingPoints(first, printer)) return null;
     return this.#at + fit.ms > this.#closesAt ? 'overnight' : 'staffed';
   }
 
@@ -145,46 +168,52 @@ export class Scorer {
     return (nextWithin(this.#staffed, endAt) - endAt) / HOUR_MS;
   }
 
-  /** Long prints are left to any printers that can do only one a night. */
-  #ejectionCost({ ms, work }: Fit): number {
-    const neededMs = work.fits.every(({ ejects }) => ejects) ? 0 : Math.min(ms, NIGHT_MS);
+  /**
+   * The cost of an ejecting print. It is higher for a long job that a printer without ejection could fill its night
+   * with.
+   */
+  #ejectionCost({ ms, jobState }: Fit): number {
+    const neededMs = jobState.fits.every(({ ejects }) => ejects) ? 0 : Math.min(ms, NIGHT_MS);
     return (this.#closesAt > this.#at ? POINTS.ejectsByDay : 0) + (POINTS.longByDay * neededMs) / HOUR_MS;
   }
 
-  #isForced(fit: Fit, printer: PrinterState): boolean {
-    return !fit.work.isStock && (isAskedAgain(fit, printer) || this.#hasWaited(fit, printer));
+  #skipsQueue(fit: Fit, printer: PrinterState): boolean {
+    return !fit.jobState.isStock && (isRetry(fit, printer) || this.#hasWaitedTooLong(fit, printer));
   }
 
   /**
    * Whether the job has waited too long. Such jobs get only every other print, so that a long backlog does not block
    * urgent work.
    */
-  #hasWaited({ work }: Fit, { servedOldest }: PrinterState): boolean {
-    return !servedOldest && this.#at - work.waitingSince > MAX_WAIT_MS;
+  #hasWaitedTooLong({ jobState }: Fit, { tookOldestJob }: PrinterState): boolean {
+    return !tookOldestJob && this.#at - jobState.waitingSince > MAX_WAIT_MS;
   }
 
   #duePoints(fit: Fit, printer: PrinterState): number {
-    if (fit.work.orderDueAt === null) return 0;
+    if (fit.jobState.orderDueAt === null) return 0;
     measureSlack(this.#staffed, fit.group, this.#at, this.#isRough);
     if (fit.claim === null) return 0;
-    const { isLate, isMissed, ownMs, sharedMs } = fit.claim;
+    const { isLate, isMissed, ownSlackMs, sharedSlackMs } = fit.claim;
     if (isMissed) return overduePoints(fit, printer);
-    return isLate ? POINTS.late : slackPoints(printer, ownMs, sharedMs);
+    return isLate ? POINTS.late : slackPoints(printer, ownSlackMs, sharedSlackMs);
   }
 }
 
-const slackPoints = (printer: PrinterState, ownMs: number, sharedMs: number) =>
-  weightOf(printer) * POINTS.urgent * shareOf(SLACK_MS.urgent, ownMs) +
-  POINTS.crowded * shareOf(SLACK_MS.crowded, sharedMs) +
-  POINTS.dueSoon * shareOf(SLACK_MS.dueSoon, Math.min(ownMs, sharedMs));
+const slackPoints = (printer: PrinterState, ownSlackMs: number, sharedSlackMs: number) =>
+  weightOf(printer) * POINTS.urgent * ramp(SLACK_MS.urgent, ownSlackMs) +
+  POINTS.crowded * ramp(SLACK_MS.crowded, sharedSlackMs) +
+  POINTS.dueSoon * ramp(SLACK_MS.dueSoon, Math.min(ownSlackMs, sharedSlackMs));
 
 /**
  * A job that is late in any case goes before every job that can wait for its plate, and after those that cannot. An
  * overdue print of 15 minutes beats one that is due in five hours, but not one that is due in 20 minutes.
  */
 function overduePoints(fit: Fit, printer: PrinterState): number {
-  const { ownMs, sharedMs } = fit.group.measured;
-  const ms = turnMs(fit);
-  const lead = ms <= Math.min(ownMs, sharedMs) ? POINTS.startedOrder + POINTS.queueOrder : 0;
-  return Math.max(POINTS.late, slackPoints(printer, Math.max(ms, ownMs), Math.max(ms, sharedMs)) + lead);
+  const { ownSlackMs, sharedSlackMs } = fit.group.measured;
+  const ms = occupiedMs(fit);
+  const headStart = ms <= Math.min(ownSlackMs, sharedSlackMs) ? POINTS.startedOrder + POINTS.queueOrder : 0;
+  return Math.max(
+    POINTS.late,
+    slackPoints(printer, Math.max(ms, ownSlackMs), Math.max(ms, sharedSlackMs)) + headStart,
+  );
 }

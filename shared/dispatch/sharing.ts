@@ -17,39 +17,43 @@ function madeBy({ fit, supplies }: Match): MadeOf {
   );
 }
 
-/** @param isWhole whether the spares are all that the job lacks */
-function suits({ materials, anyColour, order }: Job, made: MadeOf, isWhole: boolean): boolean {
-  // An assigned spool lifts the colour of the job, but not that of its order.
+/**
+ * Whether a job can use a plate's spares. An order for 5 in any one colour does not take 3 red spares, which would fix
+ * its colour.
+ * @param coversAll whether the spares are all that the job still needs
+ */
+function suits({ materials, anyColour, order }: Job, made: MadeOf, coversAll: boolean): boolean {
+  // A job with an assigned spool does not require its colour, but its order still does.
   const wanted = materials.map((entry) =>
     entry.spool === null || anyColour ? entry : { ...entry, colourRequired: true },
   );
   const isUndecided =
     order !== null && visibleFilaments(wanted).some(({ colourRequired }) => !colourRequired);
-  return (isWhole || !isUndecided || made.colours.length === 0) && suiting(wanted)(made);
+  return (coversAll || !isUndecided || made.colours.length === 0) && suiting(wanted)(made);
 }
 
 /**
- * Takes a plate's parts off the waiting ones of its job, and of those that can use the rest. Orders come before the job
- * for stock even on its own plate.
- * @param job with the colours that the print decides
+ * Shares out a plate's parts. Of a plate of 24 for an order of 6, the next order can take 10 and the job for stock the
+ * last 8. Orders come first even on a plate that is printed for stock.
+ * @param job the job's record with the colours that this print fixes
  * @returns the other jobs that get parts
  */
 export function sharePlate(model: Model, match: Match, job: Job): Id[] {
-  const { work, jobPlate } = match.fit;
-  const own = job.stockKey === null ? Math.min(work.waiting, jobPlate.partsPerPlate) : 0;
-  let spares = jobPlate.partsPerPlate - own;
+  const { jobState, jobPlate } = match.fit;
+  const ownParts = job.stockKey === null ? Math.min(jobState.unbookedParts, jobPlate.partsPerPlate) : 0;
+  let spares = jobPlate.partsPerPlate - ownParts;
   const served: Id[] = [];
   let made: MadeOf | undefined;
-  for (const other of work.peers) {
+  for (const other of jobState.samePartJobs) {
     if (spares === 0) break;
-    const isBehind = job.stockKey !== null && other.job.stockKey !== null;
-    if (other === work || other.waiting === 0 || isBehind) continue;
-    if (!suits(other.job, (made ??= madeBy(match)), spares >= other.waiting)) continue;
-    const parts = Math.min(spares, other.waiting);
+    const areBothForStock = job.stockKey !== null && other.job.stockKey !== null;
+    if (other === jobState || other.unbookedParts === 0 || areBothForStock) continue;
+    if (!suits(other.job, (made ??= madeBy(match)), spares >= other.unbookedParts)) continue;
+    const parts = Math.min(spares, other.unbookedParts);
     takeParts(model, other, parts, other.job);
     served.push(other.job.id);
     spares -= parts;
   }
-  takeParts(model, work, own + spares, job);
+  takeParts(model, jobState, ownParts + spares, job);
   return served;
 }

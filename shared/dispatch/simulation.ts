@@ -13,7 +13,10 @@ import { Schedule } from './schedule.ts';
 import { findStalls, heldForIdle, partsLeft, questionsAhead } from './stalls.ts';
 import { nearestOf } from './waits.ts';
 
-/** A printer whose present print outlasts this many starts on the others has no next job yet, since much may change. */
+/**
+ * The first stage stops after this many prints. A printer that is still busy by then gets no next job, since much may
+ * change.
+ */
 const FIRST_STAGE_PRINTS = 500;
 const MAX_PRINTS = 5_000;
 
@@ -38,20 +41,20 @@ export function* firstStage(
   const { now, halt } = model;
   const reasons = yield* explainWaits(model, round);
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= now);
-  const left = partsLeft(model);
+  const unstartedParts = partsLeft(model);
   const prepared = yield* prepare(schedule);
-  const stalls = yield* findStalls(model, idle, left, schedule.next);
+  const stalls = yield* findStalls(model, idle, unstartedParts, schedule.next);
   yield* schedule.untilDecided(FIRST_STAGE_PRINTS);
 
-  const aside = schedule.suspended.length > 0 ? yield* prepareSuspended(model) : undefined;
-  const next = aside?.next ?? schedule.next;
+  const withSuspended = schedule.suspended.length > 0 ? yield* prepareSuspended(model) : undefined;
+  const next = withSuspended?.next ?? schedule.next;
   const stalled = new Set(stalls.values().flatMap(({ wait }) => [nearestOf(wait)?.job]));
   const agenda = {
     ...round,
     ...reasons,
     mixes: [...schedule.mixes],
-    spoolChanges: [...prepared.spoolChanges, ...(aside?.spoolChanges ?? [])],
-    byHand: [...prepared.byHand, ...(aside?.byHand ?? [])],
+    spoolChanges: [...prepared.spoolChanges, ...(withSuspended?.spoolChanges ?? [])],
+    byHand: [...prepared.byHand, ...(withSuspended?.byHand ?? [])],
     next,
     stalls: new Map([...questionsAhead(model, next), ...stalls]),
     unfit: [...model.jobs].flatMap(([id, { fits }]) => (fits.length === 0 && !stalled.has(id) ? id : [])),
@@ -80,8 +83,9 @@ export function* simulate(input: PlanInput): Generator<undefined, Forecast> {
 }
 
 /**
- * People can load a printer while auto-start is paused, although nobody can say when it will print. Such printers choose
- * from what the others leave, in a copy of the run, so that the forecast does not count on them.
+ * Finds the tasks and next jobs of suspended printers, since people can load a printer while auto-start is paused.
+ * These printers choose from the jobs that the others leave, in a separate run, so that the forecast does not count on
+ * them.
  */
 function* prepareSuspended(model: Model): Generator<undefined, Tasks & Pick<Agenda, 'next'>> {
   const { schedule } = yield* begin(model);

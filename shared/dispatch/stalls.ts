@@ -12,7 +12,7 @@ import type { Id } from '../domain/text.ts';
 import { addTo } from '../lib/maps.ts';
 import { isInService } from './availability.ts';
 import { isQuestion, nearestFilament } from './explain.ts';
-import { leavesRest } from './last-plates.ts';
+import { leavesLastParts } from './last-plates.ts';
 import type { Fit, Model, PrinterState } from './model.ts';
 import { blockedJobWait } from './reasons.ts';
 import type { NextJob } from './schedule.ts';
@@ -30,35 +30,36 @@ export type Stall = Readonly<{
   wait: Wait;
   /** The wait will probably end by itself, so nobody is told yet. */
   isBrief: boolean;
-  /** What the job would still lack once the printer's own wait is over. */
-  afterwards?: Wait;
+  /** What would stop the job next, once the printer's own wait is over. */
+  laterWait?: Wait;
 }>;
 
-/** A self-clearing printer gets the first claim to a copy, because it is expected to go on without anybody looking. */
+/** A self-clearing printer is matched with a copy first, because nobody expects to have to check on it. */
 const selfClearingFirst = (a: PrinterState, b: PrinterState) =>
   Number(b.printer.selfClearing) - Number(a.printer.selfClearing);
 
 /** The parts that dispatch does not start now, by job id and in queue order. */
 export const partsLeft = ({ jobs }: Model): Map<Id, number> =>
-  new Map([...jobs].map(([id, { waiting }]) => [id, waiting]));
+  new Map([...jobs].map(([id, { unbookedParts }]) => [id, unbookedParts]));
 
 /**
- * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job is always listed. One that only
- * lacks something for a job uses up a copy, so that one copy does not stall every printer that lacks its filament.
+ * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job, say because it is
+ * offline, is always listed. A printer that only lacks a job's filament uses up one copy: if 1 red copy waits and 5
+ * printers lack red, only one of them is stalled.
  * @param idle the printers without a print that dispatch gives none now
- * @param left the result of `partsLeft` after those starts
+ * @param unstarted the result of `partsLeft` after those starts
  * @param planned the job that the agenda asks a person to prepare, by printer id
  */
 export function* findStalls(
   model: Model,
   idle: readonly PrinterState[],
-  left: ReadonlyMap<Id, number>,
+  unstarted: ReadonlyMap<Id, number>,
   planned: ReadonlyMap<Id, NextJob>,
 ): Generator<undefined, ReadonlyMap<Id, Stall>> {
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
-  const waiting = waitingJobs(model, left);
+  const waiting = waitingJobs(model, unstarted);
   const unclaimed = new Map(
-    waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(model.facts.view(job))]),
+    waiting.map((job) => [job.id, unstarted.get(job.id) ?? waitingParts(model.facts.view(job))]),
   );
   const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job);
   function claim(job: Job | undefined, printer: Printer): void {
@@ -76,29 +77,32 @@ export function* findStalls(
     const job =
       prepared ??
       waiting.find(
-        (candidate) => (ownWait ?? (unclaimed.get(candidate.id) ?? 0) > 0) && suits(model, candidate, state),
+        (candidate) =>
+          (ownWait ?? (unclaimed.get(candidate.id) ?? 0) > 0) && waitsFor(model, candidate, state),
       );
     yield;
     if (job === undefined) continue;
-    const isOwnCopy = prepared === undefined && (unclaimed.get(job.id) ?? 0) > 0;
+    const hasFreeCopy = prepared === undefined && (unclaimed.get(job.id) ?? 0) > 0;
     // A printer that is out of service must not take the copy from one that could print it.
-    const isCounted = isOwnCopy && (ownWait === null || (isAutomatic(printer) && state.freeAt < Infinity));
-    if (isCounted) claim(job, printer);
+    const takesCopy = hasFreeCopy && (ownWait === null || (isAutomatic(printer) && state.freeAt < Infinity));
+    if (takesCopy) claim(job, printer);
     const wait = ownWait ?? pairWait(model, job, printer);
     const isBrief = isPassing(wait, model.statuses.get(printer.id)) || isBeingScanned(model, job, printer);
     const next = planned.get(printer.id);
-    const afterwards =
-      ownWait && !isBrief && (next ? lackOf(printer, next) : isCounted && knownLack(model, job, printer));
+    const laterWait =
+      ownWait &&
+      !isBrief &&
+      (next ? waitForBlockers(printer, next) : takesCopy && explainedWait(model, job, printer));
     if (ruleOf(wait).action !== null)
-      stalls.set(printer.id, { job: job.id, wait, isBrief, ...(afterwards && { afterwards }) });
+      stalls.set(printer.id, { job: job.id, wait, isBrief, ...(laterWait && { laterWait }) });
   }
   return stalls;
 }
 
-const lackOf = ({ id: printer }: Printer, { job, lacks: blockers }: NextJob): Wait | undefined =>
+const waitForBlockers = ({ id: printer }: Printer, { job, lacks: blockers }: NextJob): Wait | undefined =>
   blockers.length > 0 ? { code: 'needsSpool', nearest: { job, printer, blockers } } : undefined;
 
-function knownLack(model: Model, job: Job, printer: Printer): Wait | undefined {
+function explainedWait(model: Model, job: Job, printer: Printer): Wait | undefined {
   const wait = pairWait(model, job, printer);
   return nearestOf(wait) && wait;
 }
@@ -107,9 +111,9 @@ function knownLack(model: Model, job: Job, printer: Printer): Wait | undefined {
 export const questionsAhead = ({ printers }: Model, planned: ReadonlyMap<Id, NextJob>): [Id, Stall][] =>
   printers.flatMap(({ printer }): [Id, Stall][] => {
     const next = planned.get(printer.id);
-    const afterwards = next && hasPrint(printer) ? lackOf(printer, next) : undefined;
-    return next && afterwards
-      ? [[printer.id, { job: next.job, wait: { code: 'busy' }, isBrief: false, afterwards }]]
+    const laterWait = next && hasPrint(printer) ? waitForBlockers(printer, next) : undefined;
+    return next && laterWait
+      ? [[printer.id, { job: next.job, wait: { code: 'busy' }, isBrief: false, laterWait }]]
       : [];
   });
 
@@ -120,22 +124,25 @@ function isBeingScanned({ facts, now }: Model, job: Job, printer: Printer): bool
   );
 }
 
-/** The jobs that are left, and then those that PrintRaft has put on hold because they keep failing. */
-function waitingJobs({ shop, settings }: Model, left: ReadonlyMap<Id, number>): Job[] {
+/** The jobs with unstarted parts, followed by those that PrintRaft has put on hold because they keep failing. */
+function waitingJobs({ shop, settings }: Model, unstarted: ReadonlyMap<Id, number>): Job[] {
   const failing = [...shop.jobs.values()].filter(
     (job) => job.completedAt === null && waitingCopies(job) > 0 && failureHold(job, settings),
   );
-  return [...[...left].flatMap(([id, parts]) => (parts > 0 && shop.jobs.get(id)) || []), ...failing];
+  return [...[...unstarted].flatMap(([id, parts]) => (parts > 0 && shop.jobs.get(id)) || []), ...failing];
 }
 
-/** Whether a job fits a printer. A job that fits none suits those on which a person could start it anyway. */
-function suits(model: Model, job: Job, state: PrinterState): boolean {
+/**
+ * Whether a job waits for this printer. A job that fits no printer at all waits for those on which a person could start
+ * it anyway.
+ */
+function waitsFor(model: Model, job: Job, state: PrinterState): boolean {
   const { jobs, facts, now } = model;
   const { printer, group } = state;
   const fits = jobs.get(job.id)?.fits ?? [];
   if (fits.length > 0)
     return fits.some(
-      (fit) => fit.group === group && !waitsElsewhere(fit, state) && !leavesRest(model, fit, now),
+      (fit) => fit.group === group && !waitsElsewhere(fit, state) && !leavesLastParts(model, fit, now),
     );
   return (
     (job.printer ?? printer.id) === printer.id && !facts.compatibility(job, printer).blockers.some(isHard)
@@ -143,15 +150,15 @@ function suits(model: Model, job: Job, state: PrinterState): boolean {
 }
 
 /** Whether every spool that could meet one of a job's needs is in another printer that will take the job. */
-function waitsElsewhere({ needs, work }: Fit, state: PrinterState): boolean {
+function waitsElsewhere({ needs, jobState }: Fit, state: PrinterState): boolean {
   const willTake = (holder: PrinterState | null) =>
     holder !== null &&
     holder !== state &&
     holder.freeAt < Infinity &&
-    work.fits.some(({ group }) => group === holder.group);
-  return needs.some(({ requirement, mg }) => {
-    const spools = [...requirement.keys()].filter(({ leftMg }) => leftMg >= mg);
-    // Of filament without a record, there may be more on the shelf.
+    jobState.fits.some(({ group }) => group === holder.group);
+  return needs.some(({ suitableSpools, mg }) => {
+    const spools = [...suitableSpools.keys()].filter(({ leftMg }) => leftMg >= mg);
+    // If the filament has no spool on record, there may be more of it on the shelf.
     return spools.length > 0 && spools.every(({ id, holder }) => id !== null && willTake(holder));
   });
 }
@@ -178,9 +185,10 @@ function withShortfalls({ facts }: Model, job: Job, printer: Printer, nearest: N
 /** Why a printer that is ready does not start a job that suits it. */
 function pairWait(model: Model, job: Job, printer: Printer): Wait {
   const nearest = withShortfalls(model, job, printer, nearestFilament(model, [[job, printer]]));
-  const isYielding = nearest === undefined && model.jobs.get(job.id)?.isStock;
+  const yieldsToOrders = nearest === undefined && model.jobs.get(job.id)?.isStock;
   return (
-    blockedJobWait(job, model.settings) ?? (isYielding ? { code: 'stock' } : { code: 'needsSpool', nearest })
+    blockedJobWait(job, model.settings) ??
+    (yieldsToOrders ? { code: 'stock' } : { code: 'needsSpool', nearest })
   );
 }
 
@@ -204,8 +212,8 @@ export function* heldForIdle(
     const job = held.find(
       (candidate) => compatibilityAmong(model.facts, candidate, [printer]).compatible.length > 0,
     );
-    const named = [...found.values()].filter((id) => id === job?.id).length;
-    if (job && named < Math.min(MAX_HELD_PRINTERS, waitingCopies(job))) found.set(printer.id, job.id);
+    const timesNamed = [...found.values()].filter((id) => id === job?.id).length;
+    if (job && timesNamed < Math.min(MAX_HELD_PRINTERS, waitingCopies(job))) found.set(printer.id, job.id);
     yield;
   }
   return found;

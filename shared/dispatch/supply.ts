@@ -26,32 +26,32 @@ export const isUsable = (
   (spool.filament.material === '' || isAllowed(printer, spool.filament));
 
 /** The spools in the slots that can feed a need. */
-export const feeding = ({ slots }: PrinterState, need: Need) =>
+export const spoolsFeeding = ({ slots }: PrinterState, need: Need) =>
   need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
 
 /** The index of a slot that may hold the spool without being linked to it, or -1. A spool is in one place only. */
-export const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool: SpoolState) =>
+export const reportedSlot = ({ initialSlots, slots }: PrinterState, need: Need, spool: SpoolState) =>
   spool.holder !== null
     ? -1
-    : present.findIndex(
+    : initialSlots.findIndex(
         (slot, index) =>
           !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
       );
 
 /** Whether the printer reports filament in a slot whose spool is not known. */
-export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
-  present.some(({ content }, index) => content !== null && !slots[index]);
+export const hasUnlinkedSlot = ({ initialSlots, slots }: PrinterState): boolean =>
+  initialSlots.some(({ content }, index) => content !== null && !slots[index]);
 
 export function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
-  const { requirement, mg } = need;
-  const slots = feeding(printer, need);
+  const { suitableSpools, mg } = need;
+  const slots = spoolsFeeding(printer, need);
   let found: SpoolState | undefined;
   for (const spool of slots) {
-    if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
-    // A printer continues on another spool of the same filament by itself.
+    if (spool === undefined || !suitableSpools.has(spool) || !isUsable(printer, spool, taken)) continue;
+    // A printer switches between spools of the same filament by itself, so two with 100 g each cover a print of 150 g.
     const leftMg = sumBy(slots, (loaded) => (loaded?.filament === spool.filament ? loaded.leftMg : 0));
     if (leftMg < mg) continue;
-    if (requirement.get(spool)) return spool;
+    if (suitableSpools.get(spool)) return spool;
     found ??= spool;
   }
   return found;
@@ -68,32 +68,34 @@ export function hasFilament(printer: PrinterState, { needs }: Pick<Fit, 'needs'>
   return true;
 }
 
-/** How much waiting work could use a spool on this printer. */
+/** How much waiting work a spool could feed on this printer. If 10 h of work need 500 g, a spool with 250 g feeds 5 h. */
 export function demandMs({ printer, group }: PrinterState, spool: SpoolState): number {
   if (printer.state === 'maintenance') return 0;
   let total = 0;
-  for (const [requirement, { ms, mg }] of group.demand)
-    if (requirement.has(spool)) total += mg > spool.leftMg ? (ms * spool.leftMg) / mg : ms;
+  for (const [suitableSpools, { ms, mg }] of group.demand)
+    if (suitableSpools.has(spool)) total += mg > spool.leftMg ? (ms * spool.leftMg) / mg : ms;
   return total;
 }
 
 /**
- * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
- * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
+ * Puts a spool into a slot of the model: one that already reports its filament, or an empty one, or else the one whose
+ * spool has the least waiting work. Preflight cannot choose here, since it knows neither the booked changes nor the
+ * waiting work.
  */
-export function load({ printer, supplies }: Match, { need, spool }: Supply): Load {
-  const values = printer.present.map((slot, index) => {
+export function loadSpool({ printer, supplies }: Match, { need, spool }: Supply): Load {
+  const slotCosts = printer.initialSlots.map((slot, index) => {
     const loaded = printer.slots[index];
     const { content, tray } = slot;
     if (!canFeed(need, slot)) return Infinity;
     if (supplies.some((supply) => supply.spool === loaded)) return Number.MAX_VALUE;
-    // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
+    // An empty slot costs least. Next come unrecorded filament, which a person has to take out, and the spool holder,
+    // which a changer cannot switch to.
     return loaded ? demandMs(printer, loaded) : tray?.external ? -0.25 : content ? -0.5 : -1;
   });
   const reported = reportedSlot(printer, need, spool);
-  const index = reported >= 0 ? reported : values.indexOf(Math.min(...values));
+  const index = reported >= 0 ? reported : slotCosts.indexOf(Math.min(...slotCosts));
   const replaced = printer.slots[index];
-  const { linked, inDoubt } = printer.present[index] ?? {};
+  const { linked, inDoubt } = printer.initialSlots[index] ?? {};
   const doubted = inDoubt && linked ? linked.spool.id : null;
   if (replaced) replaced.holder = null;
   if (replaced?.id === null) replaced.leftMg = 0;
@@ -110,4 +112,4 @@ export function load({ printer, supplies }: Match, { need, spool }: Supply): Loa
 
 /** Whether the print would not have the colours that its job prefers. */
 export const hasOtherColour = ({ supplies }: Match): boolean =>
-  supplies.some(({ need, spool }) => !need.requirement.get(spool));
+  supplies.some(({ need, spool }) => !need.suitableSpools.get(spool));

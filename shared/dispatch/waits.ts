@@ -48,7 +48,7 @@ export function printerWait({ shop, statuses, now, halt }: WaitInput, printer: P
   return statusBlockers(printer, statuses.get(printer.id))[0] ?? block;
 }
 
-/** The same as `printerWait`, but a printer on standby counts as up, because a job would wake it. */
+/** Like `printerWait`, but a printer on standby counts as switched on, because a job would wake it. */
 export function awakeWait(input: WaitInput, printer: Printer): Wait | null {
   const { shop, statuses, now, halt } = input;
   if (!isOnStandby(printer, statuses.get(printer.id))) return printerWait(input, printer);
@@ -62,11 +62,11 @@ export const canWake = (input: WaitInput, printer: Printer): boolean =>
 export const hasPrint = ({ print, connection }: Printer): boolean =>
   print !== null || Boolean(connection?.external);
 
-/** What a printer's status holds against its next print. Being in use for the present one is expected. */
+/** The blockers in a printer's status that would stop its next print. Being in use by its present print does not count. */
 export const obstructions = (printer: Printer, status: MachineStatus | undefined) =>
   statusBlockers(printer, status).filter(({ code }) => code !== 'inUse' || !hasPrint(printer));
 
-/** Whether a printer's status keeps any job from it. Once that has lasted, the status is `stalled`. */
+/** Whether a printer's status keeps it from taking any job. If that lasts, the status becomes `stalled`. */
 export function isObstructed(printer: Printer, status: MachineStatus): boolean {
   if (obstructions(printer, status).length > 0) return true;
   const reported = reportedMachine(status);
@@ -106,15 +106,15 @@ export type Fix =
 
 type Rule = Readonly<{
   /**
-   * `listed` means that the records give Today an item of its own for this. Null means that the shop chose the wait,
-   * or that work is under way, so nobody is told.
+   * The button of the wait's item on Today. `listed` means that Today has another item for the cause, such as a plate
+   * to clear. Null means that nobody is told, because the shop chose the wait or work is under way.
    */
   action: (typeof WAIT_ACTIONS)[number] | 'listed' | null;
   /** The buttons that remove the cause, best first, if `action` does not. */
   fixes?: readonly Fix[];
   /** Nobody can say when the wait ends, so the forecast does not count on the printer. */
   isOpenEnded?: true;
-  /** The same, but only for an automatic printer, and the agenda still asks people to prepare it. */
+  /** Like `isOpenEnded`, but only for an automatic printer, and the agenda still asks people to prepare that printer. */
   suspends?: true;
   /** The wait usually ends within seconds, so it counts only once the printer's status is `stalled`. */
   mayPass?: true;

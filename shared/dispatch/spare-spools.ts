@@ -1,19 +1,22 @@
-/** The spools that could be put into a printer. A round asks for every job, and most jobs want the same few filaments. */
+/**
+ * Finds the best spool to load into a printer. It caches its answers, since most jobs in a round want the same few
+ * filaments.
+ */
 import { getOrAdd } from '../lib/maps.ts';
-import type { Need, PrinterState, Requirement, SpoolState } from './model.ts';
+import type { Need, PrinterState, SuitableSpools, SpoolState } from './model.ts';
 import { changeCost } from './score.ts';
 import { demandMs, hasUnlinkedSlot, isUsable, reportedSlot, type Supply } from './supply.ts';
 
-/** It keeps what it has found, so it holds only until the next print is booked. */
-export class Spares {
+/** Its cache is valid only until the next print is booked. */
+export class SpareSpools {
   readonly #printer: PrinterState;
   readonly #at: number;
   readonly #hasUnlinkedSlot: boolean;
-  readonly #costs = new Map<Requirement, number>();
+  readonly #costs = new Map<SuitableSpools, number>();
   /** By the slots that can feed the need. */
-  readonly #reported = new Map<Requirement, Map<string, boolean>>();
+  readonly #reported = new Map<SuitableSpools, Map<string, boolean>>();
   /** The least weight for which no spool was found. */
-  readonly #lackingMg = new Map<Requirement, number>();
+  readonly #lackingMg = new Map<SuitableSpools, number>();
 
   constructor(printer: PrinterState, at: number) {
     this.#printer = printer;
@@ -22,30 +25,34 @@ export class Spares {
   }
 
   /** The points that loading a spool costs. */
-  cost({ requirement }: Need): number {
-    return getOrAdd(this.#costs, requirement, () => changeCost(this.#printer, requirement));
+  cost({ suitableSpools }: Need): number {
+    return getOrAdd(this.#costs, suitableSpools, () => changeCost(this.#printer, suitableSpools));
   }
 
   /** Whether a suitable spool may only have to be linked. */
   isReported(need: Need): boolean {
     if (!this.#hasUnlinkedSlot) return false;
-    const bySlots = getOrAdd(this.#reported, need.requirement, () => new Map<string, boolean>());
+    const bySlots = getOrAdd(this.#reported, need.suitableSpools, () => new Map<string, boolean>());
     return getOrAdd(bySlots, String(need.slots), () =>
-      [...need.requirement.keys()].some((spool) => reportedSlot(this.#printer, need, spool) >= 0),
+      [...need.suitableSpools.keys()].some((spool) => reportedSlot(this.#printer, need, spool) >= 0),
     );
   }
 
-  /** Prefers a spool that is where the records say, then the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
+  /**
+   * Prefers, in this order, a spool that is certainly where the records say, has the wanted colour, matches what a slot
+   * reports, and is not in another printer. Then it takes the emptiest that lasts for the waiting work, or else the
+   * fullest: for 300 g of work, 400 g beats 900 g, and both beat 250 g.
+   */
   best(need: Need, taken: readonly Pick<Supply, 'spool'>[]): SpoolState | undefined {
-    const { requirement, mg } = need;
-    if (mg >= (this.#lackingMg.get(requirement) ?? Infinity)) return undefined;
+    const { suitableSpools, mg } = need;
+    if (mg >= (this.#lackingMg.get(suitableSpools) ?? Infinity)) return undefined;
     const printer = this.#printer;
     const isSomeReported = this.isReported(need);
-    const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
+    const wantedMg = printer.group.demand.get(suitableSpools)?.mg ?? mg;
     let best: SpoolState | undefined;
     let bestFlaws = Infinity;
     let bestGap = Infinity;
-    for (const [spool, isColour] of requirement) {
+    for (const [spool, isColour] of suitableSpools) {
       if (spool.id === null) continue;
       const { holder, leftMg } = spool;
       const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
@@ -64,7 +71,7 @@ export class Spares {
       bestFlaws = flaws;
       bestGap = gap;
     }
-    if (best === undefined && taken.length === 0) this.#lackingMg.set(requirement, mg);
+    if (best === undefined && taken.length === 0) this.#lackingMg.set(suitableSpools, mg);
     return best;
   }
 }
