@@ -10,24 +10,28 @@ import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
 import { about, type ItemOf, SHOP } from './item.ts';
 import { otherShade } from '../domain/filaments/shades.ts';
 
-/** One question for each colour that the shop does not keep, if it has the material in another. */
+/** One question for each colour that the shop does not stock, if it stocks that material in another colour. */
 export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
   const finder = new SpoolFinder(shop);
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const unrecorded = printers.flatMap(unrecordedIn).filter((content) => content !== undefined);
-  const kept = [...shop.filaments.values(), ...unrecorded].filter(({ retired }) => !retired);
-  const isKept = (entry: JobMaterial) =>
-    kept.some((filament) => filamentSuits(entry, filament)) ||
+  const stocked = [...shop.filaments.values(), ...unrecorded].filter(({ retired }) => !retired);
+  const isStocked = (entry: JobMaterial) =>
+    stocked.some((filament) => filamentSuits(entry, filament)) ||
     printers.some((printer) => finder.loadedIn(printer, entry).length > 0);
-  const hasOther = (entry: JobMaterial) => {
-    const any = { ...entry, colourRequired: false };
-    return finder.inShop(any).length > 0 || unrecorded.some((content) => filamentSuits(any, content));
+  const hasOtherColour = (entry: JobMaterial) => {
+    const anyColour = { ...entry, colourRequired: false };
+    return (
+      finder.inShop(anyColour).length > 0 || unrecorded.some((content) => filamentSuits(anyColour, content))
+    );
   };
-  const asked = [...shop.jobs.values()].flatMap((job) => {
-    const entry = fromFile(shop, job).find((material) => !isKept(material) && hasOther(material));
+  const waiting = [...shop.jobs.values()].flatMap((job) => {
+    const entry = colouredByFile(shop, job).find(
+      (material) => !isStocked(material) && hasOtherColour(material),
+    );
     return entry ? { job, id: `colour/${entry.material}/${entry.colour}`, entry } : [];
   });
-  return [...Map.groupBy(asked, ({ id }) => id)].map(([id, group]) => ({
+  return [...Map.groupBy(waiting, ({ id }) => id)].map(([id, group]) => ({
     ...about('colour', 'task', SHOP),
     id,
     action: 'allowAnyColour',
@@ -39,7 +43,7 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
 }
 
 /** The materials of a waiting job whose colour is required only by its file. */
-function fromFile({ files }: PlanInput['shop'], job: Job): JobMaterial[] {
+function colouredByFile({ files }: PlanInput['shop'], job: Job): JobMaterial[] {
   const { fileId, plateIndex } = plateOf(job);
   const file = files.get(fileId);
   const isDecided = job.ownColourRule || job.runningParts + job.goodParts > 0;

@@ -1,4 +1,7 @@
-/** What a printer needs whose ejection or cancellation does not end, or whose ejection nobody has described. */
+/**
+ * The items about ejection: one that takes too long, a cancellation that is ignored, or an ejection that nobody has
+ * described.
+ */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import { ejectingSince, ejectionLimitMs } from '../domain/ejection/duration.ts';
 import { needsReachAnswer, stopsShort } from '../domain/ejection/reach.ts';
@@ -35,7 +38,7 @@ export function overrunItem({
   const isStuck = status.state !== 'paused' && now - (ejectingSince(print) ?? now) > limitMs;
   const isIgnored = cancelRequested && now - cancelRequestedAt >= CANCEL_LIMIT_MS;
   if (!isStuck && !isIgnored) return null;
-  // Klipper, which lists its commands, takes a cancellation only after the command that it is stuck in.
+  // Klipper (which alone lists its commands) cannot cancel until the command that it is stuck in has ended.
   const mayCancel = !cancelRequested && printer.connection?.commands === undefined;
   const halt = status.controls.includes('emergency-stop') ? 'emergencyStop' : 'openPrinter';
   return {
@@ -46,7 +49,10 @@ export function overrunItem({
   };
 }
 
-/** Without a snippet, the question arises only once a slice has relied on the ejection in its profile. */
+/**
+ * Asks how much of the bed an ejection clears. For a printer without a snippet, it asks only after a slice has relied
+ * on the ejection in its profile.
+ */
 export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach' | 'shortPush'> | null {
   if (printer.connection === null || !printer.selfClearing) return null;
   if (stopsShort(printer)) return { ...about('shortPush', 'task', subject), action: 'editEjection' };

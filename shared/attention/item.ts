@@ -1,4 +1,7 @@
-/** Something that needs a person. An item carries the names that it is shown with, so it can be worded anywhere. */
+/**
+ * Something that needs a person. An item carries the names that it shows, so it can be put into words without the
+ * records.
+ */
 import { z } from 'zod';
 import { WaitingFor, WorkstationWarning } from '../contract/health.ts';
 import { BusyWith, PrinterProblem } from '../contract/printer-status.ts';
@@ -45,7 +48,7 @@ export type PrintSummary = z.output<typeof PrintSummary>;
 
 const Content = z.object({ material: z.string().nullable(), colour: z.string().nullable() });
 
-/** The planner makes these and nothing parses them, so the schema describes only what all of them have. */
+/** Only the planner makes a wait, and nothing parses one, so the schema describes just the field that all waits have. */
 const AnyWait = z.looseObject({ code: z.string() }) as z.ZodType as z.ZodType<Wait>;
 
 const Commands = z.array(z.looseObject({ type: z.string() })) as z.ZodType as z.ZodType<SingleInput[]>;

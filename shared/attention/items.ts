@@ -35,7 +35,7 @@ export type AttentionInput = Readonly<{
 }>;
 
 /** Questions that are put only to those who can answer them. Everything else describes the shop, and is shown to all. */
-const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
+const REQUIRED_PERMISSIONS: Partial<Record<ItemKind, Permission>> = {
   joinRequest: 'workstations.manage',
   earlierOrders: 'settings.manage',
   staffedHours: 'settings.manage',
@@ -48,12 +48,14 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   usage: 'prints.control',
 };
 
-const askedOf = (item: AttentionItem): Permission | undefined =>
-  item.kind === 'warning' && item.warning.code === 'backupSameDisk' ? 'backups.manage' : ASKED_OF[item.kind];
+const permissionFor = (item: AttentionItem): Permission | undefined =>
+  item.kind === 'warning' && item.warning.code === 'backupSameDisk'
+    ? 'backups.manage'
+    : REQUIRED_PERMISSIONS[item.kind];
 
 const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
 
-/** What will stop a printer later follows what stops it now. */
+/** An item about what will stop a printer later is listed after those about what stops it now. */
 const rankOf = (item: AttentionItem) =>
   KINDS.indexOf(item.kind === 'waiting' && item.later ? 'start' : item.kind);
 
@@ -66,21 +68,24 @@ const worstFirst = (a: AttentionItem, b: AttentionItem) =>
 /** Returns everything that needs a person, worst first. */
 export function attentionItems(input: AttentionInput): AttentionItem[] {
   const { shop, statuses, health, now, plan = {}, allows = () => true } = input;
-  const asked = new Set(plan.stock?.colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
-  // The question about a colour stands for the printers that wait for it. Only a shop without spool records may have some to load.
-  const isAsked = (item: AttentionItem) =>
+  const jobsAwaitingColour = new Set(plan.stock?.colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
+  // The question about a colour replaces the items of the printers that wait for that colour. A shop without spool
+  // records keeps them, since it may have the colour after all.
+  const awaitsColour = (item: AttentionItem) =>
     item.kind === 'waiting' &&
-    asked.has(item.job.id) &&
+    jobsAwaitingColour.has(item.job.id) &&
     ['reorder', 'changeSpool'].includes(item.action) &&
     keepsSpools(shop);
-  // The question about a model stands for what the printer cannot take without one.
+  // The question about a printer's model replaces its item for a job that waits for the answer.
   const models = modelItems(shop);
   const awaitsModel = (item: AttentionItem) =>
     item.kind === 'waiting' &&
     causeOf(item.wait).code === 'model' &&
     models.some(({ subject, severity }) => subject.id === item.subject.id && severity === 'task');
   const items = [
-    ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item) && !awaitsModel(item)),
+    ...printerItems(shop, statuses, plan.agenda, now).filter(
+      (item) => !awaitsColour(item) && !awaitsModel(item),
+    ),
     ...models,
     ...queueItems(shop, plan, new Set(models.flatMap(({ jobs }) => jobs.map(({ id }) => id))), now),
     ...accessItems(shop),
@@ -92,7 +97,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...(health ? workstationItems(health) : []),
   ]
     .filter((item) => {
-      const permission = askedOf(item);
+      const permission = permissionFor(item);
       return permission === undefined || allows(permission);
     })
     .sort(worstFirst);

@@ -1,4 +1,7 @@
-/** What is late, or will be. If another item has the cause, that item names what it delays, so one cause is one row. */
+/**
+ * The items for what is late, or will be. If another item is the cause, such as a spool to buy, that item lists the
+ * late orders instead, so that one cause is one row.
+ */
 import { type OrderObstacle, orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Obstacle } from '../dispatch/outlook.ts';
 import type { Shop } from '../domain/model.ts';
@@ -9,8 +12,8 @@ import { about, type AttentionItem, type Named, SHOP } from './item.ts';
 import type { Lateness } from './plan.ts';
 import { namedJob } from './printer-facts.ts';
 
-/** An order's items for these say what it lacks already. */
-const OWN_CAUSES: readonly OrderObstacle['code'][] = [
+/** The obstacles for which an order has an item already, so it needs none for being late. */
+const ALREADY_LISTED: readonly OrderObstacle['code'][] = [
   'unknownSku',
   'missing',
   'toFill',
@@ -54,20 +57,20 @@ export function withLateness(
   const causeOf = causeFinder(items);
   const delays = new Map<AttentionItem, { orders: Named[]; jobs: Named[] }>();
   const delaysOf = (cause: AttentionItem) => getOrAdd(delays, cause, () => ({ orders: [], jobs: [] }));
-  const own: AttentionItem[] = [];
+  const lateItems: AttentionItem[] = [];
 
   const dated = [...shop.orders.values()].filter(({ state, dueAt }) => state === 'open' && dueAt !== null);
   for (const order of dated.sort((a, b) => (a.dueAt ?? 0) - (b.dueAt ?? 0) || byId(a.id, b.id))) {
     const outlook = orderOutlook(shop, order, lateness);
     if (!outlook?.late) continue;
     const { obstacle, lateMs } = outlook;
-    if (obstacle && OWN_CAUSES.includes(obstacle.code)) continue;
+    if (obstacle && ALREADY_LISTED.includes(obstacle.code)) continue;
     const named = { id: order.id, name: order.customer };
     const cause = obstacle && 'job' in obstacle ? causeOf(obstacle.job, obstacle) : undefined;
     const overdue = (order.dueAt ?? Infinity) < now;
     if (cause) delaysOf(cause).orders.push(named);
     else
-      own.push({
+      lateItems.push({
         ...about('lateOrder', 'task', { type: 'order', ...named }),
         action: 'openOrder',
         lateMs,
@@ -82,14 +85,14 @@ export function withLateness(
     const cause = causeOf(id, obstacle);
     (cause ? delaysOf(cause).jobs : jobs).push(namedJob(shop, id));
   }
-  if (jobs.length > 0) own.push({ ...about('late', 'task', SHOP), action: 'openJobs', jobs });
+  if (jobs.length > 0) lateItems.push({ ...about('late', 'task', SHOP), action: 'openJobs', jobs });
 
-  const causes = items.map((item): AttentionItem => {
+  const withDelays = items.map((item): AttentionItem => {
     const delayed = delays.get(item);
-    // What makes work late can no longer wait.
+    // A notice that makes work late becomes a task.
     return delayed
       ? { ...item, delays: delayed, severity: item.severity === 'notice' ? 'task' : item.severity }
       : item;
   });
-  return [...causes, ...own];
+  return [...withDelays, ...lateItems];
 }

@@ -47,9 +47,10 @@ export function modelItems(shop: Shop): ItemOf<'model'>[] {
 
   return unknown.flatMap((printer) => {
     const candidates = candidatesFor(printer);
-    // Whoever calls a printer "Custom" has answered, and one that has yet to connect may answer for itself.
-    const isOpen = printer.model === UNKNOWN_MODEL && printer.connection?.identified !== false;
-    if (candidates.length === 0 && !isOpen) return [];
+    // There is nothing to ask if a person chose "Custom", or if the printer has yet to connect and may report its
+    // model.
+    const isUnanswered = printer.model === UNKNOWN_MODEL && printer.connection?.identified !== false;
+    if (candidates.length === 0 && !isUnanswered) return [];
     return {
       ...about('model', candidates.length > 0 ? 'task' : 'notice', subjectOf(printer)),
       action: 'setModel',

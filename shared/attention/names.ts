@@ -1,4 +1,4 @@
-/** Lists the names of what an item concerns. */
+/** Lists the first few names that an item is about: `Ada, Ben, Cy and 2 more`. */
 import type { Translator } from '../i18n/translator.ts';
 import type { Named } from './item.ts';
 

@@ -1,4 +1,4 @@
-/** What orders need. One pass over the table finds the active ones and those to check; other orders cost nothing more. */
+/** The items about orders. Only active orders and those marked for a check are looked at. */
 import type { Order, Shop } from '../domain/model.ts';
 import { bySku } from '../domain/state/keys.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
@@ -12,8 +12,8 @@ import { byId, sameText } from '../domain/text.ts';
 import { distinct, distinctBy, sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
 
-const named = ({ id, customer }: Order): Named => ({ id, name: customer });
-const subjectOf = (order: Order): Subject => ({ type: 'order', ...named(order) });
+const namedOrder = ({ id, customer }: Order): Named => ({ id, name: customer });
+const subjectOf = (order: Order): Subject => ({ type: 'order', ...namedOrder(order) });
 
 export function orderItems(shop: Shop): AttentionItem[] {
   const active: Order[] = [];
@@ -23,19 +23,19 @@ export function orderItems(shop: Shop): AttentionItem[] {
     if (order.needsCheck) toCheck.push(order);
   }
   active.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
-  const ready = active.filter(({ state }) => state === 'ready').map(named);
+  const ready = active.filter(({ state }) => state === 'ready').map(namedOrder);
   return [
     ...unansweredItems(shop, active),
-    ...active.flatMap(undecidedItems),
-    ...active.flatMap((order) => missingItems(shop, order)),
-    ...toCheck.map(checkItem),
+    ...active.flatMap(whichRefundedItems),
+    ...active.flatMap((order) => missingPartsItems(shop, order)),
+    ...toCheck.map(checkOrderItem),
     ...(ready.length === 0
       ? []
       : [{ ...about('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
   ];
 }
 
-/** One item, since the questions are answered together. */
+/** One item for all lines with an unknown SKU, option or value, since one dialog answers them all. */
 function unansweredItems(shop: Shop, active: readonly Order[]): AttentionItem[] {
   const orders = active.filter(({ lines }) => lines.some(hasUnknownSku));
   const lines = orders.flatMap((order) => order.lines.filter(hasUnknownSku));
@@ -54,13 +54,16 @@ function unansweredItems(shop: Shop, active: readonly Order[]): AttentionItem[] 
           action: 'answer',
           names,
           withheld,
-          orders: orders.map(named),
+          orders: orders.map(namedOrder),
         },
       ];
 }
 
-/** A line that has yet to be split into its texts is asked about first, with the other answers. */
-const undecidedItems = (order: Order): AttentionItem[] =>
+/**
+ * Asks which units were refunded, if each has its own text. A line with an unknown SKU that is not yet split by text
+ * waits for that answer first.
+ */
+const whichRefundedItems = (order: Order): AttentionItem[] =>
   undecidedOf(order)
     .filter(({ lines }) => lines.length > 1 || !lines.some(hasUnknownSku))
     .map(({ key, units, lines }) => {
@@ -77,8 +80,11 @@ const undecidedItems = (order: Order): AttentionItem[] =>
       };
     });
 
-/** The update made the order's first shipment, and a return at the same time if it had been reopened. */
-function checkItem(order: Order): AttentionItem {
+/**
+ * Asks about an order whose history an update had to guess. The update recorded its first shipment and, if the order
+ * had been reopened, a return at the same time.
+ */
+function checkOrderItem(order: Order): AttentionItem {
   const partsIn = (record?: Pick<Return, 'items'>) =>
     sumBy(record?.items ?? [], ({ parts }) => countOf(parts));
   const returned = order.returns.find(({ at }) => at === order.shipments[0]?.at);
@@ -91,7 +97,7 @@ function checkItem(order: Order): AttentionItem {
   };
 }
 
-function missingItems(shop: Shop, order: Order): AttentionItem[] {
+function missingPartsItems(shop: Shop, order: Order): AttentionItem[] {
   const count = sumBy(order.items, (item) => missingParts(shop, order, item));
   return count === 0
     ? []

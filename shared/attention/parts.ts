@@ -14,10 +14,11 @@ import { newPlateItems } from './versions.ts';
 
 const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
 
-/** Today leaves a suggestion to the library unless the answer changes what is printed. */
+/** Today asks whether files are the same part only if the answer changes what is printed. The library asks the rest. */
 export function partItems(shop: Shop, health: Health | null = null): AttentionItem[] {
   const suggested = suggestionItems(shop).filter(({ affectsWork }) => affectsWork);
-  // A sliced file that has come back for a model leaves only the question whether it is the right one.
+  // If a new sliced file may belong to a model, Today asks about that file, and does not also ask for the model to be
+  // sliced.
   const toSlice = sliceItems(shop, health).filter(
     ({ subject }) => !suggested.some((suggestion) => suggestion.subject.id === subject.id),
   );

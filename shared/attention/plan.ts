@@ -1,4 +1,4 @@
-/** The slow part of what needs a person. It changes seldom, so callers keep it between calls of `attentionItems`. */
+/** The inputs of `attentionItems` that are slow to compute. They seldom change, so callers keep them between calls. */
 import type { Forecast } from '../dispatch/forecast.ts';
 import type { Agenda } from '../dispatch/agenda.ts';
 import type { PlanInput } from '../dispatch/model.ts';
@@ -12,7 +12,7 @@ import type { ItemOf } from './item.ts';
 type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'> &
   Readonly<{ colours: readonly ItemOf<'colour'>[] }>;
 
-/** What follows every change of the shop. */
+/** The results that are computed again after every change to the shop. */
 export type NextSteps = Readonly<{ agenda: Agenda; stock: LowStock }>;
 
 /** The part of a forecast that says which jobs and orders are late. */
@@ -51,5 +51,5 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
 export const hasDueJobs = ({ jobs }: Pick<PlanInput['shop'], 'jobs'>): boolean =>
   [...jobs.values()].some(({ dueAt, completedAt }) => dueAt !== null && completedAt === null);
 
-/** Stands in for the forecast unless `hasDueJobs`. */
+/** Used instead of a forecast while no job has a due date. */
 export const nothingLate = (now: number): Lateness => ({ jobs: new Map(), late: [], now });

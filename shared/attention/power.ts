@@ -1,10 +1,13 @@
-/** What a printer's plug needs a person for. */
+/** The items about a printer's smart plug. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Printer } from '../domain/model.ts';
 import { isDueToShutdown, plugOf, shutdownOf } from '../domain/machines/power.ts';
 import { about, type AttentionItem, type Subject } from './item.ts';
 
-/** Leaves out the silence and the complaints that are to be expected of a printer that was switched off. */
+/**
+ * A printer that was switched off is expected to be offline or to report errors. This returns its status as `off`
+ * instead, unless it has a fault that the shutdown does not explain.
+ */
 export function allowForShutdown(
   printer: Printer,
   status: PrinterStatus | undefined,

@@ -117,7 +117,8 @@ export function formatPrinterItem(
           item.unconfirmed &&
             item.unconfirmed !== 'missing' &&
             t(`attention.unconfirmed.${item.unconfirmed}`),
-          // A failure that someone has dealt with leaves an ordinary plate, whose parts must not pass for good ones.
+          // A failed print that has been answered for still names its outcome, so that nobody takes its parts for good
+          // ones.
           item.stopped && t(`printers.page.outcome.${item.stopped}`),
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),

@@ -58,10 +58,10 @@ export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionIte
   const { state, busyWith } = status;
   if (state === 'offline' || state === 'off') return offlineItem(facts, status);
   const faults = status.faults.filter(({ past }) => !past);
-  // Without a print, whoever raised the question is standing at the printer.
-  const asks = state === 'busy' && busyWith?.kind === 'question' && isPrinting;
+  // A question without a print is not listed: whoever caused it is at the printer.
+  const isAsking = state === 'busy' && busyWith?.kind === 'question' && isPrinting;
   const runout = faults.find(({ kind }) => kind === 'runout');
-  const feed = runout && (state === 'paused' || asks) ? runOutFeed(shop, printer, status) : null;
+  const feed = runout && (state === 'paused' || isAsking) ? runOutFeed(shop, printer, status) : null;
   // Once the spool is replaced, the print only has to be resumed.
   if (runout && feed && !feed.isFresh) {
     const { slot, from } = feed;
@@ -75,7 +75,7 @@ export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionIte
     };
   }
   if (hasFault) return null;
-  if (asks)
+  if (isAsking)
     return { ...about('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
   const [fault = null] = faults;
   if (state === 'paused') return { ...about('paused', 'trouble', subject), action: 'resume', fault, print };

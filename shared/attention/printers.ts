@@ -80,26 +80,26 @@ function itemsOf(facts: PrinterFacts): AttentionItem[] {
   ].filter((item) => item !== null);
   if (printer.connection?.identityInDoubt)
     items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
-  // Nothing starts on such a printer, so its next steps wait.
+  // A printer with one of these problems cannot start anything, so its next steps are not listed yet.
   const isDuplicate = items.some(({ action }) => action === 'retire');
   if (isDuplicate || hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
   const plate = isPrinting
     ? (overdueItem(facts) ?? oldVersionItem(facts.shop, printer, facts.running))
     : (failedItem(facts) ?? plateItem(facts));
-  // What follows a failure depends on whether it is printed again.
+  // The next steps depend on whether a failed print is retried, so they wait for that answer.
   const isUndecided = plate?.kind === 'failed' || hasKind(items, 'offline', 'notStarted');
   const next = isUndecided ? [] : nextStepItems(facts);
   const change = next.find((item) => item.kind === 'spoolChange') ?? null;
   const slots = slotsItem(facts, change, hasKind(items, 'runout'));
   const others = [...items, plate, slots, stackItem(facts), reachItem(facts)].filter((item) => item !== null);
-  return [...others, ...next.filter((step) => !others.some((item) => explains(item, step)))];
+  return [...others, ...next.filter((step) => !others.some((item) => coversWait(item, step)))];
 }
 
 /** Whether an item makes a printer's `waiting` item needless, because it is about the same thing. */
-const explains = ({ kind, severity }: AttentionItem, next: AttentionItem) =>
-  next.kind === 'waiting' && severity !== 'notice' && kind === ALSO_ASKED_BY[next.action];
+const coversWait = ({ kind, severity }: AttentionItem, next: AttentionItem) =>
+  next.kind === 'waiting' && severity !== 'notice' && kind === COVERED_BY[next.action];
 
-const ALSO_ASKED_BY: Partial<Record<ItemOf<'waiting'>['action'], ItemKind>> = {
+const COVERED_BY: Partial<Record<ItemOf<'waiting'>['action'], ItemKind>> = {
   clearPlate: 'failures',
   changeSpool: 'slots',
   loadFilament: NEEDS_CLEARING,

@@ -1,4 +1,7 @@
-/** What the queue and its settings need. Jobs with the same problem share an item, so that they bury nothing. */
+/**
+ * The items about the queue and its settings. Jobs with the same problem share one item, so that 50 held jobs do not
+ * bury the rest.
+ */
 import { latestUse } from '../domain/buying/recent-use.ts';
 import { partsToBuy } from '../domain/buying/to-buy.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
@@ -21,19 +24,19 @@ export function queueItems(
   now: number,
 ): AttentionItem[] {
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
-  const group = (kind: 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
+  const jobsItem = (kind: 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
     const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
     return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
   // A job that is being cancelled is held until its printers have stopped.
-  const ending = new Set(
+  const beingCancelled = new Set(
     [...shop.printers.values()].flatMap(({ print }) => {
       const { attempt, job } = shop.prints.get(print) ?? {};
       return attempt?.cancelsJob ? job : [];
     }),
   );
-  const held = open.filter((job) => isOnHold(job) && !ending.has(job.id)).sort(inQueueOrder);
-  const wanted = new Set(plan.agenda?.held.values());
+  const held = open.filter((job) => isOnHold(job) && !beingCancelled.has(job.id)).sort(inQueueOrder);
+  const withOwnItem = new Set(plan.agenda?.held.values());
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
     ...open.filter(awaitsApproval).map((job): AttentionItem => ({
@@ -43,12 +46,20 @@ export function queueItems(
       submission: jobSubmission(shop, viewJob(shop, job)),
     })),
     ...(plan.hasFailed ? [{ ...about('noForecast', 'task', SHOP), action: 'wait' } as const] : []),
-    ...group('unfit', 'task', hasPrinters ? plan.agenda?.unfit.filter((id) => !awaitingModel.has(id)) : []),
-    ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) =>
-      ending.has(job) ? [] : heldItem(shop, printer, job),
+    ...jobsItem(
+      'unfit',
+      'task',
+      hasPrinters ? plan.agenda?.unfit.filter((id) => !awaitingModel.has(id)) : [],
     ),
-    // The count is that of the filter on Jobs, so it includes the jobs with an item of their own.
-    ...group('held', 'notice', held.some(({ id }) => !wanted.has(id)) ? held.map(({ id }) => id) : []),
+    ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) =>
+      beingCancelled.has(job) ? [] : heldItem(shop, printer, job),
+    ),
+    // The notice lists every held job, even one with an item of its own, so that its count matches the filter on Jobs.
+    ...jobsItem(
+      'held',
+      'notice',
+      held.some(({ id }) => !withOwnItem.has(id)) ? held.map(({ id }) => id) : [],
+    ),
     ...(plan.stock?.colours ?? []),
     ...stockItems(shop, plan, now),
     ...(hasPrinters ? settingsItems(shop) : []),
@@ -60,7 +71,7 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   const printer = shop.printers.get(printerId);
   const job = shop.jobs.get(jobId);
   if (!printer || !job || !isOnHold(job)) return [];
-  // The question about a refund stands for the jobs that wait for its answer.
+  // While an order waits for the answer about a refund, its held jobs need no item of their own.
   const order = shop.orders.get(job.order ?? '');
   if (order && undecidedOf(order).length > 0) return [];
   const cause = failureHold(job, settingsOf(shop)) ?? { code: job.heldBy === null ? 'held' : 'stopped' };
@@ -72,7 +83,7 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   };
 }
 
-/** A bought part that lasts longer is only on the list of things to buy. */
+/** A bought part is on Today if it is below its reorder level or will run out within 3 days: at 70 a week, below 30. */
 const URGENT_WEEKS = 3 / 7;
 
 function stockItems(shop: Shop, { stock }: AttentionPlan, now: number): AttentionItem[] {

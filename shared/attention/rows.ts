@@ -1,4 +1,4 @@
-/** The rows of Today. Every count of what needs a person is a count of these. */
+/** Groups items into the rows of Today. Every count of what needs a person counts rows, not items. */
 import type { AttentionItem, Severity } from './item.ts';
 
 /** A printer has one row, which shows its next step. Any other item has a row of its own. */
@@ -6,15 +6,16 @@ export const rowId = ({ id, subject }: AttentionItem): string =>
   subject.type === 'printer' ? `printer/${subject.id}` : id;
 
 /**
- * Returns the first item of each row. The row for filament to buy stands for the printers that wait for it.
+ * Returns the first item of each row. While there is a row for filament to buy, the printers that wait for that
+ * filament get none.
  * @param items worst first
  */
 export function leadingItems(items: readonly AttentionItem[]): AttentionItem[] {
   const hasShortage = items.some((item) => item.kind === 'stock' && item.shortages.length > 0);
-  const own = items.filter(
+  const shown = items.filter(
     ({ kind, action }) => !(hasShortage && kind === 'waiting' && action === 'reorder'),
   );
-  return [...Map.groupBy(own, rowId).values()].flatMap(([first]) => first ?? []);
+  return [...Map.groupBy(shown, rowId).values()].flatMap(([first]) => first ?? []);
 }
 
 export function countRows(items: readonly AttentionItem[]): Record<Severity, number> {

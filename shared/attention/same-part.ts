@@ -1,4 +1,7 @@
-/** Asks whether new files are a part for other printers, the same shape again, or a new version of it. */
+/**
+ * Asks how new files relate to an existing part: plates for other printers, the same shape sliced again, or a new
+ * version.
+ */
 import type { SingleInput } from '../domain/commands.ts';
 import { isOwned, waitingCopies } from '../domain/jobs/schema.ts';
 import { jobPlatesOf } from '../domain/jobs/plates.ts';
@@ -41,12 +44,12 @@ export function suggestionItems(shop: Records): ItemOf<'samePart'>[] {
   const found = suggestions(shop, mayCorrectIn(shop));
   return [
     ...found.flatMap((matches) => suggestionItem(shop, matches, jobsOf, oldPartsOf)),
-    ...shop.parts.values().flatMap((part) => doubtItems(shop, part, oldPartsOf)),
+    ...shop.parts.values().flatMap((part) => replacedPlateItems(shop, part, oldPartsOf)),
   ];
 }
 
 /**
- * The question about these parts, whatever their names.
+ * The question whether these parts are the same, even if their names do not suggest it.
  * @param parts the one that has the older files comes first
  */
 export function questionAbout(shop: Records, parts: readonly string[]): ItemOf<'samePart'> | undefined {
@@ -56,8 +59,11 @@ export function questionAbout(shop: Records, parts: readonly string[]): ItemOf<'
   return [suggestionItem(shop, [matchOf(shop, part, others)], jobsIn(shop), oldPartsIn(shop))].flat()[0];
 }
 
-/** The watched folder and scripts replace a plate at once. What else the part has waits for a person's word. */
-function doubtItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'samePart'>[] {
+/**
+ * A watched folder or a script replaces a plate without asking. This asks afterwards whether that was a new version,
+ * which would outdate the part's other plates and its stock.
+ */
+function replacedPlateItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'samePart'>[] {
   if (!part.plates.some(({ mayBeNewVersion }) => mayBeNewVersion)) return [];
   const { id, name } = part;
   const all = platesOf(shop, part);
@@ -72,7 +78,7 @@ function doubtItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'
       id: `samePart/${id}/replaced`,
       action: 'merge',
       parts: [id],
-      ...describe(plates),
+      ...filesAndModels(plates),
       replaces: null,
       copies: 0,
       kept: all.length - plates.length,
@@ -84,7 +90,7 @@ function doubtItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'
   ];
 }
 
-const describe = (plates: readonly LibraryPlate[]) => ({
+const filesAndModels = (plates: readonly LibraryPlate[]) => ({
   files: distinct(plates.map(({ file }) => file)).map(({ id, name }) => ({ id, name })),
   models: distinct(plates.flatMap(({ file }) => file.printerModel ?? [])),
 });
@@ -105,10 +111,10 @@ function suggestionItem(
   const models = others.flatMap(({ model }) => shop.files.get(model?.fileId) ?? []);
   const added = others.flatMap((part) => platesIfCurrent(shop, part).filter(({ slice }) => !slice));
   const replacing = matches.flatMap(({ revisions }) => revisions.flatMap((versions) => versions.slice(1)));
-  const work = matches.map((match) => workOf(shop, match, jobsOf));
+  const affected = matches.map((match) => affectedJobsOf(shop, match, jobsOf));
   const isVersion = matches.some((match) => mayBeVersion(shop, match));
   const waiting =
-    models.length > 0 ? jobsOf(first.part).filter(isWaiting) : work.flatMap((entry) => entry.waiting);
+    models.length > 0 ? jobsOf(first.part).filter(isWaiting) : affected.flatMap((entry) => entry.waiting);
   const copies = sumBy(waiting, waitingCopies);
   const isAwaited = matches.some((match) => suppliesOrder(shop, match));
   const isWanted = isVersion && matches.some(({ part }) => isOrderedOrSold(shop, part));
@@ -116,12 +122,12 @@ function suggestionItem(
   const canMerge =
     parts.filter(({ model }) => model).length <= matches.length &&
     others.every(({ supersededBy }) => !supersededBy);
-  const withdrawn = work.flatMap(withdrawals);
+  const cancellations = affected.flatMap(cancelExtraCommands);
   const revise = (oldPartsGood: boolean) => [
-    ...withdrawn,
+    ...cancellations,
     ...matches.flatMap((match) => revisionCommands(shop, match, oldPartsGood)),
   ];
-  const { files, models: printerModels } = describe(added);
+  const { files, models: printerModels } = filesAndModels(added);
   return {
     ...about('samePart', isTask ? 'task' : 'notice', { type: 'part', id, name }),
     ...(models.length > 0 && { id: `samePart/${id}/model` }),
@@ -137,7 +143,7 @@ function suggestionItem(
       (plate) => !first.revisions.flat().some((revision) => isSamePlate(revision, plate)),
     ).length,
     affectsWork: isTask || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
-    yes: canMerge ? [...withdrawn, ...matches.flatMap((match) => mergeCommands(shop, match))] : [],
+    yes: canMerge ? [...cancellations, ...matches.flatMap((match) => mergeCommands(shop, match))] : [],
     no: others.flatMap((other) =>
       other.supersededBy ? [] : { type: 'part.edit', id: other.id, distinct: true },
     ),
@@ -178,10 +184,16 @@ function mergeCommands(shop: Records, { part, others, revisions }: Match): Singl
   return [{ type: 'part.merge', ...merge }, ...revisions.flatMap(revise)];
 }
 
-/** `waiting` would print a plate that is replaced. `extra` only came with the files that replace it. */
-type Work = Readonly<{ waiting: readonly Job[]; extra: readonly Job[] }>;
+/**
+ * The `waiting` jobs would print a plate that is being replaced. The `extra` jobs were only created along with the new
+ * files.
+ */
+type AffectedJobs = Readonly<{ waiting: readonly Job[]; extra: readonly Job[] }>;
 
-/** Whether a job is as a drop, a slicer or the watched folder creates it. With any other, somebody asked for more. */
+/**
+ * Whether a job is just the single copy that a drop, a slicer or a watched folder creates. Anything more was a person's
+ * request.
+ */
 const cameWithFile = (job: Job) =>
   job.status !== 'Cancelled' &&
   !isOwned(job) &&
@@ -189,11 +201,15 @@ const cameWithFile = (job: Job) =>
   job.parts === null &&
   job.customer === '';
 
-function workOf(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, match: Match, jobsOf: JobsOf): Work {
+function affectedJobsOf(
+  shop: Pick<Shop, 'parts' | 'files' | 'orders'>,
+  match: Match,
+  jobsOf: JobsOf,
+): AffectedJobs {
   const { part, others, revisions } = match;
   const jobs = [part, ...others].flatMap(jobsOf);
   const waiting = new Set<Job>();
-  // The order gets a job of its own.
+  // If the new plate supplies an order, that order gets its own job, so the one that came with the file is extra.
   const extra = new Set(suppliesOrder(shop, match) ? others.flatMap(jobsOf).filter(cameWithFile) : []);
   for (const versions of revisions) {
     const outdated: Job[] = [];
@@ -208,8 +224,11 @@ function workOf(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, match: Match, jo
   return { waiting: [...waiting], extra: [...extra] };
 }
 
-/** A correction is not more work: its own job is cancelled, or counts as a waiting copy if it has started. */
-function withdrawals({ waiting, extra }: Work): SingleInput[] {
+/**
+ * Keeps a corrected file from adding to the work. If 5 copies wait and the correction came with a job for 1, that job
+ * is cancelled. If it has started already, the 5 become 4.
+ */
+function cancelExtraCommands({ waiting, extra }: AffectedJobs): SingleInput[] {
   const unstarted = extra.filter(isWaiting);
   const commands = unstarted.map(({ id }): SingleInput => ({ type: 'job.cancel', id }));
   const job = waiting.find((candidate) => !isOwned(candidate) && candidate.parts === null);

@@ -33,7 +33,7 @@ export function slotQuestions(shop: Shop, id: string): readonly SlotQuestion[] {
   const printer = shop.printers.get(id);
   if (printer === undefined) return [];
   const slots = recordedSlots(shop, printer);
-  // Without a spool on record that it could be, the answer matters only to automatic dispatch.
+  // Unlinked filament is asked about if a spool on the shelf could be it, or if auto-start needs to know what it is.
   const isUnlinked = (state: SlotState) =>
     (state.tray?.loaded === true || (state.content !== null && !isIdleHolder(state.tray, slots))) &&
     ((printer.autoDispatch && !state.unrecorded) ||

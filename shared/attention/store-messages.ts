@@ -34,7 +34,7 @@ export function formatStoreItem(
       t('stores.attention.missed'),
       t('stores.attention.missedOrders', { from: day(item.from), to: day(item.to) }),
     ];
-  // Each has to be looked up, so none is left out.
+  // All the orders are listed, because a person has to look each one up in the store.
   const orders = andList(item.orders.map(({ name }) => name));
   if (item.kind === 'paymentMethod')
     return [

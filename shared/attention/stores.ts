@@ -6,9 +6,9 @@ import { hostOf, NoticeReason, type Store } from '../domain/stores/schema.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { about, type AttentionItem, type Subject } from './item.ts';
 
-/** Nothing is lost while a store is away for a time, so a short outage needs nobody. */
+/** Other problems are listed only after this long, since no order is lost during an outage. */
 const GRACE_MS = 10 * MINUTE_MS;
-/** These do not pass by themselves. */
+/** The problems that do not go away by themselves, and so are listed at once. */
 const LASTING: readonly string[] = ['unauthorized', 'rejected', 'secretMissing', 'tooManyOrders'];
 
 const named = ({ order, number }: Store['notices'][number]) => ({ id: order, name: number });

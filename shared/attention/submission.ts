@@ -1,4 +1,4 @@
-/** What an approver needs to know of a print that somebody has sent. */
+/** What an approver needs to know about a submitted print. */
 import { z } from 'zod';
 import { senderName } from '../domain/access/names.ts';
 import { waitingCopies, waitingParts } from '../domain/jobs/schema.ts';

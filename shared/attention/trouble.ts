@@ -22,9 +22,9 @@ export function findTrouble(input: AttentionInput): AttentionItem[] {
   const items = attentionItems(input);
   const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
   return [
-    // A dead spare workstation is only a task, but nobody may have noticed it.
+    // An unreachable workstation without a vote is only a task, but is included because nobody may have noticed it.
     ...items.filter(({ kind, severity }) => severity === 'trouble' || kind === 'workstationDown'),
-    // A fault's item also stands for the print that the fault has ended.
+    // A print that a fault has ended needs no item beside the fault's.
     ...unrecordedFailures(input).filter(({ subject }) => !faulty.has(subject.id)),
   ];
 }

@@ -25,7 +25,7 @@ export type Records = StockRecords;
 
 export const namedPlate = ({ fileId, plateIndex }: LibraryPlate) => ({ fileId, plate: plateIndex });
 
-/** Answers the questions about many parts from one pass over the orders. */
+/** Returns a function that finds a part's orders. The orders are indexed once, on first use. */
 function ordersByPart({ orders }: Records): (part: Part) => readonly Order[] {
   let byPart: Map<string, Readonly<{ order: Order }>[]> | undefined;
   const uses = () =>
@@ -47,7 +47,11 @@ export const isOrderedOrSold = (shop: Records, part: Part): boolean =>
       (order) => !isClosed(order) && order.items.some((item) => item.part === part.id && item.wanted > 0),
     );
 
-/** Customers send different models under one name, such as `part.stl`, and many shops keep a model beside its plates. */
+/**
+ * Returns a function that says whether a model may be a correction of an older part with the same name. A name alone
+ * says little: two customers may both send `part.stl`, and many shops keep a model beside its plates. So an ordered
+ * model must share a customer with the older part.
+ */
 export function mayCorrectIn(shop: Records): (model: Part, older: Part) => boolean {
   const ordersOf = ordersByPart(shop);
   return (model, older) => {
@@ -57,7 +61,10 @@ export function mayCorrectIn(shop: Records): (model: Part, older: Part) => boole
   };
 }
 
-/** Plates for other printers are the same design, unless their name says otherwise. */
+/**
+ * Whether new files may be a new version of a part. Plates for other printers count as the same design, unless their
+ * name has another version mark, such as `v2`.
+ */
 export function mayBeVersion(shop: Pick<Shop, 'parts' | 'files'>, { part, others }: Match): boolean {
   const current = platesOf(shop, part);
   const marks = [part.name, ...current.map(({ file }) => partName(file.name, file))].map(versionMarkOf);
@@ -96,7 +103,10 @@ export function oldVersionItem(
   };
 }
 
-/** Of several corrections, the last one counts, and the others become earlier versions too. */
+/**
+ * The commands that make the new files the part's next version. If there are several corrections, the last one wins,
+ * and the others become earlier versions too.
+ */
 export function revisionCommands(
   shop: Records,
   { part, others, revisions }: Match,

@@ -1,4 +1,4 @@
-/** The shop's own trouble. */
+/** The items about the workstations: a read-only shop, one that is down, their warnings and requests to join. */
 import { isOffline, isSerious, unwrapWarning } from '../contract/health-messages.ts';
 import type { Health, Member } from '../contract/health.ts';
 import { about, type AttentionItem, SHOP } from './item.ts';
@@ -11,7 +11,7 @@ export function workstationItems({
   membership,
 }: Health): AttentionItem[] {
   const items: AttentionItem[] = [];
-  // The banner of a workstation that has just come back says enough.
+  // A workstation that is rejoining shows a banner, and needs no item as well.
   if (mode === 'readOnly' && !warnings.some(({ code }) => code === 'rejoining'))
     items.push({ ...about('readOnly', 'trouble', SHOP), action: 'openShop', waitingFor });
   for (const { id, name, leaving, voter, pinned } of mode === 'starting' ? [] : members.filter(isOffline))

@@ -7,20 +7,20 @@ import { directStart, type Start } from './direct-start.ts';
 
 type Answer = Readonly<{ print: string; releases: boolean }>;
 
-/** The shop as it will be after the answer, as far as that decides a start. */
-function answered<S extends Shop>(shop: S, { print: id, releases }: Answer): S {
+/** The records as they will be after the answer, in just the fields that decide whether the job can start again. */
+function afterAnswer<S extends Shop>(shop: S, { print: id, releases }: Answer): S {
   const print = shop.prints.get(id);
   const printer = shop.printers.get(print?.printer);
   const job = shop.jobs.get(print?.job);
   if (!print || !printer) return shop;
-  const ends = printer.print === id;
+  const endsPrint = printer.print === id;
   const printers = new Map(shop.printers).set(printer.id, {
     ...printer,
-    ...(ends && { print: null, state: NEEDS_CLEARING }),
+    ...(endsPrint && { print: null, state: NEEDS_CLEARING }),
     ...(releases && { fault: null }),
   });
   const jobs = new Map(shop.jobs);
-  if (job) jobs.set(job.id, { ...job, running: job.running - Number(ends) });
+  if (job) jobs.set(job.id, { ...job, running: job.running - Number(endsPrint) });
   return { ...shop, printers, jobs };
 }
 
@@ -28,7 +28,7 @@ function answered<S extends Shop>(shop: S, { print: id, releases }: Answer): S {
 export function useStartAgain({ id: print, printer, job }: Print, releases: boolean): Start | null {
   const { tables } = useQueueShop();
   return useMemo(
-    () => directStart(answered(tables, { print, releases }), printer, job),
+    () => directStart(afterAnswer(tables, { print, releases }), printer, job),
     [tables, print, releases, printer, job],
   );
 }

@@ -48,9 +48,9 @@ function update(): void {
   const now = Date.now();
   const states = [...statuses.values()].map(statusKey).join();
   const tick = Math.floor(now / TICK_MS);
-  const next = [shop, health, identity, states, tick, lacksSteps, ...Object.values(plan)];
-  if (next.every((input, index) => input === inputs[index])) return;
-  inputs = next;
+  const latestInputs = [shop, health, identity, states, tick, lacksSteps, ...Object.values(plan)];
+  if (latestInputs.every((input, index) => input === inputs[index])) return;
+  inputs = latestInputs;
 
   const known = new Map(items.map((item) => [item.id, item]));
   const found = attentionItems({ shop, statuses, health, now, plan, allows: allowsFor(identity) })

@@ -1,4 +1,4 @@
-/** The buttons of Today's rows that lead elsewhere. */
+/** The buttons that many of Today's rows share. */
 import type { ReactNode } from 'react';
 import type { Requirement } from '#shared/contract/requirements.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
@@ -33,7 +33,7 @@ type RunsProps = Readonly<{
   kind?: 'primary';
   /** The job that the command starts. */
   job?: string | undefined;
-  /** Whether the command is not known in full yet. */
+  /** Shows the button as busy, because its command is not known in full yet. */
   waits?: boolean;
   children: ReactNode;
 }>;
@@ -42,7 +42,7 @@ export function Runs({ needs, command, printer, icon, kind, job = '', waits = fa
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>
-    [...byKey.values()].some((candidate) => JSON.stringify(candidate) === text),
+    [...byKey.values()].some((pending) => JSON.stringify(pending) === text),
   );
   return (
     <Allowed needs={needs}>

@@ -70,15 +70,15 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
   const { decimal } = useSchemas();
   const client = useClients().printers;
   const { id } = current;
-  // The command names what the person saw, so that it is refused if someone else was quicker.
-  const [seen] = useState(() => {
+  // The command uses the records as they were when the dialog opened, so it is refused if someone else has acted since.
+  const [atOpen] = useState(() => {
     const shop = getLiveShop();
     const live = livePrinter(shop, current);
     const feeds = feedsOf(shop.tables, current, live.status);
     const likeliest = runOutFeed(shop.tables, current, live.status);
-    const isMeant = (feed: Feed) =>
+    const isRequested = (feed: Feed) =>
       slot === undefined ? feed.slot === likeliest.slot && feed.from === likeliest.from : feed.slot === slot;
-    const first = Math.max(0, feeds.findIndex(isMeant));
+    const first = Math.max(0, feeds.findIndex(isRequested));
     const wrong = live.status?.state === 'paused' ? wrongMaterial(shop.tables, current, live.status) : null;
     const openedAt = Date.now();
     const valuesFor = (index: number): Values => {
@@ -95,7 +95,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       const initial = { ...values, ...filamentValues(translator, shop.tables, current, feed), anyway: '' };
       const spool = values.spool || (isUnrecorded ? NO_RECORD : '');
       if (!wrong || feed.slot !== likeliest.slot) return { ...initial, spool };
-      // The form starts from what is in the printer, so that the person is asked about it.
+      // If the printer holds the wrong material, the form starts with that, so that the person sees the warning.
       const isLoaded = (choice: string) =>
         mismatchOf(shop.tables, live, feed, { spool: choice })?.kind === 'material';
       const loaded = [current.loaded[(feed.slot ?? 0) - 1] ?? '', spool].find(isLoaded);
@@ -107,8 +107,8 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
     };
     return { live, feeds, first, likeliest, valuesFor, target: controlTargetOf(live) };
   });
-  const { live, feeds, first, valuesFor, target } = seen;
-  const feedOf = (values: Partial<Values>) => feeds[Number(values.feed)] ?? seen.likeliest;
+  const { live, feeds, first, valuesFor, target } = atOpen;
+  const feedOf = (values: Partial<Values>) => feeds[Number(values.feed)] ?? atOpen.likeliest;
   const canResume = useLivePrinter(id, (now) => {
     const { actions, file } = controlTargetOf(now);
     return actions.includes('resume') && file === target.file;
@@ -161,7 +161,8 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
               }
             : state;
         }
-        // Nobody changes a spool that is feeding, so this one has been there all along.
+        // The printer is printing from a slot without a spool on record, so this spool was in it all along, and is only
+        // linked.
         if (from === null && live.status?.state === 'printing')
           return allOf(add, { type: 'spool.move', id: spool, printer: id, slot });
         return allOf(
@@ -180,12 +181,12 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
           startOf({ feed, spool })?.command,
         );
       }}
-      // The change stands whatever the printer answers, and the task that remains is only to resume.
+      // The change stays saved even if the printer does not resume. Today then only asks for it to be resumed.
       after={async ({ resume }) =>
         resume === 'yes' && canResume && client.control(target, { action: 'resume' }, `printer:${id}`)
       }
     >
-      <ChangeFields {...seen} current={current} feedOf={feedOf} isCounted={isCounted} />
+      <ChangeFields {...atOpen} current={current} feedOf={feedOf} isCounted={isCounted} />
       {canResume && <CheckboxField name="resume" label={t('tasks.spool.resume')} />}
     </CommandForm>
   );
@@ -285,7 +286,10 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
   );
 }
 
-/** A tray's tag may link the new spool while the dialog is open. That leaves the old one to be retired. */
+/**
+ * Whether someone else has changed the spool since the dialog opened. A spool that was linked by its tag does not
+ * count, since the old one still has to be retired.
+ */
 const isReplaced = (occupant: string | null, { from, next }: Feed, spools: Shop['spools']) =>
   spools.get(from)?.retired === true ||
   (occupant !== null && occupant !== from && occupant !== next && spools.get(occupant)?.tag === '');

@@ -17,12 +17,12 @@ import { resolveSpool } from '../filament/new-spool.ts';
 import { useWaitsForSpool } from './spool-start.ts';
 import { FilamentFields, filamentValues, requireFilaments } from './filament-fields.tsx';
 
-/** Says what the slots hold already, where the printer's report and the records leave that open. */
+/** Asks what the slots hold, where neither the printer's report nor the records settle that. */
 export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slot?: number | undefined }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { id } = printer;
-  // The command names what the person saw, so that it is refused if someone else was quicker.
+  // The command uses the slots as they were when the dialog opened, so it is refused if someone else has acted since.
   const [rows] = useState(() => slotChoices(useReplica.getState().tables, printer, slot));
   const tables = useReplica((replica) => replica.tables);
   const answers = (values: Partial<Values>) =>

@@ -6,10 +6,10 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import type { OpenDialog } from '../../store/ui-store.ts';
 
 /**
- * The dialog that asks what the records need to know about a control: why a print is cancelled, or which spool it
- * resumes on. Null if there is nothing to ask, or the answer could not be saved.
+ * The dialog to open instead of sending a control: it asks why a print is cancelled, or which spool it resumes with.
+ * Null if there is nothing to ask, or if the shop is read-only and could not save the answer.
  */
-export function taskBehind(action: ControlAction, id: string): OpenDialog | null {
+export function dialogForControl(action: ControlAction, id: string): OpenDialog | null {
   const { tables, statuses } = getLiveShop();
   const printer = tables.printers.get(id);
   const status = statuses.get(id);

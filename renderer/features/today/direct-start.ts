@@ -1,4 +1,7 @@
-/** The starts that a button makes. Each names its job, so a change of plan cannot start another in its place. */
+/**
+ * The starts that a button can make in one click. Each names its job, so a change of plan cannot start another in its
+ * place.
+ */
 import { useMemo } from 'react';
 import type { NextJob } from '#shared/dispatch/schedule.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
@@ -62,9 +65,9 @@ export function plannedStart(shop: Shop, printer: Printer, next: NextJob | undef
 
 export type Loaded = Readonly<{ slot: number; spool: string | undefined }>;
 
-/** Whether this spool is all that a planned change loads. With any other, the start of its job would be refused. */
+/** Whether loading this one spool completes a planned change. Otherwise, the start of the planned job would be refused. */
 export const isWholeChange = (planned: readonly Loaded[], { slot, spool }: Loaded): boolean =>
-  planned.every((assignment) => assignment.slot === slot && assignment.spool === spool);
+  planned.every((load) => load.slot === slot && load.spool === spool);
 
 /**
  * What an automatic printer starts as soon as its plate is confirmed, or null if that is not certain. Undefined until

@@ -67,7 +67,7 @@ export function FailureDialog({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** Leads through a fault, and asks about the print that it has ended. */
+/** Guides a person through releasing a fault, and asks about the print that the fault ended, if any. */
 export function FaultDialog({ printer }: Readonly<{ printer: Printer }>) {
   const [id] = useState(() => {
     const print = printOnPlate(useReplica.getState().tables, printer);
@@ -80,19 +80,19 @@ export function FaultDialog({ printer }: Readonly<{ printer: Printer }>) {
 function Release({ printer }: Readonly<{ printer: Printer }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const [seen] = useState(printer);
-  const needsRestart = useNeedsRestart(seen.id);
+  const [printerAtOpen] = useState(printer);
+  const needsRestart = useNeedsRestart(printerAtOpen.id);
   return (
     <CommandForm
-      title={t('tasks.release.title', { printer: seen.id })}
-      description={formatFault(translator, seen)}
+      title={t('tasks.release.title', { printer: printerAtOpen.id })}
+      description={formatFault(translator, printerAtOpen)}
       submit={t('tasks.release.submit')}
       isBlocked={() => needsRestart}
       schema={z.object({})}
       defaults={{}}
-      command={() => releaseCommand(seen)}
+      command={() => releaseCommand(printerAtOpen)}
     >
-      <FaultSteps printer={seen.id} />
+      <FaultSteps printer={printerAtOpen.id} />
     </CommandForm>
   );
 }
@@ -106,8 +106,8 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const client = useClients().printers;
   const { id } = print;
   const job = useRecord('jobs', print.job);
-  // The command names what the person saw, so that it is refused if someone else was quicker.
-  const [seen] = useState(printer);
+  // The command uses the printer as it was when the dialog opened, so it is refused if someone else has acted since.
+  const [printerAtOpen] = useState(printer);
   const [stage] = useState((): keyof typeof STAGES => {
     if (print.outcome !== 'running') return print.outcome === 'failed' ? 'failed' : 'stopped';
     return endsByHand(useReplica.getState().tables, print) ? 'byHand' : 'running';
@@ -128,20 +128,20 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const otherPrints = (job?.running ?? 0) - Number(print.outcome === 'running');
   const usage = useEndingUsage(job, false);
   const estimates = stage === 'byHand' ? usage.values(print) : {};
-  const again = useStartAgain(print, releases);
+  const restart = useStartAgain(print, releases);
   const scope = `print:${id}`;
 
   /** What the answer does besides recording why. */
-  const planOf = (values: Partial<Values>) => {
+  const effectsOf = (values: Partial<Values>) => {
     const endsJob = values.reason === NOT_NEEDED && job?.completedAt === null;
     const retry = canRetry && mayRetry(values.reason) && values.retry === 'yes';
     const cleared = Boolean(plate) && values.cleared === 'yes';
-    // Any other answer changes the queue, so the next job is left to auto-start and not named.
-    return { retry, endsJob, cleared, start: cleared && retry ? again : null };
+    // Only a retry names the job that starts. Any other answer changes the queue, so the choice is left to auto-start.
+    return { retry, endsJob, cleared, start: cleared && retry ? restart : null };
   };
 
   const labelOf = (values: Partial<Values>) => {
-    const { retry, endsJob, cleared, start } = planOf(values);
+    const { retry, endsJob, cleared, start } = effectsOf(values);
     if (endsJob) return t(cleared ? 'tasks.failure.clearCancelJob' : 'jobs.cancel');
     if (stage === 'running') return t('live.actions.cancel');
     if (releases)
@@ -151,9 +151,11 @@ function Failure({ print, printer, releases = false }: FailureProps) {
     return t(retry ? 'tasks.failure.queue' : 'tasks.failure.save');
   };
 
-  // Stopping needs no majority, so it goes first. If the answer cannot be saved, it is asked for again later.
+  // Cancelling at the printer works without a majority, so it goes first. If the answer cannot be saved, Today asks
+  // again.
   const stop = async ({ retry }: Readonly<{ retry: string }>) => {
-    // This answer stops the print and holds its job in one step, so the copy cannot start elsewhere in between.
+    // Without a retry, the command itself stops the print and holds its job, so the copy cannot start elsewhere in
+    // between.
     const holdsJob = retry !== 'yes' && print.attempt !== null;
     if (holdsJob || print.outcome !== 'running' || target === undefined) return true;
     return client.control(target, { action: 'cancel' }, scope);
@@ -164,7 +166,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
     <CommandForm
       title={t(releases ? 'tasks.release.title' : title, { printer: printer.id })}
       {...(stage === 'byHand' && { description: t('tasks.failure.stopFirst') })}
-      {...(releases && { description: formatFault(translator, seen) })}
+      {...(releases && { description: formatFault(translator, printerAtOpen) })}
       submit={<Label of={labelOf} />}
       isBlocked={() => releases && needsRestart}
       danger={stage === 'running'}
@@ -178,7 +180,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
         cleared: releases ? '' : 'yes',
       }}
       command={({ materials, ...values }, changed) => {
-        const { retry, endsJob, cleared, start } = planOf(values);
+        const { retry, endsJob, cleared, start } = effectsOf(values);
         const answer = (): (SingleInput | false | null)[] => {
           if (values.reason === GOOD) return [{ type: 'print.correct', id, outcome: 'done' }];
           const reason = values.reason === 'other' ? values.note : t(`parts.reasons.${values.reason}`);
@@ -201,14 +203,14 @@ function Failure({ print, printer, releases = false }: FailureProps) {
         // A hold after repeated failures has its own button.
         const clear = cleared && ({ type: 'printer.clear', id: printer.id, after: plate?.after } as const);
         const resume = retry && wasHeld && job && ({ type: 'job.hold', id: job.id, held: false } as const);
-        return allOf(...answer(), resume, releases && releaseCommand(seen), clear, start?.command);
+        return allOf(...answer(), resume, releases && releaseCommand(printerAtOpen), clear, start?.command);
       }}
       before={stage === 'running' ? stop : undefined}
     >
       <AlreadyDone when={print.resolution !== null || (stage !== 'running' && print.outcome === 'done')} />
-      {releases && <FaultSteps printer={seen.id} />}
+      {releases && <FaultSteps printer={printerAtOpen.id} />}
       <PrintSummary print={print} />
-      {/* A fault is the reason, unless it came when the parts were nearly done. */}
+      {/* After a fault, the reason is known. It is asked for only if the parts may be whole all the same. */}
       {(!releases || mayBeWhole(print)) && <ReasonFields reasons={reasons} isHeld={wasHeld} />}
       {stage === 'byHand' && <UsageFields print={print} defaults={estimates} hint={usage.hint(print)} />}
       {canRetry && <RetryField />}

@@ -1,4 +1,4 @@
-/** What to do about a printer that a fault holds, in the order of the guide. */
+/** The steps to release a printer that is held after a fault, in the same order as in the guide. */
 import { formatPrinterFault } from '#shared/contract/printer-messages.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
 import type { Printer } from '#shared/domain/model.ts';
@@ -14,7 +14,10 @@ import { useSender } from '../printers/controls/use-sender.ts';
 export const releaseCommand = ({ id, fault, connection }: Printer) =>
   ({ type: 'printer.release', id, fault: fault ?? undefined, after: connection?.lastPrint }) as const;
 
-/** Whether the firmware has halted and can be restarted from here. That ends a print, so it must have stopped already. */
+/**
+ * Whether the firmware has halted and can be restarted from here. A restart would end a print, so it is offered only in
+ * the `error` state.
+ */
 export const useNeedsRestart = (printer: string): boolean =>
   useLivePrinter(
     printer,

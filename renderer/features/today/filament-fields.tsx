@@ -12,7 +12,7 @@ import { TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
-import { filamentFor, isDescribed } from './spool-change.ts';
+import { filamentFor, needsDescription } from './spool-change.ts';
 
 export const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
 
@@ -20,7 +20,7 @@ export const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
 export function requireFilaments(values: Readonly<Record<string, unknown>>, context: z.RefinementCtx): void {
   for (const [name, value] of Object.entries(values)) {
     const slot = /^(?:material|colour)(\d*)$/.exec(name)?.[1];
-    if (slot !== undefined && isDescribed(String(values[`spool${slot}`])) && String(value).trim() === '')
+    if (slot !== undefined && needsDescription(String(values[`spool${slot}`])) && String(value).trim() === '')
       context.addIssue({ code: 'custom', path: [name], params: { reason: 'empty' } });
   }
 }
@@ -30,7 +30,10 @@ export const formatFilament = (translator: Translator, { material, colour }: Pri
   colour: formatMaterial(translator, { colour }),
 });
 
-/** The values of `FilamentFields`: what the running print takes from the slot, or else what that is known to hold. */
+/**
+ * The initial values of `FilamentFields`: the filament that the running print takes from the slot, or else what the
+ * slot is known to hold.
+ */
 export function filamentValues(
   translator: Translator,
   shop: Shop,
@@ -48,7 +51,7 @@ export function filamentValues(
 /** Asks for the material and colour, if the choice has none. */
 export function FilamentFields({ slot = '' }: Readonly<{ slot?: number | '' }>) {
   const { t } = useTranslator();
-  if (!isDescribed(useWatch<Values>({ name: `spool${slot}` }))) return null;
+  if (!needsDescription(useWatch<Values>({ name: `spool${slot}` }))) return null;
   return (
     <>
       <MaterialField name={`material${slot}`} label={t('forms.fields.material')} width={3} />

@@ -21,10 +21,10 @@ export function FinishingNext() {
         const printer = tables.printers.get(id);
         const external = printer?.connection?.external;
         const isRunning = entry !== undefined && (entry.print !== null || entry.job === null);
-        const isMoving = printer?.connection
+        const isProgressing = printer?.connection
           ? statuses.get(id)?.state === 'printing'
           : (entry?.endAt ?? 0) > (forecast?.now ?? 0);
-        if (!isRunning || !isMoving || !entry.estimated) return [];
+        if (!isRunning || !isProgressing || !entry.estimated) return [];
         const print = tables.prints.get(entry.print ?? external?.print);
         const name = print ? nameOfPrint(tables, print) : runName(external?.file ?? '');
         return {

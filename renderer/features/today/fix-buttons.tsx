@@ -25,7 +25,7 @@ type WaitItem = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
 
 export function WaitFix({ item, roomy }: Readonly<{ item: WaitItem; roomy?: boolean }>) {
   const cause = 'wait' in item ? causeOf(item.wait) : undefined;
-  // A start is the shortest way on, and its dialog has the other fixes.
+  // If the action is a start, that button is shown, since its dialog offers the other fixes too.
   const [fix = item.action] = cause && !STARTS.has(item.action) ? fixesFor(cause) : [];
   return (
     <FixButton
@@ -40,23 +40,23 @@ export function WaitFix({ item, roomy }: Readonly<{ item: WaitItem; roomy?: bool
 
 const STARTS: ReadonlySet<Fix> = new Set(['start', 'loadFilament']);
 
-type Place = Readonly<{ job: string; printer: string }>;
+type JobOnPrinter = Readonly<{ job: string; printer: string }>;
 
 /** The buttons that remove a job's blockers on a printer, each once. */
 export function Fixes({
   blockers,
   except,
   most,
-  ...place
-}: Place & Readonly<{ blockers: readonly Blocker[]; except?: readonly Fix[]; most?: number }>) {
+  ...ids
+}: JobOnPrinter & Readonly<{ blockers: readonly Blocker[]; except?: readonly Fix[]; most?: number }>) {
   const all = blockers.flatMap((cause) => fixesFor(cause).map((fix) => ({ fix, cause })));
   return distinctBy(all, ({ fix }) => fix)
     .filter(({ fix }) => !except?.includes(fix))
     .slice(0, most)
-    .map((remedy) => <FixButton key={remedy.fix} {...remedy} {...place} />);
+    .map(({ fix, cause }) => <FixButton key={fix} fix={fix} cause={cause} {...ids} />);
 }
 
-type FixProps = Place & Readonly<{ fix: Fix; cause: Wait | Blocker | undefined; roomy?: boolean }>;
+type FixProps = JobOnPrinter & Readonly<{ fix: Fix; cause: Wait | Blocker | undefined; roomy?: boolean }>;
 
 function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): ReactNode {
   const { t } = useTranslator();
@@ -82,9 +82,9 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
         </>
       );
     case 'dismissPrompt':
-      return <Sends printer={id} action="close-prompt" label={t('controls.dismiss')} />;
+      return <ControlButton printer={id} action="close-prompt" label={t('controls.dismiss')} />;
     case 'switchOn':
-      return <Sends printer={id} action="set-power" label={t('power.switchOn')} />;
+      return <ControlButton printer={id} action="set-power" label={t('power.switchOn')} />;
     case 'reconnect':
       return (
         <DialogButton needs="printers.manage" dialog={{ form: 'printer.connect', id }}>
@@ -176,7 +176,7 @@ type StartProps = Readonly<{ job: string; printer: string }>;
 function StartJob({ job, printer }: StartProps) {
   const { t } = useTranslator();
   const start = useDirectStart(printer, job);
-  // This button does not say that the plate is clear.
+  // A start that would also confirm the plate goes through the dialog, because this label does not mention the plate.
   if (start === null || start.command.cleared)
     return <ReviewStart job={job} printer={printer} label={t('tasks.actions.start')} />;
   return (
@@ -203,19 +203,19 @@ function CoolDown({ printer }: Readonly<{ printer: string }>) {
   if (!isHeating) return null;
   return (
     <span className="task-second">
-      <Sends printer={printer} action="cool-down" label={t('controls.coolDown')} />
+      <ControlButton printer={printer} action="cool-down" label={t('controls.coolDown')} />
     </span>
   );
 }
 
-type SendsProps = Readonly<{
+type ControlProps = Readonly<{
   printer: string;
   action: 'cool-down' | 'close-prompt' | 'set-power';
   label: string;
 }>;
 
 /** Sends a control. A printer that lacks it has to be dealt with in person, so its page opens instead. */
-function Sends({ printer, action, label }: SendsProps) {
+function ControlButton({ printer, action, label }: ControlProps) {
   const { send, isSending } = useSender(printer, `printer:${printer}`);
   const isPower = action === 'set-power';
   const isOffered = useLivePrinter(printer, ({ status }) =>

@@ -14,7 +14,7 @@ import { useWaitsForSpool } from './spool-start.ts';
 export const Load = z.object({ spool: z.string(), slot: z.int(), replaces: z.string().nullable() });
 type LoadProps = Readonly<{ printer: Printer; loads: readonly z.output<typeof Load>[] }>;
 
-/** Loads several slots for the next job. It holds the suggestion still while a person fetches the spools. */
+/** `loads` is fixed when the dialog opens, so the suggestion does not change while a person fetches the spools. */
 export function LoadSpools({ printer, loads }: LoadProps) {
   const { t } = useTranslator();
   const { id } = printer;
@@ -24,7 +24,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
     rankedIds(
       tables,
       { first: [spool], like: tables.filaments.get(tables.spools.get(spool)?.filament) },
-      (choice) => !choice.spool.retired && choice.spool.printingMg === 0,
+      ({ spool: { retired, printingMg } }) => !retired && printingMg === 0,
     );
   return (
     <CommandForm

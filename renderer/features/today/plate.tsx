@@ -1,4 +1,4 @@
-/** Clearing a plate: in one click if all is well, and in a dialog that takes bad parts. */
+/** Clearing a plate: in one click if all is well, or in a dialog that records bad parts. */
 import { BrushCleaning, Minus, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
@@ -28,7 +28,7 @@ import { PrintSummary } from './print-summary.tsx';
 import { BadObjects, namesIn } from '../mixed/bad-objects.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 
-/** Says everything that confirming the plate does. */
+/** The button's label, which also says if confirming the plate starts a job or resumes auto-start. */
 function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | undefined): string {
   if (start) return t('schedule.plate.start', { name: start.name });
   return t(resumes ? 'schedule.plate.resume' : 'printers.actions.clear');
@@ -200,7 +200,7 @@ function ObjectFields({ print }: Readonly<{ print: Print }>) {
 function PartsFields({ parts }: Readonly<{ parts: number }>) {
   const { t } = useTranslator();
   const { setValue } = useFormContext<Values>();
-  const bad = useBadParts(parts);
+  const badCount = useBadParts(parts);
   const step = (by: number, Icon: typeof Plus, label: string) => (
     <button
       type="button"
@@ -208,7 +208,10 @@ function PartsFields({ parts }: Readonly<{ parts: number }>) {
       aria-label={label}
       title={label}
       onClick={() =>
-        setValue('badParts', String(clamp(bad + by, 0, parts)), { shouldDirty: true, shouldValidate: true })
+        setValue('badParts', String(clamp(badCount + by, 0, parts)), {
+          shouldDirty: true,
+          shouldValidate: true,
+        })
       }
     >
       <Icon size={16} />
@@ -220,9 +223,9 @@ function PartsFields({ parts }: Readonly<{ parts: number }>) {
         <TextField name="badParts" label={t('parts.bad')} numeric />
         {step(-1, Minus, t('tasks.plate.fewer'))}
         {step(1, Plus, t('tasks.plate.more'))}
-        <output>{t('tasks.plate.good', { count: parts - bad })}</output>
+        <output>{t('tasks.plate.good', { count: parts - badCount })}</output>
       </div>
-      {bad > 0 && <ReasonChoice />}
+      {badCount > 0 && <ReasonChoice />}
     </>
   );
 }

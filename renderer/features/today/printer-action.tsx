@@ -21,7 +21,7 @@ import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
-import { taskBehind } from './control-tasks.ts';
+import { dialogForControl } from './control-tasks.ts';
 import { WaitFix } from './fix-buttons.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
 import { ModelAnswers } from './model-answers.tsx';
@@ -59,7 +59,7 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
     case 'identity':
       return <Open href={routeHref('printers', id)} />;
     case 'offline':
-      // The printer's page offers a new address that it was found at.
+      // If the printer was found at a new address, its page offers to use that.
       return item.newAddress === null ? <Reconnect item={item} /> : <Open href={routeHref('printers', id)} />;
     case 'plug':
       if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
@@ -69,7 +69,7 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
         </DialogButton>
       );
     case 'unknownOutcome':
-      return <Settle item={item} />;
+      return <OutcomeMenu item={item} />;
     case 'failed':
       return (
         <>
@@ -149,7 +149,10 @@ function StopOldVersion({ item: { action, print, subject } }: Readonly<{ item: I
   );
 }
 
-/** One tap is too easy for a print that is known to have ended early. Its dialog still offers the choice. */
+/**
+ * Marks a failed print's parts as good in one tap. It is not offered for a print that is known to have ended early,
+ * although the dialog still has that choice.
+ */
 function PartsGood({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
   const print = useRecord('prints', id);
@@ -167,7 +170,10 @@ function PartsGood({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** A fault that holds nothing ends when the printer stops reporting it, unless its firmware has to be restarted. */
+/**
+ * A fault that has not put the printer on hold ends when the printer stops reporting it, so the button only opens the
+ * printer. If the firmware has to be restarted, it opens the dialog all the same.
+ */
 function Fault({ item: { action, subject } }: Readonly<{ item: ItemOf<'fault'> }>) {
   const { t } = useTranslator();
   const { id } = subject;
@@ -192,7 +198,7 @@ function Resume({ printer }: Readonly<{ printer: string }>) {
     setBusy(false);
   };
   const ask = (seen: ControlTarget) => {
-    const dialog = taskBehind('resume', printer);
+    const dialog = dialogForControl('resume', printer);
     if (dialog) openDialog(dialog);
     else setAsking(seen);
   };
@@ -227,7 +233,9 @@ function Resume({ printer }: Readonly<{ printer: string }>) {
   );
 }
 
-function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: ItemOf<'unknownOutcome'> }>) {
+function OutcomeMenu({
+  item: { print: summary, subject, reason },
+}: Readonly<{ item: ItemOf<'unknownOutcome'> }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const began = useReplica(({ tables }) => tables.prints.get(summary.id)?.attempt?.began);

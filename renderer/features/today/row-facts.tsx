@@ -58,7 +58,7 @@ export function LateOrder({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** Begins the row of a personalised line, whose file is recognised by this number. */
+/** The order number at the start of a row. A personalised line's file is matched to its order by this number. */
 export function OrderNumber({ id }: Readonly<{ id: string }>) {
   const order = useTable('orders').get(id);
   return (
@@ -73,7 +73,7 @@ export const needsFilament = (item: AttentionItem): item is ItemOf<'runout' | 's
   item.kind === 'runout' || (item.kind === 'spoolChange' && item.action === 'changeSpool');
 
 /** The spools that the item's dialog suggests, and where they are. */
-export function Bring({ item }: Readonly<{ item: ItemOf<'runout' | 'spoolChange'> }>) {
+export function SpoolsToBring({ item }: Readonly<{ item: ItemOf<'runout' | 'spoolChange'> }>) {
   const translator = useTranslator();
   const lines = useLivePrinter(item.subject.id, (live, shop) => {
     if (item.kind === 'spoolChange')

@@ -37,7 +37,7 @@ export function slotsToChoose(shop: Shop, printer: Printer, asked?: number): Slo
   const questions = slotQuestions(shop, printer.id).map(({ slot }) => slot);
   const isUnlinked = ({ linked, isStated, content, tray }: SlotState) =>
     !linked && !isStated && (content ?? tray?.loaded) && !isIdleHolder(tray, slots);
-  return slots.filter((slot) => slot.slot === asked || questions.includes(slot.slot) || isUnlinked(slot));
+  return slots.filter((state) => state.slot === asked || questions.includes(state.slot) || isUnlinked(state));
 }
 
 export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotChoice[] {
@@ -52,16 +52,17 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
     const likely = (tray ? likelySpools(tray, untaken) : []).filter(
       ({ spool }) => spool.printer === null || spool.id === from || spool.tag === tray?.tag,
     );
-    const isFree = !linked?.spool.printingMg;
+    const canBeReplaced = !linked?.spool.printingMg;
     const isDescribed = material !== null && hex !== null;
-    const match = likely.find((spool) => tray && hasTagOf(tray, spool)) ?? (isDescribed && onlyKind(likely));
+    const match =
+      likely.find((spool) => tray && hasTagOf(tray, spool)) ?? (isDescribed && firstIfIdentical(likely));
     const isNew = !mayHoldShelved(
       state,
       untaken.map(({ spool }) => spool),
       (id) => shop.filaments.get(id),
     );
     const answers = [
-      tray?.loaded === false && linked && isFree && UNLOAD,
+      tray?.loaded === false && linked && canBeReplaced && UNLOAD,
       match && match.spool.id,
       isDescribed && likely.length === 0 && isNew && ADD,
       !keepsSpools(shop) && NO_RECORD,
@@ -74,7 +75,7 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
       ...ids(likely),
       isDescribed && ADD,
       from,
-      isFree && NO_RECORD,
+      canBeReplaced && NO_RECORD,
       ...ids(rankSpools(spools, { material, colour: hex })),
     ];
     return {
@@ -83,13 +84,13 @@ export function slotChoices(shop: Shop, printer: Printer, asked?: number): SlotC
       tray,
       from,
       preselected,
-      offered: distinct(offered.flatMap((spool) => spool || [])),
+      offered: distinct(offered.flatMap((choice) => choice || [])),
     };
   });
 }
 
-/** The first of the spools, if nobody could tell them apart. */
-function onlyKind(spools: readonly SpoolWithFilament[]): SpoolWithFilament | undefined {
+/** The first of the spools, if all have the same filament and weight, so that it does not matter which one is chosen. */
+function firstIfIdentical(spools: readonly SpoolWithFilament[]): SpoolWithFilament | undefined {
   const kinds = spools.map(({ spool }) => `${spool.filament} ${spool.remainingMg}`);
   return distinct(kinds).length === 1 ? spools[0] : undefined;
 }

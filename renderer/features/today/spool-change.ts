@@ -15,13 +15,13 @@ import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import type { LivePrinter } from '../../store/live/live-state.ts';
 import { estimateUsedMg } from '../printers/progress-selectors.ts';
-import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
+import { bestSpool, rankSpools, type Preferences, withFilaments } from './spool-ranking.ts';
 import { filamentToAdd, NEW_FILAMENT, newSpoolOf } from '../filament/new-spool.ts';
 import { filamentsInOrder } from '../filament/selectors.ts';
 import { NO_RECORD } from './slot-choices.ts';
 
-/** Whether the choice needs a material and colour. */
-export const isDescribed = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
+/** Whether the picker's choice has no record yet, so that the form has to ask for its material and colour. */
+export const needsDescription = (spool: string | undefined) => spool === NO_RECORD || spool === NEW_FILAMENT;
 
 const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
   print?.materials.filter(
@@ -53,7 +53,13 @@ function likeliestFilament(
     .toSorted((a, b) => colourDistance(colour, a) - colourDistance(colour, b))[0];
 }
 
-function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | undefined, offersOld: boolean) {
+function rankFor(
+  shop: Shop,
+  live: LivePrinter,
+  feed: Feed,
+  suggested: string | undefined,
+  offersOld: boolean,
+) {
   const { from, next, slot } = feed;
   const printed = filamentFor(shop, live.printer, feed);
   const like = likeliestFilament(shop, from, printed);
@@ -64,7 +70,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
     spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || isPlanned(spool.id)),
   );
   const [likely] = tray && from === null ? likelySpools(tray, spools) : [];
-  const wish: Wish = {
+  const preferences: Preferences = {
     first: [suggested, next, offersOld && from, likely?.spool.printer === null && likely.spool.id].flatMap(
       (id) => id || [],
     ),
@@ -73,7 +79,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
     colour: wanted?.colour,
     neededMg: sumBy(materialsOn(live, feed), 'weightMg') * (1 - (live.status?.progress ?? 0)),
   };
-  return { wish, printed, ranked: rankSpools(spools, wish) };
+  return { preferences, printed, ranked: rankSpools(spools, preferences) };
 }
 
 /**
@@ -88,21 +94,30 @@ export function replacementsFor(
   keepsOld: boolean,
 ): string[] {
   const offersOld = keepsOld && live.status?.state === 'paused';
-  const { wish, printed, ranked } = rank(shop, live, feed, suggested, offersOld);
+  const { preferences, printed, ranked } = rankFor(shop, live, feed, suggested, offersOld);
   const ids = ranked.map(({ spool }) => spool.id);
   const unrecorded = shop.spools.get(feed.from)?.printingMg ? [] : [NO_RECORD];
-  // More of the same filament is likelier than any spool but those that would be chosen for the person.
-  const same = wish.like?.retired === false ? [newSpoolOf(wish.like.id)] : [];
-  if (printed && feed.from === null) same.push(...unrecorded);
-  if (printed && !wish.like) same.push(NEW_FILAMENT);
-  const others = ranked.findIndex((spool) => bestSpool([spool], wish) === '');
-  return distinct([...ids.toSpliced(others < 0 ? ids.length : others, 0, ...same), ...unrecorded]);
+  // A new spool of the same filament is listed right after the spools that could be preselected.
+  const sameFilament = preferences.like?.retired === false ? [newSpoolOf(preferences.like.id)] : [];
+  if (printed && feed.from === null) sameFilament.push(...unrecorded);
+  if (printed && !preferences.like) sameFilament.push(NEW_FILAMENT);
+  const firstOther = ranked.findIndex((spool) => bestSpool([spool], preferences) === '');
+  return distinct([
+    ...ids.toSpliced(firstOther < 0 ? ids.length : firstOther, 0, ...sameFilament),
+    ...unrecorded,
+  ]);
 }
 
 /** The spool to suggest after a run-out, or an empty string. */
 export function spareSpool(shop: Shop, live: LivePrinter): string {
-  const { wish, ranked } = rank(shop, live, runOutFeed(shop, live.printer, live.status), undefined, false);
-  return bestSpool(ranked, wish);
+  const { preferences, ranked } = rankFor(
+    shop,
+    live,
+    runOutFeed(shop, live.printer, live.status),
+    undefined,
+    false,
+  );
+  return bestSpool(ranked, preferences);
 }
 
 type Context = Readonly<{ suggested: string | undefined; now: number; decimal: DecimalSeparator }>;
@@ -121,16 +136,16 @@ export function changeValues(
   const hasRunOut =
     currentPrintId(printer) !== null && !feed.isFresh && (faults.includes('runout') || isPlanned);
   const isEmpty = feed.from !== null && (hasRunOut || shop.spools.get(feed.from)?.remainingMg === 0);
-  const isRefed = !isEmpty && status?.state === 'paused' && (feed.isFresh || faults.includes('filament'));
+  const mayKeepOld = !isEmpty && status?.state === 'paused' && (feed.isFresh || faults.includes('filament'));
   const nextColour = print?.materials.find(
     ({ byHand, spool }) => byHand && !print.spoolChanges.some(({ to }) => to === spool),
   );
-  const { wish, ranked } = rank(
+  const { preferences, ranked } = rankFor(
     shop,
     live,
     feed,
     suggested ?? (isEmpty ? undefined : nextColour?.spool),
-    isRefed,
+    mayKeepOld,
   );
   const job = shop.jobs.get(print?.job);
   const usedMg = materials.reduce((sum, material) => {
@@ -139,7 +154,8 @@ export function changeValues(
   }, 0);
   return {
     spool:
-      bestSpool(ranked, wish) || (isEmpty && wish.like?.retired === false ? newSpoolOf(wish.like.id) : ''),
+      bestSpool(ranked, preferences) ||
+      (isEmpty && preferences.like?.retired === false ? newSpoolOf(preferences.like.id) : ''),
     retire: isEmpty ? 'yes' : '',
     usedMg: formatNumberInput(usedMg, decimal, 1_000),
   };
@@ -155,7 +171,8 @@ export function mismatchOf(
   { spool = '', material = '', colour = '' }: Partial<Values>,
 ): Mismatch | null {
   const printed = filamentFor(shop, live.printer, feed);
-  const described = isDescribed(spool) && material.trim() !== '' ? describedAs(material, colour) : undefined;
+  const described =
+    needsDescription(spool) && material.trim() !== '' ? describedAs(material, colour) : undefined;
   const chosen =
     shop.filaments.get(shop.spools.get(spool)?.filament) ?? filamentToAdd(shop, spool) ?? described;
   if (!printed || !chosen || isLoadedInTurn(live.print, spool)) return null;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
-import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
+import { bestSpool, rankSpools, type Preferences, withFilaments } from './spool-ranking.ts';
 
 const shop = new ShopFixture().do(
   printer('P'),
@@ -15,7 +15,7 @@ const shop = new ShopFixture().do(
   { type: 'spool.move', id: 'loaded', printer: 'P' },
 );
 const like = shop.filaments.get(shop.spool('full').filament);
-const rank = (wish: Wish, only?: readonly string[]) =>
+const rank = (wish: Preferences, only?: readonly string[]) =>
   rankSpools(
     withFilaments(shop).filter(({ spool }) => only?.includes(spool.id) ?? true),
     wish,

@@ -9,8 +9,8 @@ import { byId } from '#shared/domain/text.ts';
 
 type Stock = Pick<Shop, 'spools' | 'filaments'>;
 
-/** What the spool is for. Each part is a preference, and none leaves a spool out. */
-export type Wish = Readonly<{
+/** The preferences by which spools are ranked. None of them leaves a spool out. */
+export type Preferences = Readonly<{
   /** These spools come first, in this order. */
   first?: readonly string[];
   /** The filament that the spool is to continue. */
@@ -27,11 +27,17 @@ export const withFilaments = ({ spools, filaments }: Stock): SpoolWithFilament[]
     return filament ? { spool, filament } : [];
   });
 
-/** The closest filament first. Within it: on a shelf, then the emptiest that is enough, so that leftovers get used. */
-export function rankSpools(spools: readonly SpoolWithFilament[], wish: Wish): SpoolWithFilament[] {
-  const { first = [], like, neededMg = 1 } = wish;
-  const family = like ? familyOf(like) : wish.material && materialFamily(wish.material);
-  const colour = like ? (like.hex ?? like.colour) : wish.colour;
+/**
+ * Ranks the closest filament first. Among its spools, those on a shelf come first, and then the emptiest that has
+ * enough, so that leftovers get used: for 100 g, a spool with 150 g beats one with 900 g, and both beat one with 80 g.
+ */
+export function rankSpools(
+  spools: readonly SpoolWithFilament[],
+  preferences: Preferences,
+): SpoolWithFilament[] {
+  const { first = [], like, neededMg = 1 } = preferences;
+  const family = like ? familyOf(like) : preferences.material && materialFamily(preferences.material);
+  const colour = like ? (like.hex ?? like.colour) : preferences.colour;
   const ranked = spools.map((found) => {
     const { spool, filament } = found;
     const isShort = freeOn(spool) < Math.max(1, neededMg);
@@ -63,12 +69,15 @@ export function rankSpools(spools: readonly SpoolWithFilament[], wish: Wish): Sp
 /** The ids of the spools that `accepts`, best first. By default, those are the active ones. */
 export const rankedIds = (
   stock: Stock,
-  wish: Wish,
+  preferences: Preferences,
   accepts = ({ spool }: SpoolWithFilament) => !spool.retired,
-): string[] => rankSpools(withFilaments(stock).filter(accepts), wish).map(({ spool }) => spool.id);
+): string[] => rankSpools(withFilaments(stock).filter(accepts), preferences).map(({ spool }) => spool.id);
 
-/** The spool to preselect. Another material or colour is never chosen for a person, nor a spool from another printer. */
-export function bestSpool([best]: readonly SpoolWithFilament[], { first = [], like }: Wish): string {
+/**
+ * The spool to preselect, or an empty string. Unless it is among `first`, it must be the same kind of filament and on a
+ * shelf.
+ */
+export function bestSpool([best]: readonly SpoolWithFilament[], { first = [], like }: Preferences): string {
   if (best === undefined) return '';
   const { spool, filament } = best;
   const isMatch = like && isSubstitute(like, filament) && spool.printer === null && spool.remainingMg > 0;

@@ -2,7 +2,7 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { leadingItems, rowId } from '#shared/attention/rows.ts';
 
-/** A row that is `done` only keeps the place of an item that has gone. */
+/** A row that is `done` only keeps the place of an item that has been dealt with. */
 export type Row = Readonly<{ item: AttentionItem; done: boolean }>;
 
 export const rowsOf = (items: readonly AttentionItem[]): Row[] =>
@@ -11,12 +11,12 @@ export const rowsOf = (items: readonly AttentionItem[]): Row[] =>
 /** Updates the rows in place. New ones go to the end. */
 export function updateInPlace(rows: readonly Row[], items: readonly AttentionItem[]): Row[] {
   const byId = (list: readonly Row[]) => list.map((row) => [rowId(row.item), row] as const);
-  const gone = rows.map(({ item }) => ({ item, done: true }));
-  return [...new Map([...byId(gone), ...byId(rowsOf(items))]).values()];
+  const allDone = rows.map(({ item }) => ({ item, done: true }));
+  return [...new Map([...byId(allDone), ...byId(rowsOf(items))]).values()];
 }
 
-/** Whether trouble has had to take a place below something that is less urgent. */
+/** Whether a row with trouble is below a less urgent one, because it was added while the rows were held in place. */
 export function buriesTrouble(rows: readonly Row[]): boolean {
-  const open = rows.filter(({ done }) => !done).map(({ item }) => item.severity === 'trouble');
-  return open.includes(false) && open.indexOf(false) < open.lastIndexOf(true);
+  const isTrouble = rows.filter(({ done }) => !done).map(({ item }) => item.severity === 'trouble');
+  return isTrouble.includes(false) && isTrouble.indexOf(false) < isTrouble.lastIndexOf(true);
 }

@@ -1,4 +1,4 @@
-/** The one action that finishes each thing that needs a person. */
+/** The buttons that deal with an item, wherever it is shown. */
 import type { ReactNode } from 'react';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
 import { MAX_BATCH, type SingleInput } from '#shared/domain/commands.ts';
@@ -22,7 +22,7 @@ import { isOrderItem, isPrinterItem } from '#shared/attention/topics.ts';
 import { OrderAction } from './order-action.tsx';
 import { PrinterAction } from './printer-action.tsx';
 
-/** A `roomy` place offers more than a compact tile does. */
+/** With `roomy`, there is space for more buttons than on a compact tile. */
 type Props = Readonly<{ item: AttentionItem; roomy?: boolean }>;
 
 /**

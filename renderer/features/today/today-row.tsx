@@ -14,7 +14,7 @@ import { BuyersText } from '../orders/line-values.tsx';
 import { targetOfItem } from '../personalised/fill-actions.tsx';
 import { zoneOf } from '../personalised/fill-target.ts';
 import { PlatePicture } from './print-summary.tsx';
-import { Bring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
+import { SpoolsToBring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
 import { screenOf } from './screen-of.ts';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
@@ -75,7 +75,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
           {what !== '' && <FileName file={what} />}
           <BuyersText job={job} />
           {needsFilament(item) ? (
-            <Bring item={item} />
+            <SpoolsToBring item={item} />
           ) : item.kind === 'lateOrder' ? (
             <LateOrder id={subject.id} />
           ) : (

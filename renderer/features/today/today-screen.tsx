@@ -20,7 +20,7 @@ export function TodayScreen() {
   const items = useAttention();
   const [rows, listProps] = useSteadyRows(items);
   const [shown, setShown] = useState(PAGE);
-  // Neither an unfinished plan nor an unreachable workstation shows that all is well.
+  // "All is well" is shown only once the plan is complete and the workstation is connected.
   const isPlanned = useIsAttentionComplete();
   const isConnected = useIsConnected();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
@@ -29,7 +29,7 @@ export function TodayScreen() {
   const summary = SEVERITIES.flatMap((severity) =>
     counts[severity] === 0 ? [] : t(`today.counts.${severity}`, { count: counts[severity] }),
   );
-  // A long setup fills the list, which would push its next step off the screen.
+  // Setting up a shop fills the list, which would push the checklist's next step off the screen.
   const checklistLeads = purpose !== null && purpose !== 'personal' && counts.trouble === 0;
   const checklist = <Checklist key="checklist" />;
   const list = (

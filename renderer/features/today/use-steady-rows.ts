@@ -1,4 +1,4 @@
-/** Keeps a click or tap from reaching another printer than the one that it was aimed at. */
+/** Keeps rows from moving under the pointer, so that a click or tap cannot land on the wrong printer. */
 import { type PointerEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';

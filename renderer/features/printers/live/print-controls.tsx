@@ -9,7 +9,7 @@ import type { ControlInput } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
-import { taskBehind } from '../../today/control-tasks.ts';
+import { dialogForControl } from '../../today/control-tasks.ts';
 import { ConfirmAction, type ConfirmedAction, isConfirmed } from './confirm-action.tsx';
 
 export const CONTROL_ICONS: Readonly<Record<ButtonControl, LucideIcon>> = {
@@ -59,7 +59,7 @@ export function PrintControls({
             icon={<Icon size={15} />}
             {...(iconsOnly && { title: label, 'aria-label': label })}
             onClick={() => {
-              const dialog = taskBehind(action, printer);
+              const dialog = dialogForControl(action, printer);
               if (dialog) openDialog(dialog);
               else if (isConfirmed(action)) setAsking({ action, target: current });
               else void send(current, { action });
