@@ -227,7 +227,7 @@ export const SERVICE_REQUESTS = {
           path: `${PRINTER_PATH}/${action}`,
           summary: CONTROLS[action].summary,
           description:
-            'Every control but `preheat` and `set-power` works while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
+            'Only `pause`, `cancel`, `cool-down`, `stop-drying` and `emergency-stop` work while the shop is read-only. The status lists the available `controls`, and shows the effect. After a 502 or 504, the printer may still have received the command.',
           requires: 'printer',
           body: z.strictObject(controlFields(action)),
           allowsEmptyBody: true,
