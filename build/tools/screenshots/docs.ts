@@ -14,8 +14,10 @@ import {
 import { CAPTURE_MINUTE } from '#electron/cli/demo/sample-history.ts';
 import { contactSheet } from '../../icons/sheet.ts';
 import { recordFailover } from './animation.ts';
-import { play } from './play.ts';
+import { play, startStage } from './play.ts';
 import { createTranslate } from './translate.ts';
+import { MIXED } from './scenes/mixed.ts';
+import { chooseListings } from './scenes/products.ts';
 import type { Scene } from './scenes/scene.ts';
 import { SETTLE_MS } from './page-driver.ts';
 import { startUnjoined, startShopWithHistory } from './shop.ts';
@@ -31,9 +33,34 @@ type Screenshot = Readonly<{
 }>;
 
 const WIDE = { width: 1440, height: 900 };
+const LAPTOP = { width: 1280, height: 768 };
 const PHONE = { width: 390, height: 844 };
 /** The count of tasks appears only once the planner has finished. */
 const waitForPlan: Scene['act'] = ({ page }) => page.locator('.nav-badges [data-severity="task"]').waitFor();
+/** A Shopify export whose titles match parts in the demo's library. */
+const LISTINGS = `Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Price,Status
+pen-cup,Pen Cup,Color,Yellow,CUP-YEL,9.00,active
+pen-cup,,,Black,CUP-BLK,9.00,
+drawer-tray,Drawer Tray,Color,White,TRAY-WHT,7.50,active
+drawer-tray,,,Grey,TRAY-GRY,7.50,
+card-holder,Card Holder,,,CARD,6.00,active
+topper,Personalised Cake Topper,,,TOPPER,12.00,active
+`;
+const fillOrder: Scene['act'] = async ({ page, press, field, see }) => {
+  await press('New order');
+  await field('Customer').fill('Lindner Cycles');
+  for (const [name, quantity] of [
+    ['Corner bracket', '8'],
+    ['cable-clips', '24'],
+  ] as const) {
+    await field('Items').click();
+    await page.getByRole('option', { name }).first().click();
+    await page.locator('.picker-popover').waitFor({ state: 'detached' });
+    await page.getByRole('dialog').getByLabel('Quantity').last().fill(quantity);
+  }
+  await see('.delivery-estimate dl');
+  await page.locator('.delivery-estimate[aria-busy=true]').waitFor({ state: 'detached' });
+};
 const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'printers', stage: 'day', screen: 'printers', act: waitForPlan } },
   {
@@ -66,6 +93,15 @@ const SCREENSHOTS: readonly Screenshot[] = [
     size: { width: 1920, height: 1080 },
   },
   { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
+  {
+    scene: { name: 'timeline', stage: 'day', screen: 'jobs/timeline', act: ({ see }) => see('.timeline-bar') },
+    size: LAPTOP,
+  },
+  { scene: { name: 'orders-new', stage: 'day', screen: 'orders', act: fillOrder }, size: LAPTOP },
+  {
+    scene: { name: 'products-listings', stage: 'day', screen: 'products', act: chooseListings(LISTINGS) },
+    size: LAPTOP,
+  },
 ];
 /** With two of three workstations off. */
 const READ_ONLY: Screenshot = {
@@ -113,7 +149,20 @@ export async function captureForDocs(browser: Browser, directory: string): Promi
     await shop.stop();
     await Promise.all(printers.map((printer) => printer.close()));
   }
+  for (const scene of MIXED) saved.push(await captureOnOwnStage(browser, scene, directory));
   return saved;
+}
+
+/** Captures a scene that the demo's shop cannot show. */
+async function captureOnOwnStage(browser: Browser, scene: Scene, directory: string): Promise<string> {
+  const shop = await startStage(scene.stage);
+  try {
+    const page = await openPage(browser, { scene, size: LAPTOP });
+    await play(page, shop, scene, createTranslate('en'));
+    return await save(page, join(directory, `${scene.name}.png`));
+  } finally {
+    await shop.stop();
+  }
 }
 
 async function openPage(browser: Browser, { theme, language, size }: Screenshot): Promise<Page> {

@@ -47,6 +47,17 @@ topper,Personalised Cake Topper,,,,,,9.00,active
 bracket,Corner Bracket,,,,,CB,2.00,draft
 `;
 
+/** Opens the table of listings for a store's export of products. */
+export const chooseListings =
+  (csv: string): NonNullable<Scene['act']> =>
+  async ({ page, press }) => {
+    await press('From your store');
+    const chooser = page.waitForEvent('filechooser');
+    await press('Choose an export…');
+    await (await chooser).setFiles({ name: 'products.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await page.locator('.listings table').waitFor();
+  };
+
 const onList = { stage: 'orders', screen: 'products' } as const;
 
 const onStock = { stage: 'orders', screen: 'stock' } as const;
@@ -83,15 +94,7 @@ export const PRODUCTS: readonly Scene[] = [
   {
     name: 'products-listings',
     ...onList,
-    async act({ page, press }) {
-      await press('From your store');
-      const chooser = page.waitForEvent('filechooser');
-      await press('Choose an export…');
-      await (
-        await chooser
-      ).setFiles({ name: 'products.csv', mimeType: 'text/csv', buffer: Buffer.from(LISTINGS) });
-      await page.locator('.listings table').waitFor();
-    },
+    act: chooseListings(LISTINGS),
   },
   { name: 'products-empty', stage: 'library', screen: 'products' },
 ];
