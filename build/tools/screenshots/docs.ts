@@ -157,7 +157,7 @@ export async function captureForDocs(browser: Browser, directory: string): Promi
 async function captureOnOwnStage(browser: Browser, scene: Scene, directory: string): Promise<string> {
   const shop = await startStage(scene.stage);
   try {
-    const page = await openPage(browser, { scene, size: LAPTOP });
+    const page = await openPage(browser, { scene });
     await play(page, shop, scene, createTranslate('en'));
     return await save(page, join(directory, `${scene.name}.png`));
   } finally {

@@ -29,7 +29,7 @@ export async function addMixedPlate(url: string): Promise<void> {
   const itemOf = async (id: string) => (await read(`orders/${id}`, RECORDS.orders)).items[0];
   const objects: string[] = [];
   for (const [position, name] of [...PRINTED, ...WAITING].entries()) {
-    const id = `name-${position}`;
+    const id = String(1040 + position);
     const fileId = await uploadFile(target, `${id}.stl`, 'Names', binaryStlOf(box(40 + position, 20, 2)));
     const values = [{ option: 'Personalisation', value: name }];
     const lines = [{ sku: 'PET', name: 'Pet tag', quantity: 1, values }];
@@ -41,13 +41,13 @@ export async function addMixedPlate(url: string): Promise<void> {
       objects.push(...namesOf(await read(`parts/${(await itemOf(id))?.part}`, RECORDS.parts)));
   }
   await uploadFile(target, 'names.gcode', 'Names', gcodeOf(objects));
-  const id = (await itemOf('name-0'))?.jobs[0] ?? '';
+  const id = (await itemOf('1040'))?.jobs[0] ?? '';
   const filament = { product: { material: 'PETG', colour: 'Teal' } };
   await seedAsOwner(url, [
     { type: 'printer.create', id: 'Tags', maker: 'Prusa', model: 'MK4S' },
     { type: 'spool.create', id: 'teal', filament, totalMg: 1_000_000, remainingMg: 1_000_000 },
     { type: 'job.start', id, printer: 'Tags', spool: 'teal', anyway: true },
-    { type: 'order.cancel', id: 'name-4' },
+    { type: 'order.cancel', id: '1044' },
     { type: 'job.finish', id },
   ]);
 }
