@@ -94,7 +94,12 @@ const SCREENSHOTS: readonly Screenshot[] = [
   },
   { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
   {
-    scene: { name: 'timeline', stage: 'day', screen: 'jobs/timeline', act: ({ see }) => see('.timeline-bar') },
+    scene: {
+      name: 'timeline',
+      stage: 'day',
+      screen: 'jobs/timeline',
+      act: ({ see }) => see('.timeline-bar'),
+    },
     size: LAPTOP,
   },
   { scene: { name: 'orders-new', stage: 'day', screen: 'orders', act: fillOrder }, size: LAPTOP },
