@@ -11,6 +11,7 @@ const SCRIPTS: Record<string, Record<string, Program>> = {
   },
   bench: {
     default: () => import('./tools/bench/main.ts'),
+    detection: () => import('./tools/bench/detection.ts'),
     features: () => import('./tools/bench/features/main.ts'),
     footprint: () => import('./tools/bench/footprint.ts'),
     launch: () => import('./tools/bench/launch.ts'),

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import type { Asset } from './assets.ts';
 import { SCHEME, UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
 import type { Library } from '../api/library-interface.ts';
-import type { Picture } from '#shared/contract/print-files.ts';
+import { PhotoOf, type Picture } from '#shared/contract/print-files.ts';
 
 /** Inline styles are allowed because dialogs set them at run time. Only the 3D view fetches anything. */
 const CSP = [
@@ -37,7 +37,10 @@ const FILE_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/(thumbnail|geometry)$/;
 const PRINT_PICTURE_PATH = /^\/api\/v2\/prints\/([\w-]+)\/(thumbnail|photo)$/;
 type Thumbnails = Readonly<{
   library: Pick<Library, 'openThumbnail' | 'openGeometry'>;
-  request: (name: 'printThumbnail' | 'printPhoto', params: { print: string }) => Promise<Picture | null>;
+  request: (
+    name: 'printThumbnail' | 'printPhoto',
+    params: { print: string; of?: PhotoOf },
+  ) => Promise<Picture | null>;
 }>;
 
 /**
@@ -63,7 +66,9 @@ export function createProtocolHandler(
     if (fileId !== undefined) return pictureResponse(workstation()?.library.openThumbnail(fileId, plate));
     const [, print, kind] = (host === UI_HOST ? PRINT_PICTURE_PATH.exec(pathname) : null) ?? [];
     const read = kind === 'photo' ? 'printPhoto' : 'printThumbnail';
-    if (print !== undefined) return pictureResponse(workstation()?.request(read, { print }));
+    const of = PhotoOf.safeParse(searchParams.get('of')).data;
+    if (print !== undefined)
+      return pictureResponse(workstation()?.request(read, { print, ...(of && { of }) }));
     const asset = host === UI_HOST ? assets().get(pathname) : undefined;
     if (asset === undefined) return errorResponse(404);
     return okResponse(await readFile(asset.file), asset.type);

@@ -138,6 +138,28 @@ describe('a healthy shop', () => {
     expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2`]);
   });
 
+  it("tells of a print's alarm and of its pause in one message, and again for the next print", async () => {
+    const { shop, pass, report, print, texts } = await setUp('ntfy', ['printer.attention']);
+    const raise = (id: string) =>
+      shop.do({ type: 'print.alarm', print: id, seenBy: 'detector', photoAt: null });
+    shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true });
+    print();
+    raise('P-0001');
+    await pass();
+    report({ state: 'paused' });
+    await pass(5);
+    report({ state: 'printing' });
+    await pass(5);
+    expect(texts()).toEqual([
+      'P1: Print may have failed\nThe detector saw signs of a failed print. It is paused.\nWürfel 2',
+    ]);
+    shop.do(reportsOf(shop, 'P1').end('done')).do(clearPlate(shop, 'P1'));
+    print('P1', 'K');
+    raise('P-0002');
+    await pass(5);
+    expect(texts()).toHaveLength(2);
+  });
+
   it('says why a print did not start, and still tells what happens afterwards', async () => {
     const { shop, target, pass, report } = await setUp('webhook');
     shop.do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' }).do(reportsOf(shop, 'P1').release());

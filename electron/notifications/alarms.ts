@@ -21,7 +21,7 @@ import { attentionOf, type Event, isUrgent } from './messages.ts';
 
 /** How long the shop's own trouble must last, so that an election or a slow write is no alarm. */
 const SHOP_GRACE_MS = 8_000;
-/** How long a fault waits for its print's failure to reach the log, so that one message reports both. */
+/** How long a fault waits for its print's failure to reach the log, or an alarm for its pause, so that one message reports both. */
 const FAILURE_GRACE_MS = 3_000;
 
 export type Alarm = Readonly<{
@@ -72,6 +72,11 @@ export function findAlarms(input: AttentionInput, trouble: readonly AttentionIte
   return items.map((item) => {
     if (item.subject.type !== 'printer') return shopAlarm(item);
     const alarm = printerAlarm(item);
+    if (item.kind === 'alarm') {
+      const awaitsPause = item.stage === 'printing' && shop.prints.get(item.print.id)?.alarm?.pause;
+      const key = printerKey(item.subject.id, `alarm:${encodeURIComponent(item.print.id)}`);
+      return { ...alarm, key, graceMs: awaitsPause ? FAILURE_GRACE_MS : 0 };
+    }
     if (item.kind !== 'fault' && item.kind !== 'failed') return alarm;
     const isStopped = shop.printers.get(item.subject.id)?.fault?.kind === 'emergencyStop';
     // A printer reports an emergency stop as a fault of its firmware.

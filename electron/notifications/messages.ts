@@ -20,6 +20,7 @@ const ATTENTIONS = {
   runout: 'paused',
   paused: 'paused',
   question: 'question',
+  alarm: 'question',
   offline: 'offline',
   unknownOutcome: 'unknown',
   failed: 'failed',
@@ -35,8 +36,10 @@ const ATTENTIONS = {
 } as const;
 type Attention = (typeof ATTENTIONS)[keyof typeof ATTENTIONS];
 
-export const attentionOf = ({ kind }: AttentionItem): Attention =>
-  (ATTENTIONS as Partial<Record<ItemKind, Attention>>)[kind] ?? 'error';
+export const attentionOf = (item: AttentionItem): Attention =>
+  item.kind === 'alarm' && item.stage === 'paused'
+    ? 'paused'
+    : ((ATTENTIONS as Partial<Record<ItemKind, Attention>>)[item.kind] ?? 'error');
 
 /** The data that only alarms have. They never enter the log, so the outbox's schema leaves it out. */
 type AlarmData = Readonly<{

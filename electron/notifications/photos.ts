@@ -3,7 +3,7 @@
  * often follows it.
  */
 import { isFinding } from '#shared/attention/item.ts';
-import type { Picture } from '#shared/contract/print-files.ts';
+import type { PhotoOf, Picture } from '#shared/contract/print-files.ts';
 import { type Channel, isPartlyDelivered, KINDS_WITH_PHOTOS } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
@@ -20,10 +20,10 @@ const URGENT_UPLOAD_MS = 3_000;
 
 export type PhotoPorts = Readonly<{
   /** Resolves with a print's stored photo, or null. */
-  photo: (print: string) => Promise<Picture | null>;
+  photo: (print: string, of: PhotoOf) => Promise<Picture | null>;
   /** Resolves with a print's stored photo, or else with a picture from the printer's camera, or null. */
   picture: (
-    of: Readonly<{ printer: string; print: string | undefined }>,
+    subject: Readonly<{ printer: string; print: string | undefined; of: PhotoOf }>,
     waitMs: number,
   ) => Promise<Picture | null>;
   /** See `readPlatePicture`. */
@@ -34,7 +34,7 @@ export type PhotoPorts = Readonly<{
 
 const isPictured = ({ type, data: { item } }: Event) =>
   item
-    ? item.kind === 'fault' || item.kind === 'failed' || isFinding(item)
+    ? ['fault', 'failed', 'alarm'].includes(item.kind) || isFinding(item)
     : /^print\.(finished|failed|cancelled)$/.test(type);
 
 async function findPhoto(
@@ -43,8 +43,9 @@ async function findPhoto(
 ): Promise<Picture | null> {
   const id = (item && 'print' in item ? item.print : print)?.id;
   const isRecent = !late && Math.abs(Date.now() - at) < RECENT_MS;
-  if (printer && isRecent) return picture({ printer: printer.id, print: id }, RECENT_MS);
-  return id === undefined ? null : photo(id);
+  const of = item?.kind === 'alarm' ? 'alarm' : 'end';
+  if (printer && isRecent) return picture({ printer: printer.id, print: id, of }, RECENT_MS);
+  return id === undefined ? null : photo(id, of);
 }
 
 /** Sends `message`, which was made from `event`. It rejects only if someone has not got the text. */

@@ -1,6 +1,6 @@
 /** A printer's live pictures and its prints' photos, on any workstation. */
 import type { CameraSize } from '#shared/contract/camera.ts';
-import type { Picture } from '#shared/contract/print-files.ts';
+import type { PhotoOf, Picture } from '#shared/contract/print-files.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { sleep } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
@@ -65,6 +65,20 @@ export class Pictures {
     this.#cameras.stop();
   }
 
+  /** See `Cameras.sample`. */
+  sample(id: string, waitMs: number) {
+    return this.#cameras.sample(id, waitMs);
+  }
+
+  isDark(picture: Picture) {
+    return this.#cameras.isDark(picture);
+  }
+
+  /** See `Photos.keepForAlarm`. */
+  keepAlarmPhoto(print: string, picture: Picture) {
+    return this.#photos.keepForAlarm(print, picture);
+  }
+
   camera(id: string, size: CameraSize, waitMs: number) {
     return this.#cameras.view(id, size, waitMs);
   }
@@ -74,17 +88,17 @@ export class Pictures {
    * within `waitMs`, with null if there is none by then. It needs no majority, and never rejects.
    */
   picture(
-    { printer, print }: Readonly<{ printer: string; print?: string | null | undefined }>,
+    { printer, print, of }: Readonly<{ printer: string; print?: string | null | undefined; of?: PhotoOf }>,
     waitMs: number,
   ): Promise<Picture | null> {
     const find = async () =>
-      (print ? await this.printPhoto(print) : null) ?? this.#cameras.capture(printer, waitMs);
+      (print ? await this.printPhoto(print, of) : null) ?? this.#cameras.capture(printer, waitMs);
     return Promise.race([find(), sleep(waitMs)]);
   }
 
-  async printPhoto(id: string) {
+  async printPhoto(id: string, of?: PhotoOf) {
     const print = this.#ports.findPrint(id);
-    const bytes = print && (await this.#photos.read(print));
+    const bytes = print && (await this.#photos.read(print, of));
     return bytes ? toPicture(bytes) : null;
   }
 

@@ -22,6 +22,7 @@ import type { ControlOutbox } from './outbox/control-outbox.ts';
 import { type GapPorts, GapWatch } from './outbox/gap-watch.ts';
 import { ControlRouter } from './controls/router.ts';
 import { dialPrinter, tryConnection } from './connection/dialer.ts';
+import { FailureDetection } from './detection/failure-detection.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
 import { DriverError } from './drivers/driver.ts';
 import { READING_MS } from './drivers/readings.ts';
@@ -84,6 +85,7 @@ export class PrinterService implements Printers {
   readonly #plugs: PlugSetup;
   readonly #router: ControlRouter;
   readonly #pictures: Pictures;
+  readonly #detection: FailureDetection;
   readonly #recordings: Recordings;
   readonly #printFiles: PrintFiles;
   readonly #assigner: Assigner;
@@ -127,7 +129,7 @@ export class PrinterService implements Printers {
     cameraView: ({ printer, size, waitMs }) => this.#pictures.camera(printer, size, waitMs),
     record: ({ printer, ...action }) => this.#recordings.run(printer, action),
     readRecording: ({ printer }) => this.#recordings.text(printer),
-    printPhoto: ({ print }) => this.#pictures.printPhoto(print),
+    printPhoto: ({ print, of }) => this.#pictures.printPhoto(print, of),
     printThumbnail: ({ print: id }) => {
       const print = this.#ports.findPrint(id);
       return print ? this.#printFiles.thumbnail(print) : null;
@@ -170,6 +172,12 @@ export class PrinterService implements Printers {
       this.#holders,
     );
     this.#pictures = new Pictures(ports, this.#holders);
+    this.#detection = new FailureDetection(
+      { ...ports, statuses: this.#store.statuses, control: (...args) => this.#router.control(...args) },
+      this.#holders,
+      this.#pictures,
+    );
+    this.#store.watch((ids) => this.#detection.review(ids));
     this.#recordings = new Recordings({
       ...ports,
       holder: (id) => this.#holders.bestReading(id)?.[0] ?? this.#records.get(id)?.owner ?? null,
@@ -255,6 +263,7 @@ export class PrinterService implements Printers {
     this.#isRunning = false;
     clearInterval(this.#timer);
     this.#queued.clear();
+    this.#detection.stop();
     for (const id of this.#connections.keys()) this.#close(id);
     this.#telemetry.setAvailable(false);
     this.#ports.channel.cancel(() => true);
@@ -295,11 +304,13 @@ export class PrinterService implements Printers {
     if (changes.length === 0) return;
     this.#dispatcher.invalidate();
     this.#noteNews();
+    this.#detection.followSetting();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
     for (const change of changes)
       if (change.table === 'prints' && change.entity) this.#pictures.changed(change.entity);
     const changed = changes.flatMap((change) => (change.table === 'prints' && change.entity?.printer) || []);
     if (changed.length === 0) return;
+    this.#detection.review(changed);
     const waiting = [...this.#waitingForHost];
     this.#waitingForHost.clear();
     for (const id of new Set([...changed, ...waiting])) this.#connections.get(id)?.recordsChanged();
@@ -309,6 +320,7 @@ export class PrinterService implements Printers {
     if (!this.#isRunning) return;
     this.#dispatcher.invalidate();
     this.#noteNews();
+    this.#detection.followSetting();
     for (const id of new Set([...this.#records.keys(), ...this.#ports.shop().printers.keys()]))
       this.#sync(id);
   }

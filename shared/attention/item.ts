@@ -4,13 +4,14 @@
  */
 import { z } from 'zod';
 import { WaitingFor, WorkstationWarning } from '../contract/health.ts';
-import { BusyWith, PrinterProblem } from '../contract/printer-status.ts';
+import { BusyWith, PrinterProblem, WATCH_PROBLEMS } from '../contract/printer-status.ts';
 import { WAIT_ACTIONS, type Wait } from '../dispatch/waits.ts';
 import type { SingleInput } from '../domain/commands.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { Obstacle } from '../domain/ejection/schema.ts';
 import { AttemptReason } from '../domain/printers/connection-schema.ts';
-import { NEEDS_CLEARING, PrinterFault } from '../domain/machines/schema.ts';
+import { DetectorProblem } from '../domain/detector/schema.ts';
+import { CameraFinding, NEEDS_CLEARING, PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
@@ -88,6 +89,19 @@ export const ITEM_SCHEMAS = [
     fault: PrinterFault.nullable(),
     print: print.meta({ description: 'The print that it interrupted or ended.' }),
   }),
+  item(
+    'alarm',
+    ['answerAlarm'],
+    'A print may have failed. Answer with `print.dismissAlarm`, or with `print.fail`, which is `print.correct` once it has finished.',
+    {
+      print: PrintSummary,
+      finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
+      stage: z.enum(['printing', 'paused', 'finished']),
+      resumes: z
+        .boolean()
+        .meta({ description: 'It is paused for this alarm, so a false one needs `resume`.' }),
+    },
+  ),
   item('readOnly', ['openShop'], 'Changes cannot be saved on this workstation.', {
     waitingFor: WaitingFor,
   }),
@@ -155,6 +169,17 @@ export const ITEM_SCHEMAS = [
   item('accessHeld', ['reviewAccess'], 'After a restore, people, tokens and channels wait for a review.', {}),
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
+  item(
+    'unwatched',
+    ['openSettings', 'lightOn', 'openPrinters'],
+    'Prints are not being watched for failures.',
+    {
+      reason: z.enum(WATCH_PROBLEMS),
+      problem: DetectorProblem.nullable(),
+      printers: z.array(Named),
+      lights: z.array(z.string()).meta({ description: 'The IDs of those whose light can be turned on.' }),
+    },
+  ),
   item('model', ['setModel'], 'A printer has not reported its model, and nobody has entered it.', {
     suggestions: z
       .array(z.object({ maker: z.string(), model: z.string(), slicerModels: z.array(z.string()) }))

@@ -1,6 +1,7 @@
 /** Puts what a printer needs into words. */
 import type { Destinations } from '../domain/inventory/destinations.ts';
 import { formatBlocker, formatBlockers, formatMaterial } from '../contract/blocker-messages.ts';
+import { formatDetectorProblem } from '../contract/detector.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatWait } from '../dispatch/messages.ts';
@@ -54,6 +55,21 @@ export function formatPrinterItem(
   switch (item.kind) {
     case 'fault':
       return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), quote(translator, item.fault)];
+    case 'alarm': {
+      const seen = t(item.finding ? `live.findings.${item.finding}` : 'alarms.seenByDetector');
+      const title = t(item.stage === 'finished' ? 'alarms.titles.finished' : 'alarms.titles.running');
+      return [title, `${seen} ${t(`alarms.stages.${item.stage}`)}`];
+    }
+    case 'unwatched':
+      return [
+        t(`alarms.unwatched.titles.${item.reason}`),
+        joinFacts(
+          t('alarms.unwatched.printers', { names: formatNames(translator, namesOf(item.printers)) }),
+          item.reason === 'detector'
+            ? formatDetectorProblem(translator, item.problem ?? 'unreachable')
+            : t(`alarms.unwatched.fixes.${item.reason}`),
+        ),
+      ];
     case 'runout':
       return [t('attention.faults.runout')];
     case 'paused':

@@ -7,6 +7,7 @@ import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import { lastPrintsByPrinter } from '../domain/printers/last-prints.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import { byId } from '../domain/text.ts';
+import { finishedAlarmItems, finishedWithAlarms, unwatchedItems, withRunningAlarm } from './detection.ts';
 import { overrunItem, reachItem } from './ejection.ts';
 import { about, type AttentionItem, type ItemKind, type ItemOf, type Named, SHOP } from './item.ts';
 import { allowForShutdown, plugItem } from './power.ts';
@@ -30,6 +31,7 @@ export function printerItems(
   now: number,
 ): AttentionItem[] {
   const lastPrints = lastPrintsByPrinter(shop.prints);
+  const alarmed = finishedWithAlarms(shop);
   const items: AttentionItem[] = [];
   const unreachable: Named[] = [];
   for (const printer of shop.printers.values()) {
@@ -51,6 +53,7 @@ export function printerItems(
       agenda,
       now,
     };
+    items.push(...finishedAlarmItems(facts, alarmed.get(id)));
     if (state === 'maintenance' && !isPrinting) {
       items.push(...maintenanceFault(facts));
       continue;
@@ -62,7 +65,7 @@ export function printerItems(
   }
   if (unreachable.length > 0)
     items.push({ ...about('unreachable', 'notice', SHOP), action: 'openPrinters', printers: unreachable });
-  return [...items, ...usageItems(shop), ...maintenanceItems(shop, now)];
+  return [...items, ...unwatchedItems(shop, statuses), ...usageItems(shop), ...maintenanceItems(shop, now)];
 }
 
 const hasKind = (items: readonly AttentionItem[], ...kinds: ItemKind[]) =>
@@ -73,7 +76,7 @@ function itemsOf(facts: PrinterFacts): AttentionItem[] {
   const fault = faultItem(facts);
   const items = [
     fault,
-    unknownOutcomeItem(facts) ?? statusItem(facts, fault !== null),
+    ...withRunningAlarm(facts, unknownOutcomeItem(facts) ?? statusItem(facts, fault !== null)),
     fault ? null : overrunItem(facts),
     notStartedItem(facts),
     plugItem(printer, subject, facts.status),

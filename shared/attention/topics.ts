@@ -4,6 +4,8 @@ import type { AttentionItem, ItemKind, ItemOf } from './item.ts';
 
 const PRINTER_KINDS = [
   'fault',
+  'alarm',
+  'unwatched',
   'runout',
   'paused',
   'question',

@@ -19,5 +19,10 @@ export type Picture = Readonly<{
 /** The address of any print's picture, which may not exist. The `app://` scheme serves the same path as HTTP. */
 export const printThumbnailPath = (id: string): string => `/api/v2/prints/${id}/thumbnail`;
 
-/** The address of a print's photo, if its `photoAt` is set. The `app://` scheme serves it too. */
-export const printPhotoPath = (id: string): string => `/api/v2/prints/${id}/photo`;
+/** A print can have a photo of its end, and one of its alarm. */
+export const PhotoOf = z.enum(['end', 'alarm']);
+export type PhotoOf = z.output<typeof PhotoOf>;
+
+/** The address of a print's photo, if its `photoAt` or its alarm's is set. The `app://` scheme serves it too. */
+export const printPhotoPath = (id: string, of: PhotoOf = 'end'): string =>
+  `/api/v2/prints/${id}/photo${of === 'end' ? '' : `?of=${of}`}`;

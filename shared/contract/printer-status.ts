@@ -1,5 +1,6 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
+import { DetectorProblem } from '../domain/detector/schema.ts';
 import { MAX_TOOLS } from '../domain/files/schema.ts';
 import { OperatingSystem } from './network.ts';
 import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
@@ -221,6 +222,24 @@ export const PlugReading = z.object({
 });
 export type PlugReading = z.output<typeof PlugReading>;
 
+/** How often a running print is checked for a failure, unless the checks cannot keep up. */
+export const CHECK_SECONDS = 30;
+
+/** Why a print is not being watched. With `noPicture`, the camera sends none, or none that the detector can read. */
+export const WATCH_PROBLEMS = ['detector', 'dark', 'frozen', 'noPicture'] as const;
+export type WatchProblem = (typeof WATCH_PROBLEMS)[number];
+
+/** How the failure detector is getting on with a print. */
+export const Watch = z.object({
+  state: z.enum(['watching', 'waiting', 'alarm', ...WATCH_PROBLEMS]).meta({
+    description:
+      '`waiting` lasts until the first score, and while the printer heats or is paused. `alarm` is one that is not recorded yet.',
+  }),
+  detectorProblem: DetectorProblem.nullable(),
+  everySeconds: z.number().positive().meta({ description: 'The time between its last two checks.' }),
+});
+export type Watch = z.output<typeof Watch>;
+
 /** What the connection adds to a report. */
 export const ConnectionStatus = z.object({
   uploadProgress: z.number().min(0).max(1).nullable(),
@@ -234,6 +253,10 @@ export const ConnectionStatus = z.object({
     description: 'Where an unreachable printer was found. To accept, save the connection with `samePrinter`.',
   }),
   plug: PlugReading.nullish().meta({ description: 'Null without a plug, or until it has been asked.' }),
+  watch: Watch.nullish().meta({
+    description:
+      'Absent or null without a failure detector, a camera or a print, and once the print has an alarm.',
+  }),
   webUrl: z.string().max(MAX_ADDRESS).nullable().meta({ description: "The printer's own web page." }),
   // Not an enum, because a newer workstation may know more.
   controls: z

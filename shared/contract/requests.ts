@@ -17,7 +17,7 @@ import { LAN_PATHS, LanChange, LanListener, type LanResult, LanStatus } from './
 import { membershipMessage } from './membership-messages.ts';
 import { MembershipAction, membershipRefusal, type MembershipResult } from './membership.ts';
 import { PlugAction, PlugInput, type PlugResult, PlugTest } from './plugs.ts';
-import type { Picture, SavedPrintFile } from './print-files.ts';
+import { PhotoOf, type Picture, type SavedPrintFile } from './print-files.ts';
 import {
   ConnectionInput,
   ConnectionTest,
@@ -338,8 +338,12 @@ const INTERNAL_REQUESTS = {
     result: returns<Picture | null>(),
     permission: 'shop.view',
   }),
-  /** Returns the camera's photo of an ended print. Null if there is none on a workstation that can be reached. */
-  printPhoto: serviceRequest({ params: OfPrint, result: returns<Picture | null>(), permission: 'shop.view' }),
+  /** Returns the camera's photo of a print's end or alarm. Null if there is none on a workstation that can be reached. */
+  printPhoto: serviceRequest({
+    params: OfPrint.extend({ of: PhotoOf.optional() }),
+    result: returns<Picture | null>(),
+    permission: 'shop.view',
+  }),
 };
 
 type Rows = typeof SERVICE_REQUESTS & typeof INTERNAL_REQUESTS;

@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { defaultRules } from '#electron/cluster/membership/policy/types.ts';
-import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import {
+  type SimulationOptions,
+  startSimulatedPrinter,
+} from '#electron/printers/simulator/simulated-printers.ts';
 import { fetchMetrics } from '#electron/test/support/metrics.ts';
 import { ownerHeaders } from '#electron/test/support/owner.ts';
 import { quantile } from '#electron/test/support/statistics.ts';
@@ -46,13 +49,13 @@ export async function openClient(node: ClusterNode) {
 type Client = Awaited<ReturnType<typeof openClient>>;
 
 /** Starts `count` printers that are in mid-print. */
-export async function simulateFarm(count: number, kinds = DRIVER_KINDS) {
+export async function simulateFarm(count: number, kinds = DRIVER_KINDS, options: SimulationOptions = {}) {
   const prefix = randomUUID().slice(0, 8);
   const farm = [];
   for (let n = 0; n < count; n++) {
     const kind = kinds[n % kinds.length] ?? 'moonraker';
     const tickMs = TICK_MS[kind] ?? 1_000;
-    const simulated = await startSimulatedPrinter(kind, { tickMs, printMs: 3_600_000 });
+    const simulated = await startSimulatedPrinter(kind, { tickMs, printMs: 3_600_000, ...options });
     const { printer } = simulated;
     printer.store('part.gcode');
     printer.start('part.gcode');

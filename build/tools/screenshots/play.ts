@@ -5,6 +5,7 @@ import { crowdedShop } from './crowded-shop.ts';
 import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
 import { addPeople } from './scenes/access.ts';
+import { setUpAlarms } from './scenes/alarms.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
 import { addModel, addPersonalised } from './scenes/models.ts';
 import { sampleOrders } from './scenes/orders.ts';
@@ -33,6 +34,7 @@ export const STAGES: readonly Stage[] = [
   'connected',
   'automatic',
   'power',
+  'alarms',
   'history',
   'people',
   'shopless',
@@ -61,6 +63,7 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   }
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
   if (stage === 'power') return startConnectedShop(NAMES, setUpPower);
+  if (stage === 'alarms') return startConnectedShop(NAMES, setUpAlarms);
   if (stage === 'connected') return startConnectedShop(NAMES);
   if (stage === 'history') {
     const events = withPastOrders(sampleHistory());

@@ -3,6 +3,7 @@ import { ACCESS } from './scenes/access.ts';
 import { CHANNELS } from './scenes/channels.ts';
 import { CONNECT } from './scenes/connect.ts';
 import { DIALOGS } from './scenes/dialogs.ts';
+import { ALARMS } from './scenes/alarms.ts';
 import { EJECTION } from './scenes/ejection.ts';
 import { FILES } from './scenes/files.ts';
 import { FOLDER } from './scenes/folder.ts';
@@ -46,6 +47,7 @@ export const SCENES: readonly Scene[] = [
   ...DIALOGS,
   ...CONNECT,
   EJECTION,
+  ...ALARMS,
   ...MEMBERSHIP,
   ...RECOVERY,
   ...TRANSIENT_STATES,

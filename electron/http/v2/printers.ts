@@ -5,6 +5,7 @@
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { CAMERA_STALE_MS, formatCameraProblem } from '#shared/contract/camera.ts';
+import { PhotoOf } from '#shared/contract/print-files.ts';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, PrinterStatus } from '#shared/contract/printer-status.ts';
 import {
   RECORDING_FILE_NAME,
@@ -169,15 +170,16 @@ export function registerPrintPictures(app: ZodApp): void {
   });
   app.get('/api/v2/prints/:id/photo', {
     schema: {
-      summary: "Get the photo that the printer's camera took when the print ended.",
+      summary: "Get the photo that the printer's camera took when the print ended, or raised its alarm.",
       description:
         "It exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need its space.",
       params: IdParams,
+      querystring: z.object({ of: PhotoOf.default('end') }),
       response: { 200: mediaResponse('image/*', Binary), ...problems(404) },
     },
-    handler: async ({ workstation, params }, reply) => {
+    handler: async ({ workstation, params, query }, reply) => {
       await requirePrint(workstation, params.id);
-      const photo = await workstation.request('printPhoto', { print: params.id });
+      const photo = await workstation.request('printPhoto', { print: params.id, of: query.of });
       if (photo === null) throw new HttpError(404, 'This print has no photo.', {}, 'noPhoto');
       return reply.type(photo.type).header('cache-control', 'private, max-age=3600').send(photo.bytes);
     },

@@ -90,7 +90,7 @@ export function addFeatures(
       health,
       agenda,
       hasQuit: (id) => membership.hasQuit(id),
-      photo: (print) => printers.handlers.printPhoto({ print }),
+      photo: (print, of) => printers.handlers.printPhoto({ print, of }),
       picture: (...args) => printers.picture(...args),
       library,
       secrets,

@@ -143,16 +143,30 @@ export class Cameras {
     return { frame, problem };
   }
 
-  /** Returns a large image that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
-  async capture(printer: string, waitMs: number): Promise<Picture | null> {
+  /** Returns an image that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
+  async capture(printer: string, waitMs: number, size: CameraSize = 'large'): Promise<Picture | null> {
     const calledAt = performance.now();
     for (let waited = 0; waited < waitMs; waited = performance.now() - calledAt) {
-      const { frame } = await this.view(printer, 'large', waitMs - waited);
+      const { frame } = await this.view(printer, size, waitMs - waited);
       if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame;
       if (!this.#feeds.has(printer)) break;
       await sleep(CAPTURE_POLL_MS);
     }
     return null;
+  }
+
+  /** Like `capture`, for a caller that returns only much later. A camera that nobody else wants closes within a second. */
+  async sample(printer: string, waitMs: number): Promise<Picture | null> {
+    const wasOpen = this.#feeds.has(printer);
+    const picture = await this.capture(printer, waitMs, 'small');
+    const feed = this.#feeds.get(printer);
+    if (feed && picture && !wasOpen) feed.watchedAt -= this.#timing.idleMs;
+    return picture;
+  }
+
+  /** Whether a picture is too dark to show a print, as far as that can be told. Never rejects. */
+  async isDark({ type, bytes }: Picture): Promise<boolean> {
+    return type === 'image/jpeg' && !this.#stopped && this.#decoder.isDark(bytes).catch(() => false);
   }
 
   receive(from: string, message: CameraMessage): void {

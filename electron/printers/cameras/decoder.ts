@@ -1,11 +1,14 @@
-/** Turns the keyframes of all video streams into JPEG images, in one thread and within a share of one core. */
+/**
+ * Turns the keyframes of all video streams into JPEG images, in one thread and within a share of one core. The same thread
+ * measures the light in an image.
+ */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { CameraSize } from '#shared/contract/camera.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { Keyframe } from './h264/keyframe.ts';
 import { WORKER_SCRIPT } from './worker-script.ts';
-import type { DecodeReply, DecodeRequest } from './worker.ts';
+import type { DecodeReply, DecodeRequest, LightRequest } from './worker.ts';
 
 /** The longer side of a picture. Many small ones are tiles in a grid. */
 const maxPixelsOf = (size: CameraSize, streams: number) =>
@@ -43,13 +46,11 @@ export class Decoder {
       const at = performance.now();
       last = { at: Infinity, ms: 0 };
       // The stream may end while its keyframe waits.
-      const decoding = this.#queue.then(() =>
+      const reply = await this.#inTurn(async () =>
         this.#viewers.has(viewer)
-          ? this.#decode({ keyframe, maxPixels: maxPixelsOf(viewer.size(), this.#viewers.size) })
+          ? this.#ask<DecodeReply>({ keyframe, maxPixels: maxPixelsOf(viewer.size(), this.#viewers.size) })
           : null,
       );
-      this.#queue = decoding.catch(() => this.stop());
-      const reply = await decoding;
       if (reply === null) return;
       if (!('jpeg' in reply)) throw toError(reply.unsupported);
       last = { at, ms: reply.ms };
@@ -67,6 +68,10 @@ export class Decoder {
     }
   }
 
+  isDark(jpeg: Uint8Array): Promise<boolean> {
+    return this.#inTurn(() => this.#ask<boolean>({ jpeg }));
+  }
+
   /** Ends the thread. The next keyframe starts another. */
   stop(): void {
     clearTimeout(this.#idle);
@@ -74,7 +79,13 @@ export class Decoder {
     this.#worker = undefined;
   }
 
-  async #decode(request: DecodeRequest): Promise<DecodeReply> {
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const working = this.#queue.then(work);
+    this.#queue = working.catch(() => this.stop());
+    return working;
+  }
+
+  async #ask<Reply>(request: DecodeRequest | LightRequest): Promise<Reply> {
     clearTimeout(this.#idle);
     this.#idle = setTimeout(() => this.stop(), IDLE_MS).unref();
     const worker = (this.#worker ??= new Worker(WORKER_SCRIPT, { eval: true, execArgv: [] }).on(
@@ -84,6 +95,6 @@ export class Decoder {
     worker.postMessage(request);
     const reply = once(worker, 'message', { signal: AbortSignal.timeout(TIMEOUT_MS) });
     worker.unref();
-    return ((await reply) as [DecodeReply])[0];
+    return ((await reply) as [Reply])[0];
   }
 }

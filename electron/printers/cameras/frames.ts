@@ -1,4 +1,4 @@
-/** Checks a camera's images and splits MJPEG streams. A camera's own images are never decoded on the workstation. */
+/** Checks a camera's images and splits MJPEG streams. A camera's own images are passed on as they are. */
 import { imageSize } from 'image-size';
 import type { Picture } from '#shared/contract/print-files.ts';
 import { DriverError } from '../drivers/driver.ts';

@@ -1,10 +1,13 @@
-/** The thread that turns keyframes into JPEG images, one for each message. */
+/** The thread that turns keyframes into JPEG images, and tells whether an image is dark. Each message gets one reply. */
 import { parentPort } from 'node:worker_threads';
+import { isDark } from './darkness.ts';
 import { H264Error } from './h264/bit-reader.ts';
 import { decodeKeyframe, type Keyframe } from './h264/keyframe.ts';
 import { toJpeg } from './h264/to-jpeg.ts';
 
 export type DecodeRequest = Readonly<{ keyframe: Keyframe; maxPixels: number }>;
+/** The reply is whether the image is dark. */
+export type LightRequest = Readonly<{ jpeg: Uint8Array }>;
 /** Without an image, the keyframe is damaged, or else `unsupported` names what it needs. */
 export type DecodeReply = Readonly<{ jpeg: Uint8Array; ms: number } | { unsupported: string | null }>;
 
@@ -18,4 +21,6 @@ function decode({ keyframe, maxPixels }: DecodeRequest): DecodeReply {
   }
 }
 
-parentPort?.on('message', (request: DecodeRequest) => parentPort?.postMessage(decode(request)));
+parentPort?.on('message', (request: DecodeRequest | LightRequest) =>
+  parentPort?.postMessage('jpeg' in request ? isDark(request.jpeg) : decode(request)),
+);

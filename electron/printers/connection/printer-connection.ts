@@ -2,7 +2,12 @@
 import { uptime } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
-import { type NewAddress, NO_CONNECTION_STATUS, OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
+import {
+  type NewAddress,
+  NO_CONNECTION_STATUS,
+  OFFLINE_REPORT,
+  type Watch,
+} from '#shared/contract/printer-status.ts';
 import { needsIdentifying } from '#shared/domain/printers/identity.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import { webPageOf } from '#shared/drivers/web-page.ts';
@@ -158,6 +163,11 @@ export class PrinterConnection {
     if (this.#session !== null) return;
     this.#reading = { ...this.#reading, newAddress };
     this.#publish(this.#reading);
+  }
+
+  /** Publishes how the failure detector is getting on with the print, if that has changed. */
+  showWatch(watch: Watch | null): void {
+    if (!isDeepStrictEqual(watch, this.#reading.watch ?? null)) this.#update({ watch });
   }
 
   /** Reconnects now instead of waiting for the backoff. */

@@ -2,7 +2,8 @@ import { getEventListeners } from 'node:events';
 import { expect, it } from 'vitest';
 import type { DetectorProblem } from '#shared/domain/detector/schema.ts';
 import { scorePicture } from './printguard.ts';
-import { type Answer, BUSY, GARBAGE, redirectTo, startPrintGuard } from './testing/printguard.ts';
+import { type Answer, BUSY, GARBAGE, redirectTo } from './testing/printguard-server.ts';
+import { startPrintGuard } from './testing/printguard.ts';
 
 const JPEG = Buffer.from([0xff, 0xd8, 0xff, 0xd9]);
 const { signal } = new AbortController();

@@ -5,7 +5,7 @@
  * If no shot certainly shows an ejected part, the print has no photo, rather than one of the empty plate.
  */
 import { z } from 'zod';
-import type { Picture } from '#shared/contract/print-files.ts';
+import type { PhotoOf, Picture } from '#shared/contract/print-files.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
@@ -60,7 +60,7 @@ export class Photos {
   ) => Promise<z.output<typeof ChunkReply>>;
   /** The prints whose photo has been attempted lately. */
   readonly #attempted = new Set<string>();
-  /** The photos that are being fetched from peers, by print id. */
+  /** The photos that are being fetched from peers, by print id and time. */
   readonly #fetching = new Map<string, Promise<Uint8Array | null>>();
   /** By printer id. */
   readonly #series = new Map<string, Series>();
@@ -79,6 +79,8 @@ export class Photos {
 
   /** Call whenever a print's record changes. */
   changed(print: Print): void {
+    // A copy on each workstation outlasts the one that took the picture.
+    if (print.alarm && this.#ports.now() - print.alarm.at < RECENT_MS) void this.read(print, 'alarm');
     if (print.endedAt === null || this.#ports.now() - print.endedAt > RECENT_MS) return;
     if (print.photoAt !== null) void this.read(print);
     else if (print.outcome === 'done' && mayEject(this.#ports.shop().printers.get(print.printer), print))
@@ -108,14 +110,23 @@ export class Photos {
     void this.#shoot(print).then((shot) => (series.unsure = shot));
   }
 
+  /** Stores the picture of a print's alarm. Resolves with its `photoAt`, or null if it was not kept. Never rejects. */
+  async keepForAlarm(print: string, { bytes }: Picture): Promise<number | null> {
+    const { store, now, onError } = this.#ports;
+    const at = Math.round(now());
+    return (await store.write({ print, at }, bytes).catch(onError)) ? at : null;
+  }
+
   /** Returns the photo from this workstation or another, or null if none that can be reached has it. Never rejects. */
-  async read({ id, photoAt }: Print): Promise<Uint8Array | null> {
-    if (photoAt === null) return null;
-    const key = { print: id, at: photoAt };
+  async read({ id, photoAt, alarm }: Print, of: PhotoOf = 'end'): Promise<Uint8Array | null> {
+    const at = of === 'end' ? photoAt : (alarm?.photoAt ?? null);
+    if (at === null) return null;
+    const key = { print: id, at };
     const own = await this.#ports.store.read(key);
     if (own !== null) return own;
-    const fetching = this.#fetching.get(id) ?? this.#fetch(key).finally(() => this.#fetching.delete(id));
-    this.#fetching.set(id, fetching);
+    const name = `${id} ${at}`;
+    const fetching = this.#fetching.get(name) ?? this.#fetch(key).finally(() => this.#fetching.delete(name));
+    this.#fetching.set(name, fetching);
     return fetching;
   }
 

@@ -13,6 +13,7 @@ import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import type { Answer } from '../../store/request-client.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
+import { CheckPace } from './check-pace.tsx';
 import { DetectorDialog } from './detector-dialog.tsx';
 
 type Tested = Answer<{ test?: DetectorTest | undefined }>;
@@ -58,6 +59,7 @@ export function DetectorSettings() {
           </div>
         )}
       </SettingsRow>
+      {detector !== null && <CheckPace />}
       <div role="status" className="detector-test">
         {detector !== null && tested !== null && tested !== 'busy' && <TestResult tested={tested} />}
       </div>

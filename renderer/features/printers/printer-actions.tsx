@@ -2,6 +2,7 @@ import {
   BrushCleaning,
   Check,
   CircleDot,
+  Eye,
   History,
   Plug,
   Power,
@@ -11,6 +12,7 @@ import {
   ZapOff,
 } from 'lucide-react';
 import { needsTrialPrint } from '#shared/domain/machines/confirmation.ts';
+import { detectorOf } from '#shared/domain/detector/schema.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
@@ -31,11 +33,12 @@ export function PrinterActions({ id }: Readonly<{ id: string }>) {
 
 function Menu({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
-  const { id, state, print, retired, autoDispatch } = printer;
+  const { id, state, print, retired, autoDispatch, pauseOnAlarm } = printer;
   const job = useReplica(({ tables }) => tables.prints.get(print)?.job);
   const byHand = useReplica(({ tables }) =>
     endsByHand(tables, tables.prints.get(print) ?? { attempt: null, outside: null }),
   );
+  const hasDetector = useReplica(({ tables }) => detectorOf(tables) !== null);
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);
   const actions = () => {
@@ -83,6 +86,12 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
         needsTrialPrint(printer) && { disabled: true, hint: t('live.actions.afterTrial') }),
       run: () => runCommand({ type: 'printer.edit', id, autoDispatch: !autoDispatch }, `printer:${id}`),
     };
+    const pausing: MenuAction = {
+      label: t(pauseOnAlarm ? 'alarms.pauseOff' : 'alarms.pauseOn'),
+      icon: <Eye size={15} />,
+      needs: 'printer.edit',
+      run: () => runCommand({ type: 'printer.edit', id, pauseOnAlarm: !pauseOnAlarm }, `printer:${id}`),
+    };
     const ejection: MenuAction = {
       label: t('ejection.title'),
       icon: <BrushCleaning size={15} />,
@@ -114,6 +123,7 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
       connect,
       ...(printer.connection || autoDispatch ? [dispatch] : []),
       ...(printer.connection ? [ejection] : []),
+      ...((printer.connection && hasDetector) || pauseOnAlarm ? [pausing] : []),
       ...(keepsHistory ? [importHistory] : []),
       ...(printer.connection ? [plug, record] : []),
       ...common.slice(-1),

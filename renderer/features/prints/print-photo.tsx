@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
+import { type PhotoOf, printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
@@ -11,15 +11,19 @@ import { Thumbnail } from '../files/thumbnail.tsx';
 type Props = Readonly<{ print: Print }>;
 
 /**
- * The camera's photo of an ended print, which a click enlarges. Without one, the slicer's picture or an icon. It is a
+ * The camera's photo of a print's end, or else of its alarm, which a click enlarges. Without one, the slicer's picture or an icon. It is a
  * square of the size `--thumbnail`.
  */
-export function PrintPhoto({ print }: Props) {
+export function PrintPhoto({
+  print,
+  of = print.photoAt === null ? 'alarm' : 'end',
+}: Props & Readonly<{ of?: PhotoOf | undefined }>) {
   const { t } = useTranslator();
   const [missing, setMissing] = useState<string | null>(null);
-  const source = print.photoAt === null ? null : printPhotoPath(print.id);
+  const photoAt = of === 'end' ? print.photoAt : (print.alarm?.photoAt ?? null);
+  const source = photoAt === null ? null : printPhotoPath(print.id, of);
   if (source === null || source === missing) return <SlicerPicture key={print.id} print={print} />;
-  const title = t('cameras.photo', { printer: print.printer });
+  const title = t(of === 'end' ? 'cameras.photo' : 'alarms.photo', { printer: print.printer });
   return (
     <EnlargeablePicture
       className="thumbnail print-photo"

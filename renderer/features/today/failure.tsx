@@ -6,6 +6,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { isOnHold } from '#shared/domain/jobs/schema.ts';
 import type { Print, Printer } from '#shared/domain/model.ts';
 import { failureHold } from '#shared/domain/preflight/automatic.ts';
+import { hasOpenAlarm } from '#shared/domain/prints/alarm-schema.ts';
 import { isUnresolved } from '#shared/domain/prints/resolution.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { line } from '#shared/domain/text.ts';
@@ -42,6 +43,10 @@ const CHANGES_OF_MIND = ['wrongFile', NOT_NEEDED] as const;
 const GOOD = 'good';
 
 const mayRetry = (reason: string | undefined) => reason !== GOOD && reason !== NOT_NEEDED;
+
+/** The detector does not say what it has seen, and mostly sees spaghetti. */
+const reasonOfAlarm = ({ alarm }: Print) =>
+  (alarm?.finding ?? 'spaghetti') === 'spaghetti' ? 'spaghetti' : 'other';
 
 const Answer = z.object({
   // A radio group without a choice gives null.
@@ -162,6 +167,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   };
 
   const { title, reasons } = STAGES[stage];
+  const likelyReason = releases || stage === 'failed' || stage === 'byHand' ? 'other' : '';
   return (
     <CommandForm
       title={t(releases ? 'tasks.release.title' : title, { printer: printer.id })}
@@ -173,7 +179,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
       schema={Answer.and(jobFail(stage === 'byHand' ? print.materials : []))}
       defaults={{
         ...estimates,
-        reason: releases || stage === 'failed' || stage === 'byHand' ? 'other' : '',
+        reason: hasOpenAlarm(print) && !releases ? reasonOfAlarm(print) : likelyReason,
         note: '',
         retry: wasHeld ? '' : 'yes',
         // A printer that has had a fault heats again only if the person asks for it.

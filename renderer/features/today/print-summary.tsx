@@ -29,7 +29,7 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   if (job) return <JobThumbnail job={job} />;
   if (order) return <OrderThumbnail order={order} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
-  return print && <PrintPhoto print={print} />;
+  return print && <PrintPhoto print={print} of={item.kind === 'alarm' ? 'alarm' : undefined} />;
 }
 
 /** The camera's picture of a paused printer. Until it arrives, or without a camera, the slicer's shows. */

@@ -20,6 +20,7 @@ import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
+import { AlarmAnswers, UnwatchedFix } from './alarm-actions.tsx';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { dialogForControl } from './control-tasks.ts';
 import { WaitFix } from './fix-buttons.tsx';
@@ -35,6 +36,10 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
   switch (item.kind) {
     case 'fault':
       return <Fault item={item} />;
+    case 'alarm':
+      return <AlarmAnswers item={item} />;
+    case 'unwatched':
+      return <UnwatchedFix item={item} />;
     case 'runout':
       return (
         <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>

@@ -17,6 +17,6 @@ export function screenOf(item: AttentionItem): Screen {
   if (action === 'openSettings' || action === 'reviewAccess' || isAboutComputers(item)) return 'settings';
   if ('source' in item) return 'files';
   if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'stock';
-  if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
+  if (kind === 'unreachable' || kind === 'unwatched' || kind === 'controlOff') return 'printers';
   return 'jobs';
 }

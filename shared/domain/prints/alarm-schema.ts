@@ -1,11 +1,13 @@
 /** The stored sign that a print may have failed. See docs/development/printing.md#failure-detection. */
 import { z } from 'zod';
+import { CameraFinding } from '../machines/schema.ts';
 
 export const SeenBy = z.enum(['detector', 'printer']);
 
 export const PrintAlarm = z.strictObject({
   at: z.number().meta({ description: 'When it was raised, in epoch milliseconds.' }),
   seenBy: SeenBy,
+  finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
   photoAt: z.number().nullable().meta({ description: 'When its picture was taken. Null without one.' }),
   /** Only `due` leads to `sent`, and nothing leads back, so at most one pause is sent. */
   pause: z.enum(['due', 'sent']).nullable().meta({ description: 'Null unless PrintRaft pauses the print.' }),

@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { STALE_REPORT } from '../machines/connected.ts';
+import { CameraFinding } from '../machines/schema.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
@@ -22,8 +23,12 @@ export const noteWatched = command({ permission: null }, OfPrint, (draft, { prin
 /** A second report of an alarm can only add the picture that the first one lacked. */
 export const raiseAlarm = command(
   { permission: null },
-  OfPrint.extend({ seenBy: SeenBy, photoAt: z.int().nonnegative().nullable() }),
-  (draft, { print: id, seenBy, photoAt }, { at }) => {
+  OfPrint.extend({
+    seenBy: SeenBy,
+    finding: CameraFinding.optional(),
+    photoAt: z.int().nonnegative().nullable(),
+  }),
+  (draft, { print: id, seenBy, finding = null, photoAt }, { at }) => {
     const print = draft.get('prints', id);
     if (print?.alarm) {
       draft.event = 'unlogged';
@@ -35,7 +40,7 @@ export const raiseAlarm = command(
     const pauses = draft.get('printers', print.printer)?.pauseOnAlarm && draft.settings.printerControl;
     draft.event = { action: 'print.alarm', printer: print.printer, note: '' };
     return edit(draft, 'prints', id, {
-      alarm: { at, seenBy, photoAt, pause: pauses ? 'due' : null, verdict: null },
+      alarm: { at, seenBy, finding, photoAt, pause: pauses ? 'due' : null, verdict: null },
     });
   },
 );

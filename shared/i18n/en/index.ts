@@ -2,6 +2,7 @@
 import { account } from './account.ts';
 import { actions } from './actions.ts';
 import { activity } from './activity.ts';
+import { alarms } from './alarms.ts';
 import { attention } from './attention.ts';
 import { authErrors } from './auth-errors.ts';
 import { backups } from './backups.ts';
@@ -73,6 +74,7 @@ export const en = {
   account,
   actions,
   activity,
+  alarms,
   attention,
   authErrors,
   backups,

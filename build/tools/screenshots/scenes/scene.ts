@@ -15,6 +15,7 @@ export type Stage =
   | 'connected'
   | 'automatic'
   | 'power'
+  | 'alarms'
   | 'history'
   | 'people'
   | 'shopless'

@@ -14,7 +14,7 @@ import { PrinterActions } from '../printer-actions.tsx';
 import { openOnClick, PrinterLink } from '../printer-link.tsx';
 import { type ShownCondition, useCondition } from '../use-condition.ts';
 import { type CameraPlace, PrinterPicture } from './printer-picture.tsx';
-import { Lines, ProgressFigures, Remark, StateBand } from './tile-parts.tsx';
+import { Lines, ProgressFigures, Remark, StateBand, WatchedMark } from './tile-parts.tsx';
 
 type PrinterTileProps = Readonly<{
   id: string;
@@ -49,7 +49,9 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy, camera }: Prin
         <Note id={id} condition={condition} />
         <PrinterActions id={id} />
       </header>
-      <StateBand condition={condition} />
+      <StateBand condition={condition}>
+        <WatchedMark printer={id} />
+      </StateBand>
       <PrinterPicture printer={id} camera={camera} />
       <footer>
         {!item && <ProgressFigures printer={id} />}

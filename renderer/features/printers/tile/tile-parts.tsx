@@ -1,5 +1,5 @@
 /** What a printer's tile, its row in the list and its tile on the wall have in common. */
-import { CircleAlert, TriangleAlert } from 'lucide-react';
+import { CircleAlert, Eye, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
@@ -11,6 +11,7 @@ import { StatusBadge } from '../../../components/status-badge.tsx';
 import { jobView } from '../../../store/replica/names.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useNow } from '../../../components/time.tsx';
+import { useLive } from '../../../store/live/live-store.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
@@ -40,6 +41,22 @@ export function StateBand({ condition, children }: ConditionProps & Readonly<{ c
       <StateWord condition={condition} />
       {children}
     </p>
+  );
+}
+
+/** Shows that the failure detector is checking the print right now. */
+export function WatchedMark({ printer }: Props) {
+  const label = useTranslator().t('alarms.watched');
+  const isWatched = useLive(({ statuses }) => {
+    const status = statuses.get(printer);
+    return status?.watch?.state === 'watching' && status.state === 'printing' && !status.stale;
+  });
+  return (
+    isWatched && (
+      <span className="watched-mark" role="img" aria-label={label} title={label}>
+        <Eye size={14} />
+      </span>
+    )
   );
 }
 

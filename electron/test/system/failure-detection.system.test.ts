@@ -1,0 +1,89 @@
+/** A print's alarm through real workstations, with a stand-in for PrintGuard. Each alarm takes two checks, 30 s apart. */
+import { expect, it, onTestFinished } from 'vitest';
+import { MINUTE_MS } from '#shared/lib/time.ts';
+import { startPrintGuard } from '../../printers/detection/testing/printguard.ts';
+import { cameraPicture } from '../../printers/simulator/camera.ts';
+import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
+import { fetchAsOwner } from '../support/owner.ts';
+import { openPrinterShop, PATIENT, SPOOL_MG, Written } from '../support/printer-shop.ts';
+
+const HEAD = '; printer_model = Box\n; filament used [g] = 3\n; filament_type = PLA\nG28\nM83\n';
+const layer = (n: number) =>
+  `;LAYER_CHANGE\nG1 Z${n / 5}\n${'G1 X100 Y100 E1\nG1 X110 Y100 E1\n'.repeat(10)}`;
+const FILE = Buffer.from(
+  [HEAD, ...Array.from({ length: 50 }, (_, n) => layer(n + 1)), 'M104 S0\nM140 S0\n'].join(''),
+);
+const PRINT_MS = 5 * MINUTE_MS;
+
+it(
+  'pauses once, reprints, and holds a self-clearing printer, across a failover',
+  { timeout: 4 * MINUTE_MS },
+  async () => {
+    const { shop, running, send, execute, connect, expectRecord, expectStatus, ownerOf } =
+      await openPrinterShop();
+    const detector = await startPrintGuard('token');
+    detector.answer = 0.99;
+    const simulated: RunningPrinter = await startSimulatedPrinter('moonraker', {
+      printMs: PRINT_MS,
+      camera: () => cameraPicture(simulated.printer, '#ff6f1e'),
+    });
+    onTestFinished(() => simulated.close());
+    const expectPictures = (count: number) =>
+      expect.poll(() => detector.requests.length, { timeout: MINUTE_MS }).toBe(count);
+    const expectItem = (item: object) =>
+      expect
+        .poll(() => send('GET', '/attention'), PATIENT)
+        .toMatchObject({
+          items: expect.arrayContaining([expect.objectContaining(item)]) as unknown,
+        });
+
+    const id = await connect('moonraker', simulated.url, simulated.secret);
+    const filament = { product: { material: 'PLA', colour: 'Black' } };
+    await execute({ type: 'spool.create', id, filament, totalMg: SPOOL_MG, remainingMg: SPOOL_MG });
+    await execute({ type: 'spool.move', id, printer: id });
+    await expectStatus(id, { state: 'idle' });
+    await send('PUT', '/detector', { url: detector.url, token: detector.token });
+    const clearing = { autoDispatch: true, selfClearing: true, clears: 'plate', ejectSnippet: 'G1 Y0' };
+    await execute({ type: 'printer.edit', id, ...clearing, pauseOnAlarm: true });
+    await execute({ type: 'printer.clear', id, after: null });
+    const fileId = Written.parse(await send('POST', '/files?name=lid', FILE)).id;
+    const order = await execute({ type: 'order.create', customer: 'Ada', lines: [{ fileId, quantity: 2 }] });
+
+    // The next owner starts its own count of pictures.
+    await expectRecord('/prints/P-0001', { watched: true, alarm: null });
+    await expectStatus(id, { watch: { state: 'watching' } });
+    await shop.kill(await ownerOf(id));
+    await expectPictures(3);
+    await expectStatus(id, { state: 'paused', watch: null });
+    await expectItem({ kind: 'alarm', stage: 'paused', resumes: true });
+    for (const at of running()) {
+      const photo = await fetchAsOwner(`${shop.url(at)}/api/v2/prints/P-0001/photo?of=alarm`);
+      expect(Buffer.from(await photo.arrayBuffer())).toEqual(detector.requests[2]?.picture);
+    }
+
+    simulated.printer.resume();
+    await expectItem({ kind: 'alarm', stage: 'printing' });
+    await execute({ type: 'printer.edit', id, pauseOnAlarm: false });
+    expect(simulated.printer.active?.state).toBe('printing');
+    await execute({ type: 'print.fail', id: 'P-0001', reason: 'Spaghetti' });
+    await expectRecord('/prints/P-0001', { outcome: 'failed', alarm: { verdict: 'failed' } });
+    await expectRecord(`/printers/${id}`, { state: 'plate' });
+
+    await execute({ type: 'printer.clear', id, after: 'P-0001' });
+    await expectPictures(5);
+    await expectRecord('/prints/P-0002', { alarm: { verdict: null, pause: null } });
+    simulated.printer.advance(PRINT_MS);
+    await expectRecord('/prints/P-0002', {
+      outcome: 'done',
+      collectedAt: null,
+      attempt: { ejection: { obstacle: 'alarm', cleared: false } },
+    });
+    await expectRecord(`/printers/${id}`, { state: 'plate', print: null });
+    await expectItem({ kind: 'alarm', stage: 'finished' });
+
+    await execute({ type: 'print.dismissAlarm', id: 'P-0002' });
+    await execute({ type: 'printer.clear', id, after: 'P-0002' });
+    await expectRecord(`/orders/${order}`, { items: [{ allocated: [{ quantity: 1 }] }] });
+    await expectRecord(`/printers/${id}`, { print: 'P-0003' });
+  },
+);

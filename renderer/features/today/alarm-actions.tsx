@@ -1,0 +1,128 @@
+/** The answers to a print's alarm, and the fixes for prints that are not watched. */
+import { useState } from 'react';
+import type { ItemOf } from '#shared/attention/item.ts';
+import { Allowed } from '../../components/allowed.tsx';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
+import { routeHref, settingsHref } from '../../shell/route.ts';
+import { useClients } from '../../store/clients.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { type ControlTarget, controlTargetOf } from '../../store/live/live-state.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { printOnPlate } from '../dispatch/selectors.ts';
+import { ConfirmAction } from '../printers/live/confirm-action.tsx';
+import { Open, Runs } from './buttons.tsx';
+
+type AlarmProps = Readonly<{ item: ItemOf<'alarm'> }>;
+
+/** Every button names the print, so one that is out of date cannot affect the next. */
+export function AlarmAnswers({ item }: AlarmProps) {
+  const { t } = useTranslator();
+  if (item.stage === 'finished') return <PartsAnswers item={item} />;
+  return (
+    <>
+      <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
+        {t('alarms.stop')}
+      </DialogButton>
+      <AllIsWell item={item} />
+    </>
+  );
+}
+
+function AllIsWell({ item: { print, subject, resumes } }: AlarmProps) {
+  const { t } = useTranslator();
+  const client = useClients().printers;
+  const runCommand = useRunCommand();
+  const target = useLivePrinter(subject.id, controlTargetOf);
+  const [asking, setAsking] = useState<ControlTarget | null>(null);
+  const [busy, setBusy] = useState(false);
+  const scope = `printer:${subject.id}`;
+  const dismiss = { type: 'print.dismissAlarm', id: print.id } as const;
+  if (!busy && !(resumes && target?.actions.includes('resume')))
+    return (
+      <Runs needs="print.dismissAlarm" command={dismiss} printer={subject.id}>
+        {t('alarms.fine')}
+      </Runs>
+    );
+  // Resuming comes first, or the pause would be announced as new trouble.
+  const resume = async (seen: ControlTarget) => {
+    setBusy(true);
+    const isResumed = await client.control(seen, { action: 'resume' }, scope);
+    setBusy(false);
+    if (isResumed) runCommand(dismiss, scope);
+  };
+  return (
+    <Allowed needs="print.dismissAlarm">
+      <BusyButton busy={busy} onClick={() => setAsking(target ?? null)}>
+        {t('alarms.fineResume')}
+      </BusyButton>
+      {asking && (
+        <ConfirmAction
+          action="resume"
+          printers={[subject.id]}
+          onConfirm={() => void resume(asking)}
+          onClose={() => setAsking(null)}
+        />
+      )}
+    </Allowed>
+  );
+}
+
+function PartsAnswers({ item: { print, subject } }: AlarmProps) {
+  const { t } = useTranslator();
+  const { id } = print;
+  // The dialog for clearing a plate is where single parts are rejected.
+  const after = useLivePrinter(subject.id, ({ printer }, tables) => {
+    const onPlate = printOnPlate(tables, printer);
+    return onPlate?.id === id && onPlate.job !== null && onPlate.parts > 1 && printer.connection?.lastPrint;
+  });
+  return (
+    <>
+      <Runs needs="print.dismissAlarm" command={{ type: 'print.dismissAlarm', id }} printer={subject.id}>
+        {t('tasks.actions.partsGood')}
+      </Runs>
+      <Runs
+        needs="print.correct"
+        command={{ type: 'print.correct', id, outcome: 'failed' }}
+        printer={subject.id}
+      >
+        {t('alarms.failed')}
+      </Runs>
+      {after && (
+        <span className="task-second">
+          <DialogButton needs="printer.clear" dialog={{ form: 'printer.clear', id: subject.id, after }}>
+            {t('alarms.badParts')}
+          </DialogButton>
+        </span>
+      )}
+    </>
+  );
+}
+
+export function UnwatchedFix({
+  item: { action, printers, lights },
+}: Readonly<{ item: ItemOf<'unwatched'> }>) {
+  const { t } = useTranslator();
+  const client = useClients().printers;
+  const [busy, setBusy] = useState(false);
+  const lightUp = async () => {
+    setBusy(true);
+    const input = { action: 'set-light', params: { on: true } } as const;
+    await Promise.all(lights.map((printer) => client.control({ printer, file: null }, input, 'page')));
+    setBusy(false);
+  };
+  if (action === 'openPrinters')
+    return <Open href={routeHref('printers', printers.length === 1 ? printers[0]?.id : null)} />;
+  return action === 'openSettings' ? (
+    <Allowed needs="settings.manage">
+      <Open href={settingsHref('integrations')} />
+    </Allowed>
+  ) : (
+    <Allowed needs="prints.control">
+      <BusyButton busy={busy} onClick={() => void lightUp()}>
+        {t('alarms.lightOn')}
+      </BusyButton>
+    </Allowed>
+  );
+}

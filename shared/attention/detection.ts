@@ -1,0 +1,77 @@
+/** What failure detection asks of a person: to answer an alarm, or to fix what keeps prints from being watched. */
+import { type PrinterStatus, WATCH_PROBLEMS } from '../contract/printer-status.ts';
+import { failureFinding } from '../domain/machines/status.ts';
+import type { Print, Shop } from '../domain/model.ts';
+import { hasOpenAlarm } from '../domain/prints/alarm-schema.ts';
+import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
+import { type PrinterFacts, summarisePrint } from './printer-facts.ts';
+
+/** The finished prints whose alarm nobody has answered, by printer. */
+export const finishedWithAlarms = ({ prints }: Shop) =>
+  Map.groupBy(
+    prints.values().filter((print) => print.outcome === 'done' && hasOpenAlarm(print)),
+    ({ printer }) => printer,
+  );
+
+const alarmItem = ({ shop, subject }: PrinterFacts, print: Print, stage: ItemOf<'alarm'>['stage']) => ({
+  ...about('alarm', stage === 'finished' ? 'task' : 'trouble', subject),
+  id: `alarm/${print.id}`,
+  action: 'answerAlarm' as const,
+  print: summarisePrint(shop, print),
+  finding: print.alarm?.finding ?? null,
+  stage,
+  resumes: false,
+});
+
+/** Asks about each finished print that is still on the plate, or whose parts wait to be counted. */
+export const finishedAlarmItems = (facts: PrinterFacts, finished: readonly Print[] = []): AttentionItem[] =>
+  finished
+    .filter((print) => print === facts.onPlate || (print.madeOf !== null && print.collectedAt === null))
+    .map((print) => alarmItem(facts, print, 'finished'));
+
+/**
+ * Adds a running print's alarm to what its printer reports. The alarm stands for the pause that it has caused. It also
+ * follows from the status, so that it needs no majority.
+ */
+export function withRunningAlarm(
+  facts: PrinterFacts,
+  reported: AttentionItem | null,
+): (AttentionItem | null)[] {
+  const { shop, status, running } = facts;
+  const print = shop.prints.get(running?.id);
+  if (print?.outcome !== 'running' || reported?.kind === 'unknownOutcome') return [reported];
+  const { alarm, attempt } = print;
+  const isPaused = status?.state === 'paused';
+  const finding = isPaused ? failureFinding(status) : undefined;
+  const isOwnPause = reported?.kind === 'paused' && (finding !== undefined || Boolean(alarm?.pause));
+  const others = isOwnPause ? [] : [reported];
+  if (alarm?.verdict === 'failed' && attempt?.cancelRequested) return others;
+  const isOpen = alarm ? alarm.verdict === null : finding !== undefined || status?.watch?.state === 'alarm';
+  if (!isOpen) return [reported];
+  const item = alarmItem(facts, print, isPaused ? 'paused' : 'printing');
+  return [{ ...item, finding: item.finding ?? finding ?? null, resumes: isOwnPause }, ...others];
+}
+
+/** One item for each reason, since a dead detector or a dark room concerns many printers at once. */
+export function unwatchedItems(shop: Shop, statuses: ReadonlyMap<string, PrinterStatus>): AttentionItem[] {
+  const printing = [...statuses.values()].filter(
+    ({ watch, stale, state }) => watch && !stale && state !== 'paused',
+  );
+  return WATCH_PROBLEMS.flatMap((reason) => {
+    const affected = printing.filter(({ watch }) => watch?.state === reason);
+    const printers = affected.flatMap(({ printer }) => shop.printers.get(printer) ?? []);
+    if (printers.length === 0) return [];
+    const lights = affected.filter(
+      ({ controls, light }) => reason === 'dark' && controls.includes('set-light') && light !== true,
+    );
+    return {
+      ...about('unwatched', 'task', SHOP),
+      id: `unwatched/${reason}`,
+      action: reason === 'detector' ? 'openSettings' : lights.length > 0 ? 'lightOn' : 'openPrinters',
+      reason,
+      problem: affected[0]?.watch?.detectorProblem ?? null,
+      printers: printers.map(({ id, name }) => ({ id, name })),
+      lights: lights.map(({ printer }) => printer),
+    };
+  });
+}
