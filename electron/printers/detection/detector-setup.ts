@@ -26,7 +26,7 @@ const BLANK = Buffer.from(
   'base64',
 );
 
-export type SetupPorts = Omit<DetectorPorts, 'shop'> &
+type SetupPorts = Omit<DetectorPorts, 'shop'> &
   Readonly<{
     shop: () => Pick<Shop, 'detectors' | 'printers'>;
     submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
