@@ -17,7 +17,10 @@ import type { ItemOf } from './item.ts';
 import type { PrinterItem } from './topics.ts';
 import { formatNames, namesOf } from './names.ts';
 
-/** Such as `6 for Ada (O-0012) and 18 to stock`. It names every order, since a person sorts the parts by it. */
+/**
+ * Says where a plate's parts go: `6 for Ada (O-0012) and 18 to stock`. No order is left out, since a person sorts the
+ * parts by this text.
+ */
 export function formatDestinations(
   { t, andList, number }: Translator,
   { orders, toStock, toDiscard }: Destinations,
@@ -32,7 +35,7 @@ export function formatDestinations(
 }
 
 /** Returns what the printer has detected, or else a fault in the printer's own words, with its code. */
-function quote({ t }: Translator, fault: PrinterFault | null): string {
+function formatFaultText({ t }: Translator, fault: PrinterFault | null): string {
   if (fault === null) return '';
   const text = fault.finding ? t(`live.findings.${fault.finding}`) : fault.text;
   return text && fault.code ? `${text} (${fault.code})` : text || fault.code;
@@ -54,7 +57,7 @@ export function formatPrinterItem(
   const { t } = translator;
   switch (item.kind) {
     case 'fault':
-      return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), quote(translator, item.fault)];
+      return [t(`attention.faults.${item.fault?.kind ?? 'other'}`), formatFaultText(translator, item.fault)];
     case 'alarm': {
       const seen = t(item.finding ? `live.findings.${item.finding}` : 'alarms.seenByDetector');
       const title = t(item.stage === 'finished' ? 'alarms.titles.finished' : 'alarms.titles.running');
@@ -75,7 +78,7 @@ export function formatPrinterItem(
     case 'paused':
       return [
         t(item.fault?.kind === 'filament' ? 'attention.faults.filament' : 'attention.titles.paused'),
-        quote(translator, item.fault) || (item.fault ? t(`live.faults.${item.fault.kind}`) : ''),
+        formatFaultText(translator, item.fault) || (item.fault ? t(`live.faults.${item.fault.kind}`) : ''),
       ];
     case 'question':
       return [t('attention.titles.question'), item.text];
@@ -133,8 +136,7 @@ export function formatPrinterItem(
           item.unconfirmed &&
             item.unconfirmed !== 'missing' &&
             t(`attention.unconfirmed.${item.unconfirmed}`),
-          // A failed print that has been answered for still names its outcome, so that nobody takes its parts for good
-          // ones.
+          // The outcome is still named after a failure has been answered, so that nobody takes the parts for good ones.
           item.stopped && t(`printers.page.outcome.${item.stopped}`),
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),

@@ -49,8 +49,7 @@ export function plateItem({
   agenda,
 }: PrinterFacts): AttentionItem | null {
   const { connection, state } = printer;
-  // No time is passed, because this workstation's clock may be wrong. A confirmation counts until the shop has voided
-  // it.
+  // `now` is left out, because this workstation's clock may be wrong. A confirmation counts until the shop voids it.
   const block = printerBlock(asIfOn(printer), settingsOf(shop));
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)

@@ -17,7 +17,7 @@ import { type TimeClaim, copiesOn, type Fit, type Group, type JobState, type Ord
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
 /** Only one print can use the night in which jobs are due, so it counts for less. */
 const LAST_NIGHT_SHARE = 0.3;
-/** A print may take this factor times its estimate, and then wait `PAUSE_MS` for someone to come by. */
+/** A print may take 10% longer than its estimate, and then wait `PAUSE_MS` for someone to come by. */
 const OVERRUN = 1.1;
 const PAUSE_MS = 0.4 * HOUR_MS;
 /** Nobody is counted on to start a print later than this before closing time. */
@@ -59,7 +59,10 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
   if (!isKnown) measure(staffed, group, at);
 }
 
-/** It runs for most planned prints, so whatever does not depend on `at` belongs in `newClaim`. */
+/**
+ * Measures the slack of every job in a group. This runs for most planned prints, so whatever does not depend on `at`
+ * belongs in `newClaim`.
+ */
 function measure(staffed: readonly Period[], group: Group, at: number): void {
   const capacity = capacityOf(staffed, group, at);
   const claims: TimeClaim[] = [];

@@ -85,7 +85,10 @@ function limitsOf(model: Model, { printer, fit, supplies }: Match, at: number): 
   };
 }
 
-/** @param at when the printer chooses, in epoch ms */
+/**
+ * Chooses what else goes on a match's plate.
+ * @param at when the printer chooses, in epoch ms
+ */
 export function mixOf(model: Model, match: Match, at: number): Mix {
   const { shop, now, isOnline = () => true } = model;
   const { fit } = match;

@@ -22,7 +22,7 @@ import { compareNatural } from '../lib/strings.ts';
 import type { Forecast } from './forecast.ts';
 import type { PlanInput } from './model.ts';
 
-/** Bytes of JSON. Together they keep the page's first load below 50 kB. */
+/** The most JSON for the prints, and for each list of printer names. These keep the page's first load below 50 kB. */
 const PRINTS_BYTES = 30_000;
 const NAMES_BYTES = 4_000;
 
@@ -68,7 +68,7 @@ function stageOfOrder(library: Library, order: Order): Stage {
   return slicingStep(library, order, order.items)?.code === 'toReview' ? 'pending' : 'toSlice';
 }
 
-const hasNoJob = (order: Order) =>
+const hasItemWithoutJob = (order: Order) =>
   order.items.some((item) => item.jobs.length === 0 || partsToSlice(order, item) > 0);
 
 function pictureOf(library: Library, part: Part | undefined): OwnPrint['picture'] {
@@ -142,7 +142,7 @@ function describeOrder(input: Input, order: Order): OwnPrint {
   };
 }
 
-function useOf({ statuses }: Input, printer: Printer): PrinterUse {
+function printerUseOf({ statuses }: Input, printer: Printer): PrinterUse {
   const state = getPrinterState(printer);
   if (state === 'printing') return state;
   const isReady = printer.connection === null || statuses.get(printer.id)?.state !== 'offline';
@@ -155,7 +155,7 @@ function describeUpTo<T, D>(bytes: number, items: readonly T[], describe: (item:
   let bytesLeft = bytes;
   for (const item of items) {
     const description = describe(item);
-    // One character for each byte of UTF-8.
+    // This counts bytes of UTF-8: `encodeURI` writes each byte that it escapes as `%XX`.
     bytesLeft -= encodeURI(JSON.stringify(description)).replaceAll(/%../g, '.').length + 1;
     if (bytesLeft < 0) break;
     taken.set(item, description);
@@ -167,7 +167,7 @@ const isOpen = (work: Job | Order) => ('lines' in work ? work.state === 'open' :
 
 export function ownWork(input: Input): OwnWork {
   const { shop, own } = input;
-  const all = [...own.jobs.values(), ...[...own.orders.values()].filter(hasNoJob)].sort(
+  const all = [...own.jobs.values(), ...[...own.orders.values()].filter(hasItemWithoutJob)].sort(
     (a, b) => b.createdAt - a.createdAt,
   );
   const finished = printsOnPlates(shop).filter(({ outcome }) => outcome === 'done');
@@ -181,7 +181,7 @@ export function ownWork(input: Input): OwnWork {
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const listOf = (use: PrinterUse) => {
     const inThatUse = printers
-      .filter((printer) => useOf(input, printer) === use)
+      .filter((printer) => printerUseOf(input, printer) === use)
       .sort((a, b) => compareNatural(a.name, b.name));
     return {
       count: inThatUse.length,

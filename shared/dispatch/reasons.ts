@@ -42,7 +42,10 @@ export function* explainWaits(model: Model, plan: FirstRound & Delays): Generato
   return { printers, jobs };
 }
 
-/** Returns null if no waiting job could start on the printer, whatever is loaded. */
+/**
+ * Why a ready printer starts none of the jobs that fit it. Null if no waiting job could start on it, whatever is
+ * loaded.
+ */
 function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null {
   const fits = [...group.fits.values()].filter(({ automatic }) => automatic);
   if (fits.length === 0) return null;
@@ -62,7 +65,7 @@ export function blockedJobWait(job: Job, settings: Settings): Wait | null {
   return block && (failureHold(job, settings) ?? { code: block });
 }
 
-/** Returns null if the job fits no automatic printer. */
+/** Why a job does not start automatically. Null if it fits no automatic printer. */
 function jobWait(model: Model, job: Job, waits: Reasons['printers']): Wait | null {
   const { jobs, settings, facts, halt, statuses } = model;
   const blocked = blockedJobWait(job, settings);

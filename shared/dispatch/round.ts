@@ -129,6 +129,7 @@ export class Round {
     );
     for (const { jobState, parts } of mix.others) takeParts(this.#model, jobState, parts, jobState.job);
     printer.sharedWith = [...givenSpares, ...mix.others.map(({ jobState }) => jobState.job.id)];
+    // A mixed plate uses more of each filament: adding 30 g to a plate of 60 g makes every need 1.5 times as large.
     const growth = mix.mg > 0 ? 1 + mix.mg / sumBy(fit.jobPlate.materials, 'weightMg') : 1;
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : loadSpool(match, supply)));
     for (const { need, spool } of supplies) {
@@ -152,7 +153,7 @@ export class Round {
       const supply = supplies.find(({ need }) => need.tools.includes(tool));
       return supply ? contentOf(supply.spool.filament) : null;
     };
-    // Among several loaded spools, it is preflight that chooses.
+    // If the spools are loaded already, preflight chooses among them, as it will for the real start.
     const isDecided = this.#mode !== 'predict' && supplies.every(({ isLoaded }) => isLoaded);
     const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
     return keepColours(job, jobPlate, '', content);

@@ -317,7 +317,7 @@ function nextFree(freeAt: ReadonlyMap<PrinterState, number>, horizon: number) {
   return { at, free };
 }
 
-/** @param endAt of the printer's latest print */
+/** When the parts of a printer's latest print come off it: at `endAt` if they are ejected, or else once staff are in. */
 const collectionAt = ({ staffed }: Model, { isUnattended }: PrinterState, endAt: number) =>
   isUnattended ? endAt : nextWithin(staffed, endAt);
 

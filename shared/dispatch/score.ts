@@ -36,7 +36,7 @@ export const POINTS = {
   lastingChange: 12,
   /** Replaces `spoolChange` before a self-clearing printer's night. The printer's idle hours are counted separately. */
   nightChange: 8,
-  /** The cost of a self-ejecting print in staffed hours, when the printer could run prints that need a person. */
+  /** The cost of starting an ejecting print while staff are in, since that time could go to prints that need a person. */
   ejectsByDay: 3,
   /** An automatic printer is free for a manual start only when it has nothing else to do. */
   manual: -1_000_000,
@@ -95,7 +95,7 @@ export class Scorer {
   readonly #closesAt: number;
   readonly #isRough: boolean;
 
-  /** @param isRough as for `measureSlack` */
+  /** @param isRough whether a recent measurement of slack will do for a long queue */
   constructor(staffed: readonly Period[], at: number, isRough: boolean) {
     this.#isRough = isRough;
     this.#staffed = staffed;

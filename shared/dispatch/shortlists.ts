@@ -22,7 +22,10 @@ export class Shortlists {
   readonly #kinds = new Map<readonly Need[], string>();
   readonly #filamentIds = new Map<SuitableSpools, number>();
 
-  /** @param meritOf returns null for a job that no printer may start */
+  /**
+   * The ranking of a printer's group.
+   * @param pointsOf returns null for a job that no printer may start
+   */
   ranking({ group, tookOldestJob }: PrinterState, pointsOf: (fit: Fit) => number | null): Ranking {
     const rankings = getOrAdd(this.#rankings, group.measured, () => new Map<boolean, Ranking>());
     return getOrAdd(rankings, tookOldestJob, () => {

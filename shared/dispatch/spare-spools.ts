@@ -7,7 +7,7 @@ import type { Need, PrinterState, SuitableSpools, SpoolState } from './model.ts'
 import { changeCost } from './score.ts';
 import { demandMs, hasUnlinkedSlot, isUsable, reportedSlot, type Supply } from './supply.ts';
 
-/** Its cache is valid only until the next print is booked. */
+/** An instance is valid only until the next print is booked. */
 export class SpareSpools {
   readonly #printer: PrinterState;
   readonly #at: number;

@@ -44,10 +44,10 @@ export const partsLeft = ({ jobs }: Model): Map<Id, number> =>
 
 /**
  * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job, say because it is
- * offline, is always listed. A printer that only lacks a job's filament uses up one copy: if 1 red copy waits and 5
- * printers lack red, only one of them is stalled.
- * @param idle the printers without a print that dispatch gives none now
- * @param unstarted the result of `partsLeft` after those starts
+ * offline, is listed whenever a job waits for it. A printer that only lacks a job's filament uses up one copy: if 1 red
+ * copy waits and 5 printers lack red, only one of them is stalled.
+ * @param idle the printers that have no print, and got none in the first round
+ * @param unstarted the result of `partsLeft` after that round
  * @param planned the job that the agenda asks a person to prepare, by printer id
  */
 export function* findStalls(
@@ -102,6 +102,7 @@ export function* findStalls(
 const waitForBlockers = ({ id: printer }: Printer, { job, lacks: blockers }: NextJob): Wait | undefined =>
   blockers.length > 0 ? { code: 'needsSpool', nearest: { job, printer, blockers } } : undefined;
 
+/** Like `pairWait`, but undefined unless the wait names a blocker. */
 function explainedWait(model: Model, job: Job, printer: Printer): Wait | undefined {
   const wait = pairWait(model, job, printer);
   return nearestOf(wait) && wait;
@@ -193,9 +194,9 @@ function pairWait(model: Model, job: Job, printer: Printer): Wait {
 }
 
 /**
- * Maps the ids of idle printers to the jobs on hold that they could print. A printer names only one job, and a job is named
- * by only a few printers, so that neither many holds nor many printers make a long list.
- * @param next has the printers that get another job
+ * Maps the ids of idle printers to the jobs on hold that they could print. To keep Today short, a printer gets one job,
+ * and a job gets at most 3 printers, or fewer if fewer copies wait.
+ * @param next the printers that get another job, and so are left out
  */
 export function* heldForIdle(
   model: Model,

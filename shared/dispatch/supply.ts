@@ -9,7 +9,10 @@ import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
 /** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
 export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
 
+/** The spool that meets one of a print's needs. */
 export type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
+
+/** A possible print: a printer, a job, their spools, and the points that the pairing scores. */
 export type Match = Readonly<{
   printer: PrinterState;
   fit: Fit;
@@ -29,7 +32,10 @@ export const isUsable = (
 export const spoolsFeeding = ({ slots }: PrinterState, need: Need) =>
   need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
 
-/** The index of a slot that may hold the spool without being linked to it, or -1. A spool is in one place only. */
+/**
+ * The index of a slot that may hold the spool without being linked to it. It is -1 if there is none, or if the spool is
+ * known to be in a printer.
+ */
 export const reportedSlot = ({ initialSlots, slots }: PrinterState, need: Need, spool: SpoolState) =>
   spool.holder !== null
     ? -1
@@ -42,6 +48,7 @@ export const reportedSlot = ({ initialSlots, slots }: PrinterState, need: Need, 
 export const hasUnlinkedSlot = ({ initialSlots, slots }: PrinterState): boolean =>
   initialSlots.some(({ content }, index) => content !== null && !slots[index]);
 
+/** A spool in the printer that can meet a need, preferably in the wanted colour. */
 export function loadedSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
   const { suitableSpools, mg } = need;
   const slots = spoolsFeeding(printer, need);

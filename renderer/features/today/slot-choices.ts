@@ -16,7 +16,7 @@ import type { Printer, Shop } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { rankSpools, withFilaments } from './spool-ranking.ts';
 
-// The choices that are not spools.
+// The choices that are not spools: add a spool from what the slot reports, unload the slot, or only name its filament.
 export const ADD = '+';
 export const UNLOAD = '/';
 export const NO_RECORD = '*';

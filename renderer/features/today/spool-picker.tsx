@@ -32,7 +32,7 @@ type SpoolPickerProps = Omit<PickerProps, 'describe' | 'onPick'> &
     others?: (value: string) => PickerOption;
     /** The filaments of which a new spool is offered, after `values`. By default, all. */
     suits?: (filament: Filament) => boolean;
-    /** The spool that is being replaced. A new spool gets the same size. */
+    /** The spool that is being replaced. A new spool of the same filament gets its size and price. */
     replaces?: string | null;
   }>;
 
