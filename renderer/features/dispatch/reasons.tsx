@@ -1,7 +1,7 @@
 /** What automatic dispatch has decided, and what it waits for. */
 import { TriangleAlert, Zap } from 'lucide-react';
 import { formatDecision, formatWait } from '#shared/dispatch/messages.ts';
-import { ruleOf, type Wait } from '#shared/dispatch/waits.ts';
+import { ruleOf } from '#shared/dispatch/waits.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { jobView } from '../../store/replica/names.ts';
@@ -22,11 +22,11 @@ function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: bool
 }
 
 /** Why a printer that has opted in starts nothing now. */
-export function PrinterWait({ printer, except }: Readonly<{ printer: string; except?: Wait['code'] }>) {
+export function PrinterWait({ printer }: Readonly<{ printer: string }>) {
   const translator = useTranslator();
   const reason = useAgenda(({ printers, now }) => {
     const wait = printers.get(printer);
-    if (wait === undefined || ['manual', 'onTrial', 'fault', except].includes(wait.code)) return null;
+    if (wait === undefined || ['manual', 'onTrial', 'fault'].includes(wait.code)) return null;
     return {
       text: formatWait(translator, wait, now),
       urgent: wait.code !== 'noJob' && ruleOf(wait).action !== null,

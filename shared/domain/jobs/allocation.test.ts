@@ -4,7 +4,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { shortagesOf, stockOf } from '../spools/stock.ts';
 import { StockPool } from '../filaments/stock-pool.ts';
-import { waitingJob } from '../preflight/suggest.ts';
+import { waitingJob } from '../testing/waiting-job.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
 const G = 1_000;

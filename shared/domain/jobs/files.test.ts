@@ -3,7 +3,7 @@ import type { PlateFilament } from '../files/schema.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { partOfFiles } from '../testing/parts.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { waitingJob } from '../preflight/suggest.ts';
+import { waitingJob } from '../testing/waiting-job.ts';
 import { jobPlateFor } from '../preflight/facts.ts';
 
 const G = 1_000;

@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { type JobSuggestions, waitingJob, waitingJobs } from './suggest.ts';
+import { type JobSuggestions, waitingJobs } from './suggest.ts';
+import { waitingJob } from '../testing/waiting-job.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
 

@@ -72,11 +72,6 @@ export function* waitingJobs(
       : matcher.suggest(job, planned?.get(job.id));
 }
 
-/** Returns the suggestions for one job. */
-export function waitingJob(shop: Shop, job: Job): JobSuggestions {
-  return new Matcher(shop).suggest(job);
-}
-
 type Score<P = Pick<Placement, 'printer' | 'changes' | 'otherColours'>> = Readonly<{
   placement: P;
   weight: number;
