@@ -1,8 +1,9 @@
 /** Sorting and row selection for tables. */
-import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
+import { ArrowDown, ArrowUp, ChevronsUpDown, X } from 'lucide-react';
 import { type ComponentProps, type KeyboardEvent, useEffect, useRef } from 'react';
 import { type Selection, withAll, withoutAll } from '../lib/selection.ts';
 import type { SortOrder } from '../lib/sorting.ts';
+import { useTranslator } from '../store/preferences/language-store.ts';
 
 type SortHeaderProps<C> = ComponentProps<'th'> &
   Readonly<{ column: C; order: SortOrder<C | null>; onSort: (column: C) => void }>;
@@ -80,4 +81,13 @@ export function handleArrowKeys(event: KeyboardEvent<HTMLElement>): void {
   other.focus();
   other.closest('tr')?.scrollIntoView({ block: 'nearest' });
   if (event.shiftKey && other.checked !== box.checked) other.click();
+}
+
+export function ClearSelection({ onClick }: Readonly<{ onClick: () => void }>) {
+  const label = useTranslator().t('filament.bulk.clear');
+  return (
+    <button type="button" className="button icon quiet" aria-label={label} title={label} onClick={onClick}>
+      <X size={16} />
+    </button>
+  );
 }

@@ -1,10 +1,11 @@
-import { Boxes, FolderInput, ListPlus, Merge, PackagePlus, Tag, Trash2, X } from 'lucide-react';
+import { Boxes, FolderInput, ListPlus, Merge, PackagePlus, Tag, Trash2 } from 'lucide-react';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { MAX_PRODUCT_PARTS } from '#shared/domain/catalogue/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
+import { ClearSelection } from '../../components/table-controls.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
@@ -54,15 +55,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
       {rows.length > 0 && (
         <div role="region" className="selected-bar" aria-label={t('files.bulk.bar')}>
           <strong className="selected-count">{chosen}</strong>
-          <button
-            type="button"
-            className="button icon quiet"
-            aria-label={t('filament.bulk.clear')}
-            title={t('filament.bulk.clear')}
-            onClick={() => updateSelection(() => EMPTY_SELECTION)}
-          >
-            <X size={16} />
-          </button>
+          <ClearSelection onClick={() => updateSelection(() => EMPTY_SELECTION)} />
           {Math.max(rows.length, ids.length) > MAX_BATCH ? (
             <p className="selected-most">{t('files.bulk.tooMany', { most: number(MAX_BATCH) })}</p>
           ) : (

@@ -1,4 +1,4 @@
-import { Archive, ArchiveRestore, ArrowRightLeft, Pencil, QrCode, Scale, X } from 'lucide-react';
+import { Archive, ArchiveRestore, ArrowRightLeft, Pencil, QrCode, Scale } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
@@ -16,6 +16,7 @@ import { updateSelection, useSpoolList } from '../spool-list-store.ts';
 import { EMPTY_SELECTION, withAll } from '../../../lib/selection.ts';
 import { selectedIds } from '../spool-list-selectors.ts';
 import { Allowed } from '../../../components/allowed.tsx';
+import { ClearSelection } from '../../../components/table-controls.tsx';
 
 /**
  * Bulk actions for the selected spools, including any hidden by filters. `shown` lists the visible ids in
@@ -49,15 +50,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
               <span className="muted">{t('filament.bulk.hidden', { spools: number(hidden) })}</span>
             )}
           </p>
-          <button
-            type="button"
-            className="button icon quiet"
-            aria-label={t('filament.bulk.clear')}
-            title={t('filament.bulk.clear')}
-            onClick={() => updateSelection(() => EMPTY_SELECTION)}
-          >
-            <X size={16} />
-          </button>
+          <ClearSelection onClick={() => updateSelection(() => EMPTY_SELECTION)} />
           {all.length - hidden < shown.length && (
             <button
               type="button"

@@ -1,9 +1,10 @@
-import { BrushCleaning, Plus, Wrench, X, Zap, ZapOff } from 'lucide-react';
+import { BrushCleaning, Plus, Wrench, Zap, ZapOff } from 'lucide-react';
 import { useState } from 'react';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { DialogButton } from '../../../components/dialog-button.tsx';
+import { ClearSelection } from '../../../components/table-controls.tsx';
 import { newKey } from '../../../store/commands/command-client.ts';
 import { runCommand } from '../../../store/commands/run-command.ts';
 import { unconfirmedCommands } from '../../../store/commands/unconfirmed-commands.ts';
@@ -67,15 +68,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
         <strong>{t('live.list.selected', { count: ids.length })}</strong>
         {result}
       </p>
-      <button
-        type="button"
-        className="button icon quiet"
-        aria-label={t('filament.bulk.clear')}
-        title={t('filament.bulk.clear')}
-        onClick={onDeselect}
-      >
-        <X size={16} />
-      </button>
+      <ClearSelection onClick={onDeselect} />
       <div className="selected-actions">
         {plans.map((plan) => {
           const { action, targets } = plan;
