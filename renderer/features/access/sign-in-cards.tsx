@@ -1,10 +1,10 @@
 import { Printer } from 'lucide-react';
 import { useState } from 'react';
-import { createPortal } from 'react-dom';
 import { formatLanError } from '#shared/contract/lan.ts';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { CloseButton } from '../../components/modal.tsx';
 import { QrCode } from '../../components/qr-code.tsx';
+import { PrintPages } from '../../components/paper.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName } from '../../store/replica/replica-store.ts';
 import { useLan } from './lan-controls.tsx';
@@ -45,7 +45,7 @@ export function SignInCards({ cards, problems }: SignInCardsProps) {
           {t('account.class.print', { count: cards.length })}
         </button>
       </footer>
-      {createPortal(<div className="print-pages">{sheet}</div>, document.body)}
+      <PrintPages>{sheet}</PrintPages>
     </>
   );
 }

@@ -1,10 +1,10 @@
 import { Printer } from 'lucide-react';
 import { type CSSProperties, memo, useId, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { QrCode } from '../../components/qr-code.tsx';
+import { PrintPages } from '../../components/paper.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -77,15 +77,12 @@ export function PrintLabels({ ids }: Readonly<{ ids: readonly string[] }>) {
           {t('labels.print', { count: pages.length })}
         </button>
       </footer>
-      {createPortal(
-        <div className="print-pages">
-          <style>{pageRule(stock)}</style>
-          {pages.map((page, n) => (
-            <LabelPage key={n} stock={stock} ids={page} />
-          ))}
-        </div>,
-        document.body,
-      )}
+      <PrintPages>
+        <style>{pageRule(stock)}</style>
+        {pages.map((page, n) => (
+          <LabelPage key={n} stock={stock} ids={page} />
+        ))}
+      </PrintPages>
     </Modal>
   );
 }

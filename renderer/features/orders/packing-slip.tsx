@@ -1,11 +1,11 @@
 import { Printer } from 'lucide-react';
-import { createPortal } from 'react-dom';
 import { rowsOf, rowsOfShipment } from '#shared/domain/orders/pick-list.ts';
 import { storeOf } from '#shared/domain/orders/charges.ts';
 import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
+import { PaperFacts, PrintPages } from '../../components/paper.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -29,7 +29,7 @@ export function PrintPackingSlip(props: SlipProps) {
       description={isInPart ? t('orderScreens.slip.notReady') : undefined}
       onClose={closeDialog}
     >
-      <div className="slip-preview">
+      <div className="paper-preview">
         <PackingSlip {...props} />
       </div>
       <footer className="modal-foot">
@@ -39,13 +39,10 @@ export function PrintPackingSlip(props: SlipProps) {
           {t('orderScreens.slip.print')}
         </button>
       </footer>
-      {createPortal(
-        <div className="print-pages">
-          <style>{'@page { margin: 18mm }'}</style>
-          <PackingSlip {...props} />
-        </div>,
-        document.body,
-      )}
+      <PrintPages>
+        <style>{'@page { margin: 18mm }'}</style>
+        <PackingSlip {...props} />
+      </PrintPages>
     </Modal>
   );
 }
@@ -67,19 +64,12 @@ export function PackingSlip({ order, shipment }: SlipProps) {
     [t('orderScreens.slip.packed'), day(sent?.at ?? now)],
   ].filter(([, value]) => value !== null);
   return (
-    <div className="slip">
+    <div className="paper slip">
       <div className="slip-head">
         <h3>{t('orderScreens.slip.title')}</h3>
         <p>{shop}</p>
       </div>
-      <dl>
-        {facts.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <PaperFacts facts={facts} />
       <table>
         <thead>
           <tr>

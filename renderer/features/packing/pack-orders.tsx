@@ -1,12 +1,12 @@
 import { ChevronRight, Printer, Truck } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { createPortal } from 'react-dom';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { SelectAll } from '../../components/table-controls.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
+import { PrintPages } from '../../components/paper.tsx';
 import { type Selection, toggleRow } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -53,7 +53,7 @@ export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
     >
       <OrderChoice ready={ready} selection={selection} update={update} />
       {!isEmpty && (
-        <div className="slip-preview">
+        <div className="paper-preview">
           <PickListSheet orders={orders} />
         </div>
       )}
@@ -71,16 +71,13 @@ export function PackOrders({ ids }: Readonly<{ ids: readonly string[] }>) {
           </button>
         </Allowed>
       </footer>
-      {createPortal(
-        <div className="print-pages">
-          <style>{'@page { margin: 18mm }'}</style>
-          <PickListSheet orders={orders} />
-          {orders.map((order) => (
-            <PackingSlip key={order.id} order={order} />
-          ))}
-        </div>,
-        document.body,
-      )}
+      <PrintPages>
+        <style>{'@page { margin: 18mm }'}</style>
+        <PickListSheet orders={orders} />
+        {orders.map((order) => (
+          <PackingSlip key={order.id} order={order} />
+        ))}
+      </PrintPages>
     </Modal>
   );
 }
@@ -97,7 +94,7 @@ function SlipPreviews({ orders }: Readonly<{ orders: readonly Order[] }>) {
       </summary>
       {isOpen &&
         orders.map((order) => (
-          <div key={order.id} className="slip-preview">
+          <div key={order.id} className="paper-preview">
             <PackingSlip order={order} />
           </div>
         ))}

@@ -17,7 +17,7 @@ export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>
   const parts = useTable('parts');
   const { rows, boughtParts } = useMemo(() => pickList({ parts }, orders), [parts, orders]);
   return (
-    <div className="slip pick-list">
+    <div className="paper slip pick-list">
       <div className="slip-head">
         <h3>{t('packing.pickList')}</h3>
         <p>{joinFacts(t('packing.orders', { count: orders.length }), day(now))}</p>

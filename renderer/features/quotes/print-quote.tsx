@@ -1,5 +1,4 @@
 import { Check, Printer } from 'lucide-react';
-import { createPortal } from 'react-dom';
 import { finishOf, offerOf } from '#shared/dispatch/quote-offer.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { isPriced } from '#shared/domain/orders/price.ts';
@@ -12,6 +11,7 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { CloseButton, Modal } from '../../components/modal.tsx';
+import { PrintPages } from '../../components/paper.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useSendCommand } from '../../store/commands/use-send-command.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -115,7 +115,7 @@ export function PrintQuote({ order: stored, accepts = false }: QuoteProps) {
           </p>
         </Allowed>
       )}
-      <div className="quote-preview">
+      <div className="paper-preview quote-preview">
         <QuoteSheet quote={offer} />
       </div>
       <ErrorAlert message={errorMessage} />
@@ -131,13 +131,10 @@ export function PrintQuote({ order: stored, accepts = false }: QuoteProps) {
           {t(accepts ? 'sales.quote.accept' : 'orderScreens.slip.print')}
         </BusyButton>
       </footer>
-      {createPortal(
-        <div className="print-pages">
-          <style>{pageStyle(title)}</style>
-          <QuoteSheet quote={offer} />
-        </div>,
-        document.body,
-      )}
+      <PrintPages>
+        <style>{pageStyle(title)}</style>
+        <QuoteSheet quote={offer} />
+      </PrintPages>
     </Modal>
   );
 }

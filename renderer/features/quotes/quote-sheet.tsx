@@ -2,6 +2,7 @@ import { priceOf, taxOf } from '#shared/domain/orders/price.ts';
 import type { Order, OrderLine } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
+import { PaperFacts } from '../../components/paper.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName, useShopSettings } from '../../store/replica/replica-store.ts';
 import { contentsOf } from '../orders/colours.ts';
@@ -52,7 +53,7 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
     [t('orderScreens.total'), ifPriced((price.cents ?? 0) + taxOf(quote))],
   ].filter(([, value]) => value);
   return (
-    <div className="quote">
+    <div className="paper quote">
       <div className="quote-head">
         <address>
           <strong>{businessName || shop}</strong>
@@ -62,14 +63,7 @@ export function QuoteSheet({ quote }: Readonly<{ quote: Order }>) {
         {logo && <img src={logo} alt="" />}
       </div>
       <h3>{t('sales.quote.named', { id })}</h3>
-      <dl>
-        {facts.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <PaperFacts facts={facts} />
       <table>
         <thead>
           <tr>
