@@ -14,7 +14,7 @@ import { HttpError } from './errors.ts';
 import { assertHttpHost, httpListenError } from './listen-errors.ts';
 import { registerV1 } from './v1/routes.ts';
 import { registerMetrics } from './plugins/metrics.ts';
-import { serveWebSockets } from './plugins/websocket.ts';
+import { afterOriginCheck, serveWebSockets } from './plugins/websocket.ts';
 import type { ConcurrencyLimit } from './concurrency-limit.ts';
 import { registerOctoPrint } from './integrations/octoprint.ts';
 import { registerSpoolman } from './integrations/spoolman/routes.ts';
@@ -74,11 +74,7 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
   if (options.ownerToken !== undefined) registerProof(app, options.ownerToken);
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);
-  const openSession = async (request: IncomingMessage) => {
-    const rejection = checkOrigin(request);
-    if (rejection !== null) throw rejection;
-    return http.openSession(request);
-  };
+  const openSession = afterOriginCheck(checkOrigin, http.openSession);
   const closeSockets = serveWebSockets(app.server, openSession, build, log);
   registerSpoolman(app, integrations, checkOrigin);
   const closeApp = createCloser(app);

@@ -26,7 +26,7 @@ import { rejectUnknownMethods } from '../plugins/protocol.ts';
 import { HttpError } from '../errors.ts';
 import { registerV1 } from '../v1/routes.ts';
 import { httpListenError } from '../listen-errors.ts';
-import { serveWebSockets } from '../plugins/websocket.ts';
+import { afterOriginCheck, serveWebSockets } from '../plugins/websocket.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerV2 } from '../v2/routes.ts';
 import { type ListenerLimits, LIMITS, installTlsGuard } from './tls-listener.ts';
@@ -95,11 +95,7 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
   registerV2(app, http, build, { log, imports: options.imports });
   if (options.metrics !== undefined) registerMetrics(app, options.metrics);
   await registerWebUi(app, options.uiDirectory);
-  const openSession = async (request: IncomingMessage) => {
-    const rejection = checkOrigin(request);
-    if (rejection !== null) throw rejection;
-    return http.openSession(request);
-  };
+  const openSession = afterOriginCheck(checkOrigin, http.openSession);
   const closeSockets = serveWebSockets(app.server, openSession, build, log);
   const closeApp = createCloser(app, 'secureConnection');
 

@@ -24,13 +24,24 @@ const DRAINED_BYTES = 128 * 1024;
 const SOCKETS: Quota = { of: 'open pages', max: 64, share: 4 };
 const HEARTBEAT_MS = 10_000;
 
+type OpenSession = (request: IncomingMessage) => Promise<ClientSession>;
+
+/** An upgrade does not pass through Fastify's hooks, so its origin has to be checked separately. */
+export const afterOriginCheck =
+  (checkOrigin: (request: IncomingMessage) => Error | null, openSession: OpenSession): OpenSession =>
+  async (request) => {
+    const rejection = checkOrigin(request);
+    if (rejection !== null) throw rejection;
+    return openSession(request);
+  };
+
 /**
  * Accepts WebSocket upgrades. Returns a function that closes all connections.
  * @param openSession rejects with HttpError to refuse an upgrade
  */
 export function serveWebSockets(
   server: Server,
-  openSession: (request: IncomingMessage) => Promise<ClientSession>,
+  openSession: OpenSession,
   build: string,
   log: Logger,
   heartbeatMs: number = HEARTBEAT_MS,
