@@ -30,8 +30,8 @@ export const finishedAlarmItems = (facts: PrinterFacts, finished: readonly Print
     .map((print) => alarmItem(facts, print, 'finished'));
 
 /**
- * Adds a running print's alarm to what its printer reports. The alarm stands for the pause that it has caused. It also
- * follows from the status, so that it needs no majority.
+ * Adds a running print's alarm to the item for what its printer reports. If the alarm caused a pause, it replaces the
+ * item for that pause. An alarm that is only in the status counts too, so that it shows without a majority.
  */
 export function withRunningAlarm(
   facts: PrinterFacts,
