@@ -73,7 +73,7 @@ const MODULES = {
   'files/folder': ['api', 'files/library', 'files/slicer'],
   'files/library': ['api', 'files/models', 'files/slicer', 'files/usage', 'cluster/transport/channel'],
   'files/models': ['files/slicer', 'files/usage/picture'],
-  'files/slicing': ['api', 'files/library', 'files/slicer', 'files/usage/outlines'],
+  'files/slicing': ['api', 'files/library', 'files/models', 'files/slicer', 'files/usage'],
   'files/templates': ['api', 'files/library', 'files/models', 'files/slicer', 'files/slicing'],
   'files/slicer': [],
   'files/usage': ['api', 'files/slicer'],

@@ -70,13 +70,13 @@ export type DesktopOptions = Readonly<{
   icons: string;
   /** Starts with only the tray icon, as at login. */
   hidden: boolean;
-  /** The path of PrusaSlicer from `--slicer`, which wins over the one in the settings. */
+  /** The path of a slicer from `--slicer`, which wins over the one in the settings. */
   slicer: string | undefined;
   /**
    * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
    * @param startOver archive the existing data first and start without a shop
    * @param warnings returns what the app has to add to the workstation's health
-   * @param slicer returns the path of PrusaSlicer, if a person has chosen one
+   * @param slicer returns the path of a slicer, if a person has chosen one
    * @param onUpgradeStep called while the data of an earlier release is converted
    */
   start: (

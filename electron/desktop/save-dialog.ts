@@ -41,7 +41,7 @@ const OPEN_DIALOGS = {
       { name: '*', extensions: ['*'] },
     ],
   },
-  program: { title: 'PrusaSlicer', properties: ['openFile'] },
+  program: { title: 'Slicer', properties: ['openFile'] },
 } satisfies Record<string, OpenDialogOptions>;
 
 /** Resolves with null if the dialog was cancelled. */

@@ -5,14 +5,14 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { SLICER_NAMES, type SlicerName } from '#shared/contract/desktop.ts';
+import { SLICER_NAMES, type SlicerName } from '#shared/domain/files/profiles.ts';
 import { isAsDrawn } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import { nameForSlicer } from '#shared/domain/parts/suggestions.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { type Library, LibraryError } from '../api/library-interface.ts';
 import { listDirectory } from '../platform/files.ts';
-import { findSlicer, isProgram } from '../platform/installed-slicers.ts';
+import { findSlicer, isProgram, slicerAt } from '../platform/installed-slicers.ts';
 import { portableName } from '../platform/paths.ts';
 import type { Settings } from './settings/settings.ts';
 
@@ -24,7 +24,7 @@ export type SlicersOptions = Readonly<{
   /** For the copies. It is not the system's temporary folder, which a slicer in a Flatpak cannot see. */
   directory: string;
   settings: Settings;
-  /** The path of PrusaSlicer, if a person has named one. */
+  /** The path of a slicer, if a person has named one. */
   chosenSlicer: () => string | undefined;
   /** The workstation as the window's user may use it, if any. */
   workstation: () => Readonly<{ shop: State; library: Pick<Library, 'openGeometry'> }> | null;
@@ -72,12 +72,14 @@ export class Slicers {
     child.unref();
   }
 
-  /** Asks for PrusaSlicer's program. Rejects with SlicerError, or with the system's error if it cannot be saved. */
+  /** Asks for a slicer's program. Rejects with SlicerError, or with the system's error if it cannot be saved. */
   async choose(): Promise<void> {
     const chosen = await this.#options.promptForProgram();
     if (chosen === null) return;
     // The dialog of macOS does not look inside an app.
-    const path = basename(chosen).endsWith('.app') ? join(chosen, 'Contents/MacOS/PrusaSlicer') : chosen;
+    const path = basename(chosen).endsWith('.app')
+      ? join(chosen, 'Contents/MacOS', slicerAt(chosen))
+      : chosen;
     if (!(await isProgram(path))) throw new SlicerError('notProgram');
     await this.#options.settings.update({ prusaSlicer: path });
   }
@@ -95,8 +97,10 @@ export class Slicers {
   }
 
   async #programOf(slicer: SlicerName): Promise<string | undefined> {
-    const chosen = slicer === 'PrusaSlicer' ? this.#options.chosenSlicer() : undefined;
-    return chosen !== undefined && (await isProgram(chosen)) ? chosen : (await findSlicer(slicer))[0];
+    const chosen = this.#options.chosenSlicer();
+    return chosen !== undefined && slicerAt(chosen) === slicer && (await isProgram(chosen))
+      ? chosen
+      : (await findSlicer(slicer))[0];
   }
 
   async #writeCopy(partId: string) {

@@ -92,7 +92,7 @@ export type NodeOptions = RequestedAddresses &
     keychain?: Keychain;
     /** What the desktop app has noticed about this computer. */
     desktopWarnings?: () => readonly HealthWarning[];
-    /** The path of PrusaSlicer, if a person has named one on this computer. */
+    /** The path of a slicer, if a person has named one on this computer. */
     slicer?: () => string | undefined;
     /** The same for OpenSCAD. */
     openscad?: string | undefined;

@@ -4,8 +4,8 @@ import { constants } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { posix, win32 } from 'node:path';
-import type { SlicerName } from '#shared/contract/desktop.ts';
 import type { OperatingSystem } from '#shared/contract/network.ts';
+import type { SlicerName } from '#shared/domain/files/profiles.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { listDirectory } from './files.ts';
 import { operatingSystem } from './operating-system.ts';
@@ -39,6 +39,13 @@ const PROGRAMS = {
 } as const;
 
 export type ProgramName = SlicerName | 'OpenSCAD';
+
+/** The slicer that a person has chosen, going by the name of its file. */
+export function slicerAt(path: string): SlicerName {
+  const name = win32.basename(path);
+  if (/orca/i.test(name)) return 'OrcaSlicer';
+  return /bambu/i.test(name) ? 'BambuStudio' : 'PrusaSlicer';
+}
 
 type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home: string }>;
 

@@ -13,7 +13,7 @@ import { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { DetectorProblem } from '../domain/detector/schema.ts';
 import { CameraFinding, NEEDS_CLEARING, PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
-import { SlicingState } from '../domain/slicing/schema.ts';
+import { SliceProblem, SlicingState } from '../domain/slicing/schema.ts';
 import { DeliveryProblem } from '../domain/notifications/schema.ts';
 import { NoticeReason } from '../domain/stores/schema.ts';
 import { ModelDoubts } from '../domain/parts/template-schema.ts';
@@ -372,6 +372,15 @@ export const ITEM_SCHEMAS = [
         .nullable()
         .meta({ description: "For a submitter's order that needs approval, which has an item of its own." }),
       orders: z.array(Named),
+    },
+  ),
+  item(
+    'failedProfile',
+    ['testProfile'],
+    'A profile has failed its test part, so nothing is sliced with it.',
+    {
+      profile: Named,
+      problem: SliceProblem,
     },
   ),
   item(

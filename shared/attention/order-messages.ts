@@ -2,7 +2,7 @@
 import { formatMaterial } from '../contract/blocker-messages.ts';
 import { formatStoreItem } from './store-messages.ts';
 import { formatDoubt, formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';
-import { formatSlicingState } from '../contract/slicing-messages.ts';
+import { formatSliceProblem, formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatStoreProblem } from '../contract/stores.ts';
 import { titleOf } from '../domain/catalogue/title.ts';
 import { joinFacts } from '../i18n/bidi.ts';
@@ -73,6 +73,11 @@ export function formatOrderItem(translator: Translator, item: OrderItem): [title
       ];
     case 'toSlice':
       return formatToSlice(translator, item);
+    case 'failedProfile':
+      return [
+        t('slicing.profiles.failedTitle'),
+        joinFacts(translator.isolate(item.profile.name), formatSliceProblem(translator, item.problem)),
+      ];
     case 'samePart':
       return formatSuggestion(translator, item);
     case 'newPlates':

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '../domain/commands.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import { platesOf } from '../domain/parts/plates.ts';
-import { file, fileId, model, plate } from '../domain/testing/files.ts';
+import { file, fileId, model, plate, slicerReport } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
 import { CLIP, CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { plateFile } from '../domain/testing/parts.ts';
@@ -213,7 +213,7 @@ describe('a model that an order waits for', () => {
     expect(rows(shop.addProfile('review'))).toEqual([
       ['notice', 'openPart', 'To slice', 'Slicing, 0% · Ada'],
     ]);
-    shop.do({ type: 'slicer.report', id: 'node-1', version: null });
+    shop.do(slicerReport(null));
     expect(rows(shop)).toEqual([
       ['task', 'openPart', 'To slice', expect.stringMatching(/has PrusaSlicer.+by hand/)],
     ]);
@@ -286,4 +286,18 @@ it('asks how many a plate makes once its doubtful count matters', () => {
   expect(partItems(shop)).toEqual([]);
   shop.do({ type: 'order.create', customer: 'Ada', lines: [{ fileId: fileId('clips'), quantity: 24 }] });
   expect(partItems(shop)).toMatchObject([{ kind: 'quantity' }]);
+});
+
+it('says that a profile has failed its test before anything is ordered, and only once afterwards', () => {
+  const profile = file('studio', { slicer: 'BambuStudio', slicerVersion: '02.08.01.55', format: '3mf' });
+  const problem = { code: 'otherGcode', detail: 'machine_start_gcode' } as const;
+  const shop = new ModelShop().do(
+    slicerReport('2.8', 'BambuStudio'),
+    profile,
+    { type: 'file.edit', id: profile.id, profile: 'review' },
+    { type: 'slicer.test', id: 'node-1', profile: profile.id, build: '2.8', version: '2.8', problem },
+  );
+  expect(partItems(shop)).toMatchObject([{ kind: 'failedProfile', profile: { name: 'studio' }, problem }]);
+  shop.do(order('O', [{ part: CLIP_PART, quantity: 1 }]));
+  expect(partItems(shop)).toMatchObject([{ kind: 'toSlice', state: { problem, isTest: true } }]);
 });

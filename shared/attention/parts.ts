@@ -5,9 +5,10 @@ import { textsFor } from '../domain/orders/own-parts.ts';
 import { neededParts } from '../domain/orders/schema.ts';
 import { findPart, isInMaterial, platesOf } from '../domain/parts/plates.ts';
 import type { Part } from '../domain/parts/schema.ts';
-import { type Demand, demandsOf, slicesToReview, slicingState } from '../domain/slicing/tasks.ts';
+import { type Demand, demandsOf, profilesOf, slicesToReview, slicingState } from '../domain/slicing/tasks.ts';
+import { bestStanding } from '../domain/slicing/workstations.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts';
+import { about, type AttentionItem, type ItemOf, SHOP, type Subject } from './item.ts';
 import { isWaiting, suggestionItems } from './same-part.ts';
 import { modelSubmission } from './submission.ts';
 import { newPlateItems } from './versions.ts';
@@ -22,7 +23,13 @@ export function partItems(shop: Shop, health: Health | null = null): AttentionIt
   const toSlice = sliceItems(shop, health).filter(
     ({ subject }) => !suggested.some((suggestion) => suggestion.subject.id === subject.id),
   );
-  return [...suggested, ...toSlice, ...newPlateItems(shop), ...quantityItems(shop)];
+  return [
+    ...suggested,
+    ...toSlice,
+    ...profileItems(shop, health, toSlice),
+    ...newPlateItems(shop),
+    ...quantityItems(shop),
+  ];
 }
 
 /** The workstations that can be reached, as `slicingState` takes them. */
@@ -51,6 +58,31 @@ function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
         id,
         name: customer,
       })),
+    };
+  });
+}
+
+/** Returns an item for each profile that has failed its test, unless a model's item says so already. */
+function profileItems(
+  shop: Shop,
+  health: Health | null,
+  toSlice: readonly ItemOf<'toSlice'>[],
+): ItemOf<'failedProfile'>[] {
+  if (!shop.slicers.values().some(({ tests }) => tests.some(({ problem }) => problem))) return [];
+  return profilesOf(shop).flatMap((file) => {
+    const { id, name } = file;
+    const standing = bestStanding(shop, file, onlineIn(health));
+    if (
+      standing.code !== 'failed' ||
+      toSlice.some(({ state }) => state.code === 'failed' && state.profile === id)
+    )
+      return [];
+    return {
+      ...about('failedProfile', 'task', SHOP),
+      id: `failedProfile/${id}`,
+      action: 'testProfile',
+      profile: { id, name },
+      problem: standing.problem,
     };
   });
 }

@@ -46,6 +46,7 @@ const ORDER_KINDS = [
   'unanswered',
   'toFill',
   'toSlice',
+  'failedProfile',
   'samePart',
   'newPlates',
   'quantity',

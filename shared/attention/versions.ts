@@ -6,7 +6,7 @@ import { isOwned } from '../domain/jobs/schema.ts';
 import { fitsFile } from '../domain/machines/sliced-for.ts';
 import type { Order, Printer, Shop } from '../domain/model.ts';
 import { isClosed } from '../domain/orders/schema.ts';
-import { setupOf } from '../domain/parts/files.ts';
+import { setupOf } from '../domain/parts/profiles.ts';
 import { partName, versionMarkOf } from '../domain/parts/name.ts';
 import {
   isInMaterial,

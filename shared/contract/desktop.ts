@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { LANGUAGE_CHOICES } from '../i18n/language.ts';
 import { UpdateAction, UpdateSettings, UpdateState } from './updates.ts';
+import { SLICER_NAMES } from '../domain/files/profiles.ts';
 
 /**
  * Notification categories that can be turned off. `readOnly`: the shop became read-only, or writable again.
@@ -12,9 +13,6 @@ import { UpdateAction, UpdateSettings, UpdateState } from './updates.ts';
  */
 export const NOTICE_KINDS = ['finished', 'attention', 'low', 'joinRequest', 'readOnly', 'summary'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
-
-export const SLICER_NAMES = ['PrusaSlicer', 'OrcaSlicer', 'BambuStudio'] as const;
-export type SlicerName = (typeof SLICER_NAMES)[number];
 
 /** Invalid values in the settings file fall back to the default. */
 const enabled = z.boolean().catch(true);
@@ -35,7 +33,7 @@ export const DesktopSettings = z.object({
     .catch({ finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true }),
   /** `signedAt` is that of the newest manifest seen in this feed, in epoch milliseconds. */
   updates: UpdateSettings.extend({ signedAt: z.number().optional() }).catch({ enabled: false, feed: '' }),
-  /** The path of PrusaSlicer's program, if a person has chosen one. Only `chooseSlicer` sets it. */
+  /** The path of a slicer, which need not be PrusaSlicer, if a person has chosen one. Only `chooseSlicer` sets it. */
   prusaSlicer: z.string().optional().catch(undefined),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;

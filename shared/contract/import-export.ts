@@ -209,6 +209,7 @@ const rows = z.custom<string[][]>(
 export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(EXPORTS) }),
   z.object({ kind: z.literal('activity'), rows }),
+  z.object({ kind: z.literal('slicingReport'), text: z.string().max(20_000) }),
   z.object({ kind: z.literal('order'), id: Id }),
   z.object({ kind: z.literal('foundPrints'), search: PrintSearch }),
   z.object({ kind: z.literal('profit'), scope: ProfitScope }),

@@ -131,6 +131,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   noModel: { code: 'noModel', params: { name: 'Lid' } },
   twoModels: { code: 'twoModels', params: { name: 'Lid' } },
   notProfile: { code: 'notProfile', params: { name: 'Lid' } },
+  twoNozzles: { code: 'twoNozzles', params: { name: 'Lid' } },
   fileIsProfile: { code: 'fileIsProfile', params: { name: 'Lid' } },
   partFileDeleted: { code: 'partFileDeleted', params: { name: 'Lid' } },
   attachmentGone: { code: 'attachmentGone', params: { name: 'drawing.pdf' } },

@@ -185,6 +185,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   orderedIn: ({ t }, params) => t('personalised.refusals.orderedIn', params),
   twoModels: ({ t }, params) => t('slicing.refusals.twoModels', params),
   notProfile: ({ t }, params) => t('slicing.refusals.notProfile', params),
+  twoNozzles: ({ t }, params) => t('slicing.refusals.twoNozzles', params),
   fileIsProfile: ({ t }, params) => t('slicing.refusals.fileIsProfile', params),
   partFileDeleted: ({ t }, params) => t('refusals.partFileDeleted', params),
   notHeld: ({ t }, { held }) => t('refusals.notHeld', { count: held }),

@@ -1,5 +1,8 @@
 /** Says what a model waits for. */
+import { shortVersion, SLICER_FACTS, slicerOf } from '../domain/files/profiles.ts';
+import type { LibraryFile } from '../domain/files/schema.ts';
 import type { SliceProblem, SlicingState } from '../domain/slicing/schema.ts';
+import type { Standing } from '../domain/slicing/workstations.ts';
 import type { Translator } from '../i18n/translator.ts';
 
 export const formatSliceProblem = ({ t, isolate }: Translator, { code, detail }: SliceProblem): string =>
@@ -18,16 +21,44 @@ export function formatSlicingState(
     case 'review':
       return t(state.doubt ? `slicing.warnings.${state.doubt}` : 'slicing.states.review');
     case 'failed':
-      return formatSliceProblem(translator, state.problem);
+      return [state.isTest && t('slicing.states.testFailed'), formatSliceProblem(translator, state.problem)]
+        .filter(Boolean)
+        .join(' ');
     case 'noProfile':
       if (state.colours) return t('mixed.noProfile');
       return material === null
         ? t('slicing.states.noProfile')
         : t('slicing.states.noProfileFor', { material });
-    case 'noSlicer':
-      if (state.isTooNew) return t('slicing.states.newSlicer');
-      return state.version === null
-        ? t('slicing.states.noSlicer')
-        : t('slicing.states.oldSlicer', { version: state.version });
+    case 'noSlicer': {
+      const { version, isTooNew } = state;
+      const slicer = SLICER_FACTS[state.slicer].label;
+      if (version === null) return t('slicing.states.noSlicer', { slicer });
+      return t(isTooNew ? 'slicing.states.newSlicer' : 'slicing.states.oldSlicer', { slicer, version });
+    }
   }
 }
+
+/** Says what has come of an experimental profile's test part. */
+export function formatTest(translator: Translator, profile: LibraryFile, standing: Standing): string {
+  const { t } = translator;
+  const slicer = SLICER_FACTS[slicerOf(profile)].label;
+  if (standing.code === 'ready')
+    return t('slicing.profiles.passed', { slicer, version: shortVersion(standing.version) });
+  if (standing.code === 'failed')
+    return `${t('slicing.profiles.refused')} ${formatSliceProblem(translator, standing.problem)}`;
+  if (standing.code !== 'untested') return t('slicing.profiles.missing', { slicer });
+  return standing.problem ? formatSliceProblem(translator, standing.problem) : t('slicing.profiles.testing');
+}
+
+export const SLICING_REPORT_NAME = 'slicing-report.txt';
+
+/** A report for PrintRaft's developers. It names no file, part or customer. */
+export const slicingReport = (profile: LibraryFile, { code, detail, report = [] }: SliceProblem): string =>
+  [
+    `problem: ${code} ${detail}`,
+    `profile: ${profile.format} from ${profile.slicer} ${profile.slicerVersion}`,
+    `printer: ${profile.printerModel}, nozzle ${profile.nozzleUm} µm`,
+    `filaments: ${profile.plates[0]?.filaments.map(({ tool, material }) => `T${tool} ${material}`).join(', ')}`,
+    ...report,
+    '',
+  ].join('\n');

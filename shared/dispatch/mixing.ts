@@ -4,13 +4,14 @@ import { canSharePlate } from '../domain/jobs/mixing.ts';
 import { awaitsFile, type Part } from '../domain/parts/schema.ts';
 import { bedOf, fillPlate, type Limits, type Mixable, mixableOf } from '../domain/slicing/mixing.ts';
 import { hasFailed } from '../domain/slicing/schema.ts';
-import { areaFor, hasSlicer, membersOfMix } from '../domain/slicing/tasks.ts';
+import { areaFor, membersOfMix } from '../domain/slicing/tasks.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { weakMemo } from '../lib/weak-memo.ts';
 import { nextWithin } from './hours.ts';
 import type { Fit, JobState, Mix, Model, Records } from './model.ts';
 import type { Match } from './supply.ts';
+import { hasSlicer } from '../domain/slicing/workstations.ts';
 
 /**
  * How long a printer waits for more models to arrive, and then again for their plate to be sliced. After that it prints

@@ -88,7 +88,7 @@ function describePart({ shop, own }: Input, id: string | null | undefined, stage
   const model = {
     sizeMm: mesh && printedSize(mesh, settings),
     warnings: mesh ? modelWarnings(mesh, settings, own.printers.values()) : [],
-    problem: state?.code === 'failed' ? state.problem : null,
+    problem: state?.code === 'failed' ? { code: state.problem.code, detail: state.problem.detail } : null,
   };
   return { picture, model };
 }

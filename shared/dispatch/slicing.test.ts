@@ -10,6 +10,7 @@ import { printer, spool } from '../domain/testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../domain/testing/slicing.ts';
 import type { LiveStatus } from './model.ts';
 import { planAgenda } from './simulation.ts';
+import { slicerReport } from '../domain/testing/files.ts';
 
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 const SLICING = { code: 'slicing' };
@@ -71,8 +72,8 @@ it.each<[string, () => unknown]>([
   ['fails', () => fail('timeout')],
   ['lacks its files', () => fail('unavailable')],
   ['is cancelled', () => shop.do({ type: 'part.cancelSlicing', id: CLIP_PART })],
-  ['has only an old slicer', () => shop.do({ type: 'slicer.report', id: 'node-1', version: '2.5.0' })],
-  ['has no slicer', () => shop.do({ type: 'slicer.report', id: 'node-1', version: null })],
+  ['has only an old slicer', () => shop.do(slicerReport('2.5.0'))],
+  ['has no slicer', () => shop.do(slicerReport(null))],
 ])('prints the larger plate if the slice %s', (_, prevent) => {
   shop.do(clips('O', 1));
   prevent();

@@ -121,6 +121,7 @@ import { rejectOrderParts } from './orders/rejects.ts';
 import { returnOrderParts } from './orders/returns.ts';
 import { deliverOrder, setPostage, shipOrder } from './orders/shipping.ts';
 import * as mixing from './slicing/mix-handlers.ts';
+import { reportRenderer, reportSlicers, reportTest } from './slicing/program-handlers.ts';
 
 /** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
@@ -311,13 +312,14 @@ const INTERNAL_COMMANDS = {
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
-  'slicer.report': slicing.reportProgram('slicers'),
+  'slicer.report': reportSlicers,
+  'slicer.test': reportTest,
   'mix.request': mixing.requestMix,
   'mix.finish': mixing.finishMix,
   'slice.claim': slicing.claimSlice,
   'slice.fail': slicing.failSlice,
   'slice.finish': slicing.finishSlice,
-  'renderer.report': slicing.reportProgram('renderers'),
+  'renderer.report': reportRenderer,
   'render.finish': finishRender,
   'render.finishSample': finishSample,
   'folder.watch': folder.watchFolder,

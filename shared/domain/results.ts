@@ -180,6 +180,7 @@ export type Refusal =
   | RefusalOf<'orderedIn', { name: string; material: string }>
   | RefusalOf<'twoModels', { name: string }>
   | RefusalOf<'notProfile', { name: string }>
+  | RefusalOf<'twoNozzles', { name: string }>
   | RefusalOf<'fileIsProfile', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
   /** The order has only `held` parts that could be rejected. */

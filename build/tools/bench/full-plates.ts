@@ -10,10 +10,9 @@ import { readModel } from '#electron/files/models/read.ts';
 import { binaryStlOf, box, shelf, type Solid, torus } from '#electron/files/models/testing/models.ts';
 import { readSlicedFile } from '#electron/files/slicer/sliced-file.ts';
 import { fixturePath } from '#electron/files/slicer/testing/files.ts';
-import { reportsConflict } from '#electron/files/slicing/arguments.ts';
+import { reportsConflict } from '#electron/files/slicing/prusa/arguments.ts';
 import { runProgram } from '#electron/files/slicing/program.ts';
-import type { Work } from '#electron/files/slicing/run.ts';
-import { carryOut } from '#electron/files/slicing/slice.ts';
+import { carryOut, type Work } from '#electron/files/slicing/slice.ts';
 import { scanPlate } from '#electron/files/usage/read.ts';
 import { ModelShop, ofTask } from '#shared/domain/testing/slicing.ts';
 import { fileRecord } from '#shared/domain/testing/files.ts';
@@ -100,6 +99,7 @@ async function measure(cwd: string, solid: Solid, flags: readonly string[]) {
     meshOf: () => mesh,
     program: 'prusa-slicer',
     version: metadata.slicerVersion ?? '',
+    build: '',
     library,
     cwd,
     signal,

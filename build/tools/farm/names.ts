@@ -5,7 +5,7 @@ import { objectNamesOf } from '#shared/domain/parts/object-names.ts';
 import { type Task, tasksOf } from '#shared/domain/slicing/tasks.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { connect, reportsOf } from '#shared/domain/testing/connected.ts';
-import { fileId, model } from '#shared/domain/testing/files.ts';
+import { fileId, model, slicerReport } from '#shared/domain/testing/files.ts';
 import { mixedFile } from '#shared/domain/testing/mixed.ts';
 import { plateFile } from '#shared/domain/testing/parts.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
@@ -44,7 +44,7 @@ function openShop(): Farm {
     farm.do(spool(colour, { totalMg: 5e7, remainingMg: 5e7 }, { colour }));
     farm.load(colour, 'P', slot + 1);
   }
-  farm.do({ type: 'slicer.report', id: 'node-1', version: '2.9.2' });
+  farm.do(slicerReport('2.9.2'));
   return farm;
 }
 

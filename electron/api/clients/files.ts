@@ -34,6 +34,7 @@ import { exportProfit, exportReport } from './reports.ts';
 import { PLATE_FILE_NAME, type PlateDownload } from '#shared/contract/library.ts';
 import { plateToDownload } from '#shared/domain/slicing/downloads.ts';
 import type { PlacedFile } from '#shared/domain/slicing/packing.ts';
+import { SLICING_REPORT_NAME } from '#shared/contract/slicing-messages.ts';
 
 /** A default file name and the file's content: text, or bytes that are opened when they are first read. */
 export type FileToSave = Readonly<{ name: string; parts: Iterable<string> | AsyncIterable<Uint8Array> }>;
@@ -119,6 +120,7 @@ export function fileToSave(
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
   if (params.kind === 'activity')
     return { name: exportFileName('activity'), parts: withByteOrderMark(writeCsv(params.rows)) };
+  if (params.kind === 'slicingReport') return { name: SLICING_REPORT_NAME, parts: [params.text] };
   if (params.kind === 'foundPrints') return exportConsistently({ prints: params.search }, shop);
   return exportConsistently(params.kind === 'order' ? { order: params.id } : params.kind, shop);
 }

@@ -16,8 +16,8 @@ import { copyStep } from './step.ts';
 import { encodeStl, place, readStl } from './stl.ts';
 import { type Survey, survey } from './survey.ts';
 import { read3mfModel } from './three-mf.ts';
-import { type Geometry, measure, outlineOf } from './triangles.ts';
-import { type ProjectModel, type ProjectOptions, writeProject } from './write-project.ts';
+import { type Geometry, measure, outlineOf, type ProjectModel } from './triangles.ts';
+import { type ProjectOptions, writeProject } from './write-project.ts';
 import type { PlacedModel } from '#shared/domain/slicing/packing.ts';
 
 type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;

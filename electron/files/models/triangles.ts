@@ -1,5 +1,6 @@
 /** The triangles of a model, whatever its format. */
 import type { Mesh } from '#shared/domain/files/schema.ts';
+import type { Copy } from '#shared/domain/slicing/packing.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { Hull, type Outline } from '../slicer/hull.ts';
 
@@ -13,6 +14,11 @@ export type Triangles = Float32Array;
 export type Geometry = Readonly<{ triangles: Triangles }> &
   Pick<Mesh, 'loses' | 'alsoLoses' | 'objects' | 'bodies'>;
 export type Point = readonly [x: number, y: number, z: number];
+
+/** One colour of a model. `tool` counts from 0. */
+export type Body = Readonly<{ triangles: Triangles; tool: number }>;
+/** A turned copy is turned anticlockwise about its origin. */
+export type ProjectModel = Readonly<{ bodies: readonly Body[]; copies: readonly Copy[] }>;
 
 /** A list outside the heap that grows up to the size of the largest model. It holds indices exactly, too. */
 export class Numbers {

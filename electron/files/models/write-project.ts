@@ -4,16 +4,17 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import type { ProjectSlicer } from '#shared/domain/files/schema.ts';
-import type { Triangles } from './triangles.ts';
+import { PICTURES, picturesOf } from './project-pictures.ts';
+import type { Body, ProjectModel } from './triangles.ts';
 import type { Copy } from '#shared/domain/slicing/packing.ts';
 
-/** One colour of a model. `tool` counts from 0. */
-type Body = Readonly<{ triangles: Triangles; tool: number }>;
-/** A turned copy is turned anticlockwise about its origin. */
-export type ProjectModel = Readonly<{ bodies: readonly Body[]; copies: readonly Copy[] }>;
-
-/** `tower` is the front left corner of PrusaSlicer's wipe tower, in mm. */
-export type ProjectOptions = Readonly<{ slicer: ProjectSlicer; tower?: Readonly<{ x: number; y: number }> }>;
+export type ProjectOptions = Readonly<{
+  slicer: ProjectSlicer;
+  /** The front left corner of the wipe tower, in mm. Only PrusaSlicer takes it from here. */
+  tower?: Readonly<{ x: number; y: number }>;
+  /** Settings for Bambu Studio or OrcaSlicer, which load them only if `application` names one of them. */
+  profile?: Readonly<{ application: string; settings: Readonly<Record<string, unknown>> }>;
+}>;
 
 /** Begins the `partnumber` of an object with several bodies, which goes on with the number of triangles in each. */
 export const BODIES = 'bodies';
@@ -25,6 +26,7 @@ const XML = '<?xml version="1.0" encoding="UTF-8"?>\n';
 const CONTENT_TYPES = `${XML}<Types xmlns="${SCHEMAS}/content-types">
 <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
 <Default Extension="model" ContentType="application/vnd.ms-package.3dmanufacturing-3dmodel+xml"/>
+<Default Extension="png" ContentType="image/png"/>
 </Types>`;
 const RELATIONSHIPS = `${XML}<Relationships xmlns="${SCHEMAS}/relationships">
 <Relationship Target="/3D/3dmodel.model" Id="rel-1" Type="http://schemas.microsoft.com/3dmanufacturing/2013/01/3dmodel"/>
@@ -79,7 +81,7 @@ type Dialect = Readonly<{
   head: string;
   objects: (copies: readonly Placed[]) => Iterable<string>;
   configPath: string;
-  config: (copies: readonly Placed[]) => Iterable<string>;
+  config: (copies: readonly Placed[], hasPictures: boolean) => Iterable<string>;
 }>;
 
 /** PrusaSlicer would split components into objects, so the bodies are ranges of one mesh, which each copy repeats. */
@@ -129,7 +131,7 @@ const BAMBU: Dialect = {
     }
   },
   configPath: 'Metadata/model_settings.config',
-  *config(copies) {
+  *config(copies, hasPictures) {
     for (const { id, name, meshes, firstMesh } of copies) {
       yield `<object id="${id}">${setting('name', name)}${setting('extruder', (meshes[0]?.tool ?? 0) + 1)}`;
       for (const [position, { tool }] of meshes.entries())
@@ -137,6 +139,7 @@ const BAMBU: Dialect = {
       yield '</object>';
     }
     yield `<plate>${setting('plater_id', 1)}`;
+    if (hasPictures) for (const [key, path] of Object.entries(PICTURES)) yield setting(key, path);
     for (const { id } of copies)
       yield `<model_instance>${setting('object_id', id)}${setting('instance_id', 0)}${setting('identify_id', id)}</model_instance>`;
     yield '</plate>';
@@ -145,8 +148,13 @@ const BAMBU: Dialect = {
 
 const DIALECTS: Record<ProjectSlicer, Dialect> = { prusa: PRUSA, bambu: BAMBU };
 
-function* modelXml({ head, objects }: Dialect, copies: readonly Placed[]): Generator<string> {
+function* modelXml(
+  { head, objects }: Dialect,
+  copies: readonly Placed[],
+  application?: string,
+): Generator<string> {
   yield `${XML}<model unit="millimeter" xmlns="http://schemas.microsoft.com/3dmanufacturing/core/2015/02"${head}`;
+  if (application) yield `<metadata name="Application">${application}</metadata>`;
   yield '<resources>';
   yield* objects(copies);
   yield '</resources><build>';
@@ -168,7 +176,7 @@ function* inChunks(lines: Iterable<string>): Generator<Buffer> {
 export async function writeProject(
   path: string,
   models: readonly ProjectModel[],
-  { slicer, tower }: ProjectOptions,
+  { slicer, tower, profile }: ProjectOptions,
 ): Promise<void> {
   let lastId = 0;
   const copies = models.flatMap((model): Placed[] => {
@@ -182,8 +190,9 @@ export async function writeProject(
   const entries = {
     '[Content_Types].xml': [CONTENT_TYPES],
     '_rels/.rels': [RELATIONSHIPS],
-    '3D/3dmodel.model': modelXml(dialect, copies),
-    [dialect.configPath]: [`${XML}<config>`, ...dialect.config(copies), '</config>'],
+    '3D/3dmodel.model': modelXml(dialect, copies, profile?.application),
+    [dialect.configPath]: [`${XML}<config>`, ...dialect.config(copies, profile !== undefined), '</config>'],
+    ...(profile && { 'Metadata/project_settings.config': [JSON.stringify(profile.settings, null, 4)] }),
     ...(tower && {
       'Metadata/Prusa_Slicer_wipe_tower_information.xml': [
         `${XML}<wipe_tower_information bed_idx="0" position_x="${tower.x.toFixed(3)}" position_y="${tower.y.toFixed(3)}" rotation_deg="0"/>`,
@@ -193,6 +202,8 @@ export async function writeProject(
   const zip = new ZipFile();
   for (const [name, lines] of Object.entries(entries))
     zip.addReadStream(Readable.from(inChunks(lines), { objectMode: false }), name, ENTRY);
+  if (profile)
+    for (const [name, bytes] of Object.entries(await picturesOf(models))) zip.addBuffer(bytes, name, ENTRY);
   zip.end();
   await pipeline(zip.outputStream, createWriteStream(path));
 }

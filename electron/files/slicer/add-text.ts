@@ -56,7 +56,7 @@ export async function repack(
   archive: Archive,
   output: PassThrough,
   contentOf: (name: string) => Chunks | Buffer[],
-  compresses = true,
+  { compresses = true, mtime = ENTRY.mtime } = {},
 ) {
   const zip = new ZipFile();
   const fail = (error: Error) => output.destroy(error);
@@ -65,7 +65,7 @@ export async function repack(
   try {
     for (const name of archive.names.filter((entryName) => !entryName.endsWith('/'))) {
       const { path, isCompressed } = archive.describe(name);
-      zip.addReadStreamLazy(path, { ...ENTRY, compress: compresses && isCompressed }, (provide) => {
+      zip.addReadStreamLazy(path, { ...ENTRY, mtime, compress: compresses && isCompressed }, (provide) => {
         source = Readable.from(contentOf(name), { objectMode: false }).on('error', fail);
         provide(null, source);
       });

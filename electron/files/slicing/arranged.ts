@@ -1,22 +1,30 @@
-/** Slices a plate that PrintRaft writes as a project: one of several models, or of a model in two colours. */
-import { join } from 'node:path';
-import type { LibraryFile, Mesh, Plate } from '#shared/domain/files/schema.ts';
-import { footprintOf, printedSize } from '#shared/domain/slicing/models.ts';
-import { arrangeModels, type Size, TOWER_MM } from '#shared/domain/slicing/packing.ts';
-import type { ModelPart } from '#shared/domain/slicing/tasks.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
+/** Arranges models by their boxes, and slices them as a project that PrintRaft writes. */
+import type { Plate } from '#shared/domain/files/schema.ts';
+import { arrangeModels, type Copy, type Size, TOWER_MM } from '#shared/domain/slicing/packing.ts';
+import type { ProjectOptions } from '../models/write-project.ts';
 import { reachOf, type Vector } from '../slicer/hull.ts';
-import { FILES } from './arguments.ts';
 import { cornersOf, isWithin, rectangle, type Room } from './layout.ts';
-import { sliceError } from './program.ts';
-import { sliceProject, type Work } from './run.ts';
-import type { PlateSettings } from './settings.ts';
+import { hasCode, sliceError } from './program.ts';
+import type { PlacedObject, Session } from './slicer.ts';
 
-/** A model with a name for each copy that is wanted. */
-export type Wanted = Readonly<{ part: ModelPart; mesh: Mesh; names: readonly string[] }>;
+/** A model with its width, depth and height, and a name for each copy that is wanted. */
+type Wanted = Readonly<{ sizeMm: readonly number[]; names: readonly string[] }>;
 
-/** How far supports may spread. Each further slice leaves more room. */
-const SPREADS_MM = [0, 4, 10];
+type Arrangement<T extends Wanted> = Readonly<{
+  room: Room;
+  /** How many filaments the profile has. */
+  colours: number;
+  wanted: readonly T[];
+  /** Writes the models that have got a place. */
+  write: (
+    placed: readonly (T & Readonly<{ copies: Copy[] }>)[],
+    options: ProjectOptions,
+    path: string,
+  ) => Promise<void>;
+}>;
+
+/** How far supports, or a brim that the slicer adds by itself, may spread. Each further slice leaves more room. */
+const SPREADS_MM = [0, 4, 10, 20];
 /** From the tower's corner to the edge of its strip, for its brim. */
 const TOWER_INSET_MM = 6;
 
@@ -45,61 +53,60 @@ function hasAll({ labelled, objectCount }: Plate, names: readonly string[]): boo
   return labelled.length === names.length && names.every((name) => printed.includes(name));
 }
 
+/** A turned copy lies to the left of its origin. */
+function boxOf([width = 0, depth = 0, heightMm = 0]: readonly number[], copy: Copy): PlacedObject {
+  const { name, x, y, isTurned } = copy;
+  return isTurned
+    ? { name, x: [x - depth, x], y: [y, y + width], heightMm }
+    : { name, x: [x, x + width], y: [y, y + depth], heightMm };
+}
+
 /**
  * Slices as many of the copies as fit, the first ones first. Rejects with SliceError if none does.
  * @returns the plate, and how many copies it has
  */
-export async function sliceArranged(
-  work: Work,
-  profile: LibraryFile,
-  settings: PlateSettings,
-  room: Room,
-  wanted: readonly Wanted[],
+export async function sliceArranged<T extends Wanted>(
+  { settings, slice }: Session,
+  { room, colours, wanted, write }: Arrangement<T>,
 ) {
-  const { library, cwd, signal } = work;
-  const tools = profile.plates[0]?.filaments.map(({ tool }) => tool) ?? [];
-  const towerMm = tools.length > 1 && settings.hasTower ? TOWER_MM : 0;
+  const towerMm = settings.hasTower ? TOWER_MM : 0;
   const { width, depth, middle } = rectangleIn(room);
-  const models = wanted
-    .filter(({ part, mesh }) => (printedSize(mesh, part.model.settings)[2] ?? 0) <= settings.maxHeightMm)
-    .map((model) => ({ ...model, size: footprintOf(model.mesh, model.part.model.settings) }));
-  for (const spreadMm of SPREADS_MM.slice(Number(settings.hasSupports))) {
+  const models = wanted.filter(({ sizeMm }) => (sizeMm[2] ?? 0) <= settings.maxHeightMm);
+  for (const [attempt, spreadMm] of SPREADS_MM.slice(Number(settings.hasSupports)).entries()) {
     const marginMm = settings.rimMm + spreadMm + 1;
-    const placed = arrangeModels(
-      models,
+    const copies = arrangeModels(
+      models.map(({ names, sizeMm }) => ({ names, size: { width: sizeMm[0] ?? 0, depth: sizeMm[1] ?? 0 } })),
       { width: width - 2 * marginMm, depth: depth - 2 * marginMm - towerMm },
       [middle[0], middle[1] - towerMm / 2],
       Math.max(settings.distanceMm, 2 * spreadMm + 1),
     );
-    const names = placed.flat().map(({ name }) => name);
-    if (names.length === 0) throw sliceError('tooLarge');
-    const onPlate = models.flatMap(({ part: { model } }, position) => {
-      const copies = placed[position] ?? [];
-      return copies.length > 0 ? { id: model.meshId ?? '', placement: model.settings, tools, copies } : [];
-    });
+    const placed = models
+      .map((model, position) => ({ ...model, copies: copies[position] ?? [] }))
+      .filter((model) => model.copies.length > 0);
+    const objects = placed.flatMap((model) => model.copies.map((copy) => boxOf(model.sizeMm, copy)));
+    if (objects.length === 0) throw sliceError(attempt === 0 ? 'tooLarge' : 'offBed');
     // The tower stands just behind the last row, so that the way to it is short.
-    const backs = models.flatMap(({ size }, position) =>
-      (placed[position] ?? []).map(({ y, isTurned }) => y + (isTurned ? size.width : size.depth)),
-    );
     const tower = {
       x: middle[0] - settings.towerWidthMm / 2,
-      y: Math.max(...backs) + spreadMm + 2 * TOWER_INSET_MM,
+      y: Math.max(...objects.map(({ y }) => y[1])) + spreadMm + 2 * TOWER_INSET_MM,
     };
-    await library.writePlate(
-      onPlate,
-      { slicer: 'prusa', ...(towerMm > 0 && { tower }) },
-      join(cwd, FILES.copies),
-      signal,
-    );
-    const result = await sliceProject(work, profile, names.length);
-    if (!hasAll(result.plate, names) || result.plate.filaments.length !== tools.length)
+    const result = await slice({
+      objects,
+      ...(towerMm > 0 && { tower }),
+      write: (options, path) => write(placed, options, path),
+    }).catch((error: unknown) => {
+      if (!hasCode(error, 'offBed')) throw error;
+    });
+    if (result === undefined) continue;
+    const names = objects.map(({ name }) => name);
+    if (!hasAll(result.plate, names) || result.plate.filaments.length !== colours)
       throw sliceError('badOutput');
     if (result.hasConflict || !isWithin(result.outlines.whole, room)) continue;
     // Each body keeps its colour, even if the lettering and its purges outweigh the base.
     const filaments = result.plate.filaments.map((filament, position) =>
-      tools.length > 1 ? { ...filament, position } : filament,
+      colours > 1 ? { ...filament, position } : filament,
     );
-    return { ...result, plate: { ...result.plate, filaments }, quantity: sumBy(placed, 'length') };
+    return { ...result, plate: { ...result.plate, filaments }, quantity: objects.length };
   }
   throw sliceError('offBed');
 }

@@ -10,14 +10,14 @@ import type { State, TableName } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { attemptFor, type SliceProblem, type TaskKey } from '#shared/domain/slicing/schema.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { makeDirectory, removeDirectory } from '../../platform/files.ts';
-import { workingFolder } from '../../platform/installed-slicers.ts';
+import { type ProgramName, workingFolder } from '../../platform/installed-slicers.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { FileLibrary } from '../library/library.ts';
-import { oneLine } from './arguments.ts';
-import { type Installed, type Limits, type RunOptions, SliceError } from './program.ts';
+import { type Installed, LIMITS, type Limits, oneLine, type RunOptions, SliceError } from './program.ts';
 
 /** A claim is renewed this often, with its progress. */
 const RENEW_MS = 2_000;
@@ -45,57 +45,78 @@ export type ClaimPorts = Readonly<{
   log: Logger;
 }>;
 
-/** A task that this workstation holds. `cwd` is empty. */
-export type Claimed<T> = RunOptions &
+/** A program and a folder for it. `cwd` is empty at first. */
+export type Workspace = RunOptions &
   Pick<ClaimPorts, 'library'> &
   Installed &
-  Readonly<{ task: T; claim: TaskKey & Readonly<{ holder: string }> }>;
+  Readonly<{ onProgress?: (percent: number) => void }>;
 
-/** What one program does for the shop. */
-export type Trade<T> = Readonly<{
-  /** Where the log records which workstations have the program. */
-  table: 'slicers' | 'renderers';
+/** A task that this workstation holds. */
+export type Claimed<T> = Workspace & Readonly<{ task: T; claim: TaskKey & Readonly<{ holder: string }> }>;
+
+/** Something that a workstation has to try for itself before it takes some tasks. It needs no claim. */
+type Test<P> = Readonly<{
+  program: P;
+  /** Resolves with the program's version, and rejects like `carryOut`. */
+  run: (workspace: Workspace) => Promise<string>;
+  report: (
+    outcome: Pick<Installed, 'build' | 'version'> & { problem: SliceProblem | null },
+  ) => InternalCommand;
+}>;
+
+/** What one kind of program does for the shop. */
+export type Trade<T, P extends ProgramName = ProgramName> = Readonly<{
   /** The tables from which its tasks follow. */
   reads: readonly TableName[];
-  /** A shop that has no use for the program never starts it. */
-  isNeeded: (shop: State) => boolean;
-  locate: (chosen: string | undefined, signal: AbortSignal) => Promise<Installed | null>;
+  /** A shop that has no use for a program never starts it. It follows from the files and the parts. */
+  neededPrograms: (shop: State, chosen: string | undefined) => readonly P[];
+  locate: (name: P, chosen: string | undefined, signal: AbortSignal) => Promise<Installed | null>;
+  /** The command that tells the log which programs this workstation has. Null if it knows. */
+  report: (shop: State, self: string, found: ReadonlyMap<P, Installed>) => InternalCommand | null;
+  /** The tests that this workstation has yet to run. */
+  testsOf?: (shop: State, self: string) => readonly Test<P>[];
+  programOf: (task: T) => P;
   tasksOf: (shop: State) => readonly T[];
   keyOf: (task: T) => TaskKey;
   /** What else makes a task another one, so that the running one is given up. */
   detailsOf?: (task: T) => unknown;
-  canDo?: (version: string, task: T) => boolean;
+  canDo?: (shop: State, self: string, task: T) => boolean;
   /** Tasks of one lane run one after another. By default, there is only one. */
   laneOf?: (task: T) => string;
   /** Hands in the result. Rejects with SliceError or LibraryError, with the signal's reason, or as a command does. */
   carryOut: (claimed: Claimed<T>, shop: State) => Promise<void>;
 }>;
 
+/** A test takes seconds, and tasks wait for it. */
+const TEST_LIMITS = { ...LIMITS, ms: 3 * MINUTE_MS };
 const MAX_LANES = 2;
 /** The library leaves 512 MiB free, so a disk with less than this has been filled by something else. */
 const FULL_BYTES = 64 * 1024 * 1024;
 
 type Running<T> = Readonly<{ task: T; abort: AbortController; ended: Promise<void> }>;
 
-export class ClaimService<T> {
-  readonly #trade: Trade<T>;
+export class ClaimService<T, P extends ProgramName = ProgramName> {
+  readonly #trade: Trade<T, P>;
   readonly #ports: ClaimPorts;
   readonly #stopping = new AbortController();
-  #installed: Installed | null = null;
-  #search = { at: -Infinity, chosen: undefined as string | undefined };
+  /** The last search for each program. */
+  readonly #searches = new Map<P, Readonly<{ at: number; installed: Installed | null }>>();
+  #chosen: string | undefined;
   /** When each claim was first seen, by the log index of its last renewal. */
   #seenAt = new Map<number, number>();
-  /** Both are null if the shop has changed since they were worked out. */
+  /** These three are null if the shop has changed since they were worked out. */
   #tasks: readonly T[] | null = null;
-  #isNeeded: boolean | null = null;
+  #needed: readonly P[] | null = null;
+  #tests: readonly Test<P>[] | null = null;
+  #nextTestAt = -Infinity;
   /** By lane. */
   readonly #running = new Map<string, Running<T>>();
   #pass: Promise<void> | null = null;
   #nextPassAt = Infinity;
-  #isSwept = false;
+  readonly #swept = new Set<string>();
   #folders = 0;
 
-  constructor(trade: Trade<T>, ports: ClaimPorts) {
+  constructor(trade: Trade<T, P>, ports: ClaimPorts) {
     this.#trade = trade;
     this.#ports = ports;
   }
@@ -106,13 +127,14 @@ export class ClaimService<T> {
 
   changed({ changes }: ChangeBatch): void {
     if (changes.some(({ table }) => this.#trade.reads.includes(table))) this.#tasks = null;
-    if (changes.some(({ table }) => table === 'files' || table === 'parts')) this.#isNeeded = null;
+    if (changes.some(({ table }) => table === 'files' || table === 'parts')) this.#needed = null;
+    if (changes.some(({ table }) => table === 'files' || table === 'slicers')) this.#tests = null;
     // Someone may be waiting for a quote.
     if (changes.some(({ table }) => table === 'slicings')) setImmediate(() => this.periodicTick());
   }
 
   reset(): void {
-    this.#tasks = this.#isNeeded = null;
+    this.#tasks = this.#needed = this.#tests = null;
   }
 
   periodicTick(): void {
@@ -145,8 +167,15 @@ export class ClaimService<T> {
     return this.#currentTasks().some((current) => isSameValue(identify(current), identify(task)));
   }
 
-  #canDo(version: string, task: T): boolean {
-    return this.#trade.canDo?.(version, task) ?? true;
+  #canDo(task: T): boolean {
+    const { self, shop } = this.#ports;
+    return this.#trade.canDo?.(shop(), self, task) ?? true;
+  }
+
+  #nextTest(): Test<P> | undefined {
+    const { self, shop, now } = this.#ports;
+    this.#tests ??= this.#trade.testsOf?.(shop(), self) ?? [];
+    return now() < this.#nextTestAt ? undefined : this.#tests[0];
   }
 
   #laneOf(task: T): string {
@@ -159,14 +188,18 @@ export class ClaimService<T> {
 
   async #startTasks(): Promise<void> {
     if (!this.#hasFreeLane()) return;
-    const installed = await this.#findProgram();
-    if (installed === null) return;
-    // A workstation that was killed has left its task's folder behind.
-    if (!this.#isSwept) await removeDirectory(workingFolder(installed.program, this.#ports.directory));
-    this.#isSwept = true;
+    // A person who asks for a test may just have updated the program.
+    const due = this.#nextTest();
+    if (due) this.#searches.delete(due.program);
+    const found = await this.#findPrograms();
+    for (const { program } of found.values()) await this.#sweep(program);
+    const test = this.#nextTest();
+    const tested = test && found.get(test.program);
+    if (tested) await this.#runTest(test, tested);
     while (this.#hasFreeLane() && !this.#stopping.signal.aborted) {
-      const task = this.#nextTask(installed);
-      if (task === undefined) return;
+      const task = this.#nextTask(found);
+      const installed = task === undefined ? undefined : found.get(this.#trade.programOf(task));
+      if (task === undefined || installed === undefined) return;
       const lane = this.#laneOf(task);
       const abort = new AbortController();
       const ended = this.#attempt(task, installed, abort)
@@ -178,33 +211,61 @@ export class ClaimService<T> {
     }
   }
 
-  /** Looks for the program if there is reason to, and keeps the log's record of it true. */
-  async #findProgram(): Promise<Installed | null> {
+  /** A workstation that was killed has left its task's folder behind. */
+  async #sweep(program: string): Promise<void> {
+    const folder = workingFolder(program, this.#ports.directory);
+    if (!this.#swept.has(folder)) await removeDirectory(folder);
+    this.#swept.add(folder);
+  }
+
+  /** Looks for each program if there is reason to, and keeps the log's record of them true. */
+  async #findPrograms(): Promise<Map<P, Installed>> {
     const { self, shop, submit, now } = this.#ports;
-    const { table, isNeeded, locate } = this.#trade;
+    const { neededPrograms, programOf, locate, report } = this.#trade;
     const chosen = this.#ports.chosen();
-    this.#isNeeded ??= isNeeded(shop());
-    if (!this.#isNeeded && chosen === undefined) return null;
-    const known = this.#installed;
-    const isLacking =
-      known === null || this.#currentTasks().some((task) => !this.#canDo(known.version, task));
-    if (chosen !== this.#search.chosen || (isLacking && now() >= this.#search.at + RETRY_MS)) {
-      this.#installed = await locate(chosen, this.#stopping.signal);
-      this.#search = { at: now(), chosen };
+    if (chosen !== this.#chosen) {
+      this.#searches.clear();
+      this.#needed = null;
+      this.#chosen = chosen;
     }
-    const version = this.#installed?.version ?? null;
-    const type = table === 'slicers' ? 'slicer.report' : 'renderer.report';
-    if ((shop()[table].get(self)?.version ?? null) !== version) await submit({ type, id: self, version });
-    return this.#installed;
+    const needed = (this.#needed ??= neededPrograms(shop(), chosen));
+    const found = new Map<P, Installed>();
+    for (const name of needed) {
+      let search = this.#searches.get(name);
+      const isLacking =
+        !search?.installed ||
+        this.#currentTasks().some((task) => programOf(task) === name && !this.#canDo(task));
+      if (search === undefined || (isLacking && now() >= search.at + RETRY_MS)) {
+        search = { installed: await locate(name, chosen, this.#stopping.signal), at: now() };
+        this.#searches.set(name, search);
+      }
+      if (search.installed) found.set(name, search.installed);
+    }
+    const command = needed.length > 0 ? report(shop(), self, found) : null;
+    if (command) await submit(command);
+    return found;
   }
 
-  /** It may have been moved or updated. */
-  #forgetProgram(): void {
-    this.#installed = null;
-    this.#search.at = -Infinity;
+  async #runTest({ run, report }: Test<P>, installed: Installed): Promise<void> {
+    const { submit, library, now, limits = TEST_LIMITS } = this.#ports;
+    const { signal } = this.#stopping;
+    const cwd = workingFolder(installed.program, this.#ports.directory);
+    let { version } = installed;
+    let problem: SliceProblem | null = null;
+    try {
+      await emptyDirectory(cwd);
+      version = await run({ ...installed, library, cwd, signal, limits });
+    } catch (error) {
+      if (isShopBusy(error) || signal.aborted) throw error;
+      problem = await problemIn(cwd, error);
+    } finally {
+      await removeDirectory(cwd).catch(() => undefined);
+    }
+    if (problem?.code === 'unavailable') this.#nextTestAt = now() + RETRY_MS;
+    await submit(report({ build: installed.build, version, problem }));
   }
 
-  #nextTask({ version }: Installed): T | undefined {
+  #nextTask(found: ReadonlyMap<P, Installed>): T | undefined {
     const { self, shop, now } = this.#ports;
     const tasks = this.#currentTasks().map((task) => ({
       task,
@@ -213,7 +274,12 @@ export class ClaimService<T> {
     const renewals = tasks.flatMap(({ attempt }) => attempt?.renewedAt ?? []);
     this.#seenAt = new Map(renewals.map((index) => [index, this.#seenAt.get(index) ?? now()]));
     const next = tasks.find(({ task, attempt }) => {
-      if (!this.#canDo(version, task) || this.#running.has(this.#laneOf(task))) return false;
+      if (
+        !found.has(this.#trade.programOf(task)) ||
+        !this.#canDo(task) ||
+        this.#running.has(this.#laneOf(task))
+      )
+        return false;
       if (attempt === undefined) return true;
       const isOwn = attempt.holder === self;
       const waitMs = attempt.problem ? (isOwn ? RETRY_MS : TAKEOVER_MS) : isOwn ? 0 : TAKEOVER_MS;
@@ -242,8 +308,7 @@ export class ClaimService<T> {
     const cwd = this.#trade.laneOf ? join(directory, String(++this.#folders)) : directory;
     try {
       signal.throwIfAborted();
-      await removeDirectory(cwd);
-      await makeDirectory(cwd);
+      await emptyDirectory(cwd);
       const onProgress = (value: number) => (percent = value);
       await this.#trade.carryOut(
         { task, claim, ...installed, library, cwd, signal, limits, onProgress },
@@ -254,8 +319,9 @@ export class ClaimService<T> {
       clearInterval(renewals);
       if (isShopBusy(error)) throw error;
       if (signal.aborted) return false;
-      const problem = problemOf((await isFull(cwd)) ? new LibraryError('diskFull') : error);
-      if (problem.code === 'unavailable') this.#forgetProgram();
+      const problem = await problemIn(cwd, error);
+      // The program may have been moved or updated.
+      if (problem.code === 'unavailable') this.#searches.delete(this.#trade.programOf(task));
       await submit({ type: 'slice.fail', ...claim, problem });
       return problem.code !== 'unavailable';
     } finally {
@@ -263,6 +329,11 @@ export class ClaimService<T> {
       await removeDirectory(cwd).catch(() => undefined);
     }
   }
+}
+
+async function emptyDirectory(path: string): Promise<void> {
+  await removeDirectory(path);
+  await makeDirectory(path);
 }
 
 /** A program that runs out of room may leave half a file, or none, without saying why. */
@@ -275,7 +346,8 @@ const isFull = (directory: string): Promise<boolean> =>
 const isShopBusy = (error: unknown) => error instanceof Unavailable || error instanceof UnknownOutcome;
 
 /** A problem that is not the model's fault passes by itself. */
-function problemOf(error: unknown): SliceProblem {
+async function problemIn(cwd: string, cause: unknown): Promise<SliceProblem> {
+  const error = (await isFull(cwd)) ? new LibraryError('diskFull') : cause;
   if (error instanceof SliceError) return error.problem;
   if (!(error instanceof LibraryError)) return { code: 'unavailable', detail: oneLine(errorMessage(error)) };
   const isPassing = ['fileUnavailable', 'fileNotFound', 'diskFull'].includes(error.code);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Hull, type Outline, reachOf, type Vector } from '../slicer/hull.ts';
-import { fitPlate } from './fit.ts';
+import { fitPlate } from './prusa/fit.ts';
 import { arrange, isWithin, type Layout, rectangle, roomIn, type Shape, toBed } from './layout.ts';
 
 const BED = roomIn(rectangle(0, 0, 250, 210));

@@ -1,26 +1,28 @@
 /** Carries out one task: hands the slicer a model's geometry, checks what comes back and adds it to the library. */
-import { createReadStream, createWriteStream } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
+import { createReadStream } from 'node:fs';
 import type { InternalCommand } from '#shared/domain/commands.ts';
+import { isUnproven, slicerOf, toolsOf } from '#shared/domain/files/profiles.ts';
 import type { LibraryFile, Mesh, Plate } from '#shared/domain/files/schema.ts';
-import { setupOf } from '#shared/domain/parts/files.ts';
-import { mainMaterial } from '#shared/domain/parts/plates.ts';
-import { AS_DRAWN, isOutdated } from '#shared/domain/parts/schema.ts';
-import { printedSize } from '#shared/domain/slicing/models.ts';
-import { isCircumstantial, type SliceProblem } from '#shared/domain/slicing/schema.ts';
-import { keepsTo, type Task } from '#shared/domain/slicing/tasks.ts';
-import { CONVERT_ARGUMENTS, FILES, prepareArguments, profileName } from './arguments.ts';
-import { writeCopies } from './copies.ts';
-import { fitPlate } from './fit.ts';
-import { around, type Layout, rectangle, type Room, roomIn } from './layout.ts';
-import { SliceError, sliceError } from './program.ts';
-import { readSettings } from './settings.ts';
 import { objectNamesOf } from '#shared/domain/parts/object-names.ts';
+import { mainMaterial } from '#shared/domain/parts/plates.ts';
+import { setupOf } from '#shared/domain/parts/profiles.ts';
+import { AS_DRAWN, isOutdated, type Part } from '#shared/domain/parts/schema.ts';
 import type { Mixable } from '#shared/domain/slicing/mixing.ts';
+import { printedSize } from '#shared/domain/slicing/models.ts';
+import { isCircumstantial } from '#shared/domain/slicing/schema.ts';
+import { keepsTo, type ModelPart, type Task } from '#shared/domain/slicing/tasks.ts';
 import { sliceArranged } from './arranged.ts';
-import { blameSlicer, produceWhole, sliceProject, type Work } from './run.ts';
+import type { Claimed } from './claims.ts';
+import { around, rectangle, type Room, roomIn } from './layout.ts';
+import { hasCode, SliceError, sliceError } from './program.ts';
+import type { Session } from './slicer.ts';
+import { openProfile, SLICERS } from './slicers.ts';
+
+export type Work = Claimed<Task> &
+  Readonly<{
+    /** Null for a STEP file that has not been converted. */
+    meshOf: (part: Part) => Mesh | null;
+  }>;
 
 type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
 type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem' | 'standsAlone'> &
@@ -64,38 +66,59 @@ export const fileName = (words: readonly unknown[], extension: string) =>
   `${words.filter(Boolean).join('_').replace(/[/\\]/g, ' ').slice(-200).toWellFormed()}.${extension}`;
 
 async function convert(work: Work): Promise<Result> {
-  const {
-    task: { part },
-    library,
-    cwd,
-    signal,
-  } = work;
-  await library.writeGeometry(part.model.fileId, join(cwd, FILES.step), AS_DRAWN, signal);
-  const output = await produceWhole(work, CONVERT_ARGUMENTS, FILES.mesh);
+  const { task, library, signal } = work;
+  const { part } = task;
+  const writeStep = (path: string) => library.writeGeometry(part.model.fileId, path, AS_DRAWN, signal);
+  const output = await SLICERS[slicerOf(null)].convert?.(work, writeStep);
+  if (output === undefined) throw sliceError('failed');
   return { ...output, name: fileName([part.name], 'stl'), plates: [], quantity: 1, isFull: false };
 }
 
-/** Puts the model and the profile into the working folder. */
-async function prepare(work: Work, profile: LibraryFile) {
-  const { task, library, cwd, signal } = work;
+async function prepare(work: Work, profile: LibraryFile): Promise<Session> {
+  const { task, library, signal } = work;
   const { meshId, settings } = task.part.model;
   // What a project loses has to be known before its plate is handed in.
   await library.scan(meshId ?? '');
-  const outline = await library.writeGeometry(meshId ?? '', join(cwd, FILES.mesh), settings, signal);
-  const { stream } = await library.openContent(profile.id);
-  await pipeline(stream, createWriteStream(join(cwd, profileName(profile))), { signal });
-  await produceWhole(work, prepareArguments(profile, settings), FILES.single);
-  const saved = readSettings(await readFile(join(cwd, FILES.settings), 'utf8').catch(() => ''));
-  if (saved === null) throw sliceError('failed');
-  return { outline, settings: saved };
+  const writeMesh = (path: string) => library.writeGeometry(meshId ?? '', path, settings, signal);
+  return openProfile(work, { profile, settings, writeMesh });
 }
 
-const hasCode = (error: unknown, ...codes: SliceProblem['code'][]) =>
-  error instanceof SliceError && codes.includes(error.problem.code);
+/** Slices models of the library, with a name for each copy that is wanted. */
+function sliceModels(
+  { library, signal }: Work,
+  profile: LibraryFile,
+  session: Session,
+  room: Room,
+  models: readonly Readonly<{ part: ModelPart; mesh: Mesh; names: readonly string[] }>[],
+) {
+  const tools = toolsOf(profile);
+  return sliceArranged(session, {
+    room,
+    colours: tools.length,
+    wanted: models.map(({ part: { model }, mesh, names }) => ({
+      model,
+      names,
+      sizeMm: printedSize(mesh, model.settings),
+    })),
+    write: (placed, options, path) =>
+      library.writePlate(
+        placed.map(({ model, copies }) => ({
+          id: model.meshId ?? '',
+          placement: model.settings,
+          tools,
+          copies,
+        })),
+        options,
+        path,
+        signal,
+      ),
+  });
+}
 
 async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Result> {
   const { part, copies, area } = work.task;
-  const { outline, settings } = await prepare(work, profile);
+  const session = await prepare(work, profile);
+  const { settings, fitCopies } = session;
   const [, , heightMm = 0] = printedSize(mesh, part.model.settings);
   if (heightMm > settings.maxHeightMm) throw sliceError('tooLarge');
 
@@ -103,15 +126,9 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
     { part, mesh, names: Array.from({ length: count }, (_, copy) => `copy${copy + 1}`) },
   ];
   const fitIn = (room: Room, count: number) =>
-    mesh.bodies
-      ? sliceArranged(work, profile, settings, room, copiesOf(count))
-      : fitPlate({
-          outline,
-          settings,
-          room,
-          copies: count,
-          slice: (layout) => sliceLayout(work, profile, layout),
-        });
+    fitCopies && !mesh.bodies
+      ? fitCopies(room, count)
+      : sliceModels(work, profile, session, room, copiesOf(count));
   const bed = roomIn(settings.bed);
   /** A part that is larger than the cleared area stands alone, if possible on its middle. It may then need a person. */
   async function fit(count: number) {
@@ -135,7 +152,7 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
     const alone = settings.standsAlone && ({ standsAlone: true } as const);
     return { path, warnings, plates: [plate], quantity, name, isFull: quantity < copies, ...alone };
   }
-  const most = heightMm > settings.maxHeightOfSeveralMm ? 1 : copies;
+  const most = heightMm > settings.maxHeightOfSeveralMm ? 1 : Math.min(copies, settings.maxCopies);
   // Some profiles take only one object, as in vase mode, and a plate of many may exceed a limit.
   return sliceCopies(most).catch(async (error: unknown) => {
     const isFinal = most === 1 || hasCode(error, 'tooLarge', 'offBed', 'spreadOut', 'unavailable');
@@ -152,26 +169,19 @@ const ownSlices = ({ part, profile, area }: Task) =>
     (entry) => entry.slice?.profile === profile?.id && !isOutdated(part, entry) && keepsTo(entry, area),
   );
 
-/** The slicer leaves out a copy without a word, so only what our own scan reads counts. */
-async function sliceLayout(work: Work, profile: LibraryFile, layout: Layout) {
-  const { cwd } = work;
-  const quantity = layout.places.length;
-  await writeCopies(join(cwd, FILES.single), join(cwd, FILES.copies), layout).catch(blameSlicer);
-  const result = await sliceProject(work, profile, quantity);
-  if ((result.plate.partCount ?? 1) !== quantity) throw sliceError('badOutput');
-  return { ...result, quantity };
-}
-
 /** Its file has nobody's name, and its settings are those of the first member, which the others share. */
 async function sliceMix(work: Work, profile: LibraryFile, members: readonly Mixable[]): Promise<void> {
   const { task, claim, library, meshOf } = work;
-  const { settings } = await prepare(work, profile);
+  const session = await prepare(work, profile);
+  const { settings } = session;
   const wanted = members.flatMap(({ part, quantity }) => {
     const mesh = meshOf(part);
     return mesh ? { part, mesh, names: objectNamesOf(part.id, part.model, quantity) } : [];
   });
   const room = [...roomIn(settings.bed), ...clearedRooms(task).flat()];
-  const { path, plate, quantity } = await sliceArranged(work, profile, settings, room, wanted);
+  const { path, plate, quantity, version } = await sliceModels(work, profile, session, room, wanted);
+  // Nobody approves a mixed plate, so a new version's first plate has one model.
+  if (isUnproven(profile, version) || plate.labelled === undefined) throw sliceError('badOutput');
   if (settings.standsAlone || quantity <= task.copies) throw sliceError('tooLarge');
   await library.add(nameOf('Mixed', quantity, profile), createReadStream(path), {
     register: (file) => ({ type: 'mix.finish', ...claim, file: withPlates(file, [plate]) }),

@@ -1,16 +1,32 @@
-/** What PrusaSlicer does for the shop. */
+/** What the slicers do for the shop. */
+import { isSameValue } from '#shared/domain/canonical.ts';
+import { slicerOf, type SlicerName } from '#shared/domain/files/profiles.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { meshOf } from '#shared/domain/slicing/models.ts';
-import { canUse, keyOf, type Task, tasksOf } from '#shared/domain/slicing/tasks.ts';
+import { keyOf, profilesOf, type Task, tasksOf } from '#shared/domain/slicing/tasks.ts';
+import { canSlice, standingOf } from '#shared/domain/slicing/workstations.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { slicerAt } from '../../platform/installed-slicers.ts';
 import type { Trade } from './claims.ts';
-import { locateSlicer } from './program.ts';
+import { sliceError } from './program.ts';
 import { carryOut } from './slice.ts';
+import { locateSlicer } from './slicers.ts';
+import { sliceTestPart } from './test-part.ts';
 
-export const SLICING: Trade<Task> = {
-  table: 'slicers',
+export const SLICING: Trade<Task, SlicerName> = {
   reads: ['files', 'parts', 'slicings', 'orders', 'jobs', 'products', 'printers'],
-  isNeeded: ({ files }) => files.values().some((file) => isModel(file) || file.profile !== null),
+  neededPrograms: (shop, chosen) =>
+    distinct([
+      ...(shop.files.values().some(isModel) ? [slicerOf(null)] : []),
+      ...profilesOf(shop).map(slicerOf),
+      ...(chosen === undefined ? [] : [slicerAt(chosen)]),
+    ]).sort(),
   locate: locateSlicer,
+  report(shop, id, found) {
+    const programs = [...found].map(([name, { version, build }]) => ({ name, version, build }));
+    const isKnown = isSameValue(shop.slicers.get(id)?.programs ?? [], programs);
+    return isKnown ? null : { type: 'slicer.report', id, programs };
+  },
   tasksOf,
   keyOf,
   detailsOf: ({ copies, area, members = [] }) => [
@@ -18,6 +34,19 @@ export const SLICING: Trade<Task> = {
     area,
     members.map(({ part, quantity }) => [part.id, part.model, quantity]),
   ],
-  canDo: (version, { profile }) => canUse(version, profile),
-  carryOut: (claimed, shop) => carryOut({ ...claimed, meshOf: (part) => meshOf(shop, part) }),
+  programOf: ({ profile }) => slicerOf(profile),
+  canDo: (shop, self, { profile }) => canSlice(shop.slicers.get(self), profile),
+  testsOf: (shop, id) =>
+    profilesOf(shop)
+      .filter((profile) => standingOf(shop.slicers.get(id), profile).code === 'untested')
+      .map((profile) => ({
+        program: slicerOf(profile),
+        run: (workspace) => sliceTestPart(workspace, profile),
+        report: (outcome) => ({ type: 'slicer.test', id, profile: profile.id, ...outcome }),
+      })),
+  async carryOut(claimed, shop) {
+    const standing = standingOf(shop.slicers.get(claimed.claim.holder), claimed.task.profile);
+    if (standing.code !== 'ready') throw sliceError('unavailable');
+    return carryOut({ ...claimed, version: standing.version, meshOf: (part) => meshOf(shop, part) });
+  },
 };

@@ -4,7 +4,7 @@
  */
 import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { oneLine } from '../slicing/arguments.ts';
+import { oneLine } from '../slicing/program.ts';
 import { type Lettering, pointsIn } from './output.ts';
 
 /** The side of a test's square on the sheet, in mm. A letter is 10 mm high. */

@@ -3,8 +3,7 @@ import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { isFont, literalIn, type ParameterValue } from '#shared/domain/templates/parameters.ts';
 import { distinct, distinctBy } from '#shared/lib/arrays.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
-import { oneLine } from '../slicing/arguments.ts';
-import { SliceError } from '../slicing/program.ts';
+import { oneLine, SliceError } from '../slicing/program.ts';
 
 export const failure = (code: SliceProblem['code'], detail = '') =>
   new SliceError({ code, detail: oneLine(detail) });

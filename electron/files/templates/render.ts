@@ -35,7 +35,7 @@ import {
   valuesIn,
 } from './output.ts';
 
-type Run = RunOptions & Installed & Folder;
+type Run = RunOptions & Omit<Installed, 'build'> & Folder;
 
 const VALUES_FILE = ownFile('values.json');
 const DEPENDENCIES_FILE = ownFile('dependencies.txt');
@@ -173,7 +173,7 @@ export type Rendered = Readonly<{
  * @param zipPath a copy of the recipe's ZIP file, if it has one
  */
 export async function render(
-  options: RunOptions & Installed,
+  options: RunOptions & Omit<Installed, 'build'>,
   given: Recipe,
   zipPath?: string,
 ): Promise<Rendered> {

@@ -62,11 +62,16 @@ async function carryOut(claimed: Claimed<Rendering>, shop: State): Promise<void>
   );
 }
 
-export const RENDERING: Trade<Rendering> = {
-  table: 'renderers',
+export const RENDERING: Trade<Rendering, 'OpenSCAD'> = {
   reads: ['parts', 'slicings', 'orders', 'products', 'filaments', 'settings'],
-  isNeeded: ({ parts }) => parts.values().some(({ template }) => template !== null),
-  locate: async (chosen, signal) => (await locate(OPENSCAD, chosen, signal))[0] ?? null,
+  neededPrograms: ({ parts }, chosen) =>
+    chosen !== undefined || parts.values().some(({ template }) => template !== null) ? ['OpenSCAD'] : [],
+  locate: async (_, chosen, signal) => (await locate(OPENSCAD, chosen, signal))[0] ?? null,
+  report({ renderers }, id, found) {
+    const version = found.get('OpenSCAD')?.version ?? null;
+    return version === (renderers.get(id)?.version ?? null) ? null : { type: 'renderer.report', id, version };
+  },
+  programOf: () => 'OpenSCAD',
   tasksOf: templateTasksOf,
   keyOf: ({ key }) => key,
   // A template that hangs must not hold up the others.

@@ -1,9 +1,12 @@
 /** `/api/v2/profiles`: the library files whose settings models are sliced with. A profile has its file's ID. */
 import { z } from 'zod';
 import { pageSchema, writeResponseSchema } from '#shared/contract/v2.ts';
+import { isExperimental } from '#shared/domain/files/profiles.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { materialOf } from '#shared/domain/parts/plates.ts';
+import { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
+import { bestStanding } from '#shared/domain/slicing/workstations.ts';
 import { Id } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -25,12 +28,43 @@ const Profile = z.object({
   nozzleUm: z.int().nullable(),
   material: z.string().nullable(),
   review,
+  test: z
+    .object({ state: z.enum(['passed', 'failed', 'pending', 'noSlicer']), problem: SliceProblem.nullable() })
+    .nullable()
+    .meta({
+      description:
+        'Of the test part that a profile from Bambu Studio or OrcaSlicer has to pass. Null for others.',
+    }),
 });
 
+const TEST_STATES = {
+  ready: 'passed',
+  failed: 'failed',
+  untested: 'pending',
+  wrongVersion: 'noSlicer',
+  missing: 'noSlicer',
+} as const;
+
+function testOf(shop: Workstation['shop'], file: LibraryFile): z.output<typeof Profile>['test'] {
+  if (!isExperimental(file)) return null;
+  const standing = bestStanding(shop, file, () => true);
+  return { state: TEST_STATES[standing.code], problem: ('problem' in standing && standing.problem) || null };
+}
+
 function listProfiles({ shop }: Workstation): z.output<typeof Profile>[] {
-  return profilesOf(shop).map(({ id, name, printerModel, nozzleUm, profile }) => {
+  return profilesOf(shop).map((file) => {
+    const { id, name, printerModel, nozzleUm, profile } = file;
     const material = materialOf(shop, { fileId: id, plateIndex: null });
-    return { id, fileId: id, name, printerModel, nozzleUm, material, review: profile === 'review' };
+    return {
+      id,
+      fileId: id,
+      name,
+      printerModel,
+      nozzleUm,
+      material,
+      review: profile === 'review',
+      test: testOf(shop, file),
+    };
   });
 }
 
@@ -62,9 +96,9 @@ export function registerProfiles(app: ZodApp): void {
   app.post(PATH, {
     config,
     schema: {
-      summary: 'Slice new parts like a library file that PrusaSlicer sliced.',
+      summary: 'Slice new parts like a library file from PrusaSlicer, OrcaSlicer or Bambu Studio.',
       description:
-        'It replaces the profile for the same printer model, nozzle and material. Repeating it is safe.',
+        'It replaces the profile for the same printer model, nozzle and material, once its `test` has passed. Repeating it is safe, and repeats a failed test.',
       headers: OperatorHeaders,
       body: z.strictObject({ fileId: Id, review: review.default(true) }),
       response: { 201: writeResponseSchema(Profile), ...problems(404, 422, 504) },

@@ -16,7 +16,7 @@ export type Options = Readonly<{
   /** False with `--no-auth`. */
   auth?: boolean;
   name?: string;
-  /** The path of PrusaSlicer. */
+  /** The path of a slicer. */
   slicer?: string;
   /** The path of OpenSCAD. */
   openscad?: string;
@@ -58,7 +58,7 @@ function workstationProgram(name: string): Command {
     )
     .option(
       '--slicer <path>',
-      'PrusaSlicer, for slicing models (default: on the PATH, or where it is installed)',
+      'PrusaSlicer, OrcaSlicer or Bambu Studio (default: on the PATH, or where it is installed)',
     )
     .option('--openscad <path>', 'OpenSCAD, for templates (default: on the PATH, or where it is installed)')
     .addOption(

@@ -42,7 +42,7 @@ export type MemberSettings = Readonly<{
   quotas: Quotas;
   /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
   noAuth?: boolean;
-  /** The path of PrusaSlicer, if a person has named one on this computer. */
+  /** The path of a slicer, if a person has named one on this computer. */
   slicer?: () => string | undefined;
   /** The same for OpenSCAD. */
   openscad?: string | undefined;

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { tasksOf } from '#shared/domain/slicing/tasks.ts';
-import { model } from '#shared/domain/testing/files.ts';
+import { model, slicerReport } from '#shared/domain/testing/files.ts';
 import { order } from '#shared/domain/testing/orders.ts';
 import { plateFile } from '#shared/domain/testing/parts.ts';
 import { ofTask } from '#shared/domain/testing/slicing.ts';
@@ -159,10 +159,7 @@ it.each([
   const proven = plateFile('proven');
   for (const { id } of [...shop.jobs.values()]) shop.do({ type: 'job.cancel', id });
   shop.do(clip, proven, { type: 'file.edit', id: proven.id, profile: 'automatic' });
-  shop.do(
-    { type: 'slicer.report', id: 'node-1', version: '2.9.2' },
-    order('large', [{ fileId: clip.id, quantity: 100 }]),
-  );
+  shop.do(slicerReport('2.9.2'), order('large', [{ fileId: clip.id, quantity: 100 }]));
   finishSlicing();
   shop.do({ type: 'order.cancel', id: 'large' }, order('small', [{ fileId: clip.id, quantity: 1 }]));
   isSlicerOn = true;

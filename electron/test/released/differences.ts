@@ -339,6 +339,9 @@ const after13 = ({ name }: Fixture): Differences => ({
   products: [set('variants', []), set('listings', [])],
   stores: [set('readAt', null), set('missed', null)],
   slicings: [set('mix', null)],
+  files: [set('approvedVersions', [])],
+  // `format-14/slicers.test.ts` checks the programs.
+  slicers: [dropped('version'), unchecked('programs'), set('tests', [])],
   jobs: [set('handedOverAt', null)],
   channels: [set('settings.photos', true)],
   // A camera's path has become a secret. `released.gate.sim.test.ts` checks its value.
@@ -426,6 +429,7 @@ const after13 = ({ name }: Fixture): Differences => ({
       (changes as Fields[]).map((change) => (change['table'] === 'orders' ? loggedOrder(change) : change)),
     ),
     unchecked('changes.after.pauseOnAlarm'),
+    unchecked('changes.after.approvedVersions'),
     ...['missing', 'variants', 'listings', 'handedOverAt', 'members', 'templateZip', 'templateColours'].map(
       (field) => unchecked(`changes.after.${field}`),
     ),

@@ -11,9 +11,10 @@ import { jobViews } from '#shared/domain/testing/records.ts';
 import { until } from '../support/until.ts';
 import { binaryStlOf, box } from '../../files/models/testing/models.ts';
 import { fixturePath } from '../../files/slicer/testing/files.ts';
-import { warningsIn } from '../../files/slicing/arguments.ts';
+import { warningsIn } from '../../files/slicing/prusa/arguments.ts';
 import { rectangle } from '../../files/slicing/layout.ts';
-import { type Limits, locateSlicer } from '../../files/slicing/program.ts';
+import type { Limits } from '../../files/slicing/program.ts';
+import { locateSlicer } from '../../files/slicing/slicers.ts';
 import { slicerScript, SlicingShop } from '../../files/slicing/testing/slicing-shop.ts';
 
 const PROVEN = fixturePath('prusaslicer-klipper.gcode');
@@ -150,8 +151,14 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     const { signal } = new AbortController();
     vi.stubEnv('PATH', [three, two].map((path) => dirname(path)).join(delimiter));
     onTestFinished(() => void vi.unstubAllEnvs());
-    expect(await locateSlicer(undefined, signal)).toEqual({ program: two, version: '2.9.2' });
-    expect(await locateSlicer(three, signal)).toEqual({ program: three, version: '3.0.0' });
+    expect(await locateSlicer('PrusaSlicer', undefined, signal)).toMatchObject({
+      program: two,
+      version: '2.9.2',
+    });
+    expect(await locateSlicer('PrusaSlicer', three, signal)).toMatchObject({
+      program: three,
+      version: '3.0.0',
+    });
   });
 
   it('runs at low priority, shows progress, and ends when it is cancelled', async () => {

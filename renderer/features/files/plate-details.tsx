@@ -22,6 +22,7 @@ import { PlateQuantity } from './plate-quantity.tsx';
 import { modelsFor, type PartRow } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
 import { Warning } from '../models/model-facts.tsx';
+import { ProfileInUse } from '../models/profile-test.tsx';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
 type PlateProps = Readonly<{ row: PartRow; plate: LibraryPlate }>;
@@ -58,7 +59,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <summary className="muted wrap">{name}</summary>
           <FileDetails file={file} />
         </details>
-        {file.profile !== null && <p className="muted">{t('slicing.profiles.inUse')}</p>}
+        {file.profile !== null && <ProfileInUse file={file} />}
         {plate.slice?.warnings.map((text) => (
           <Warning key={text} text={text} />
         ))}

@@ -18,6 +18,7 @@ import { settingsHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { useDownload } from '../files/file-actions.tsx';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { MadeFor } from '../personalised/made-for.tsx';
 import { Runs } from '../today/buttons.tsx';
@@ -30,6 +31,7 @@ import {
   Warning,
 } from './model-facts.tsx';
 import { ModelView } from './model-view.tsx';
+import { SaveReport } from './profile-test.tsx';
 import { useScale } from './scale.tsx';
 import { SliceByHand } from './slice-actions.tsx';
 import { SliceSettingsFields, useSliceSettings } from './slice-settings.tsx';
@@ -117,7 +119,7 @@ export function ModelPanel({
           onScale={onScale}
         />
         {slicesToReview(shop, part).map((plate) => (
-          <Slice key={plate.fileId} plate={plate} />
+          <Slice key={plate.fileId} plate={plate} scope={scope} />
         ))}
         {state && <SlicingStatus state={state} material={material} />}
         {submittedFor(shop, part).map((submitted) => (
@@ -144,6 +146,9 @@ export function ModelPanel({
             </Runs>
           )}
           <SliceByHand part={part} scope={scope} />
+          {state?.code === 'failed' && (
+            <SaveReport profile={state.profile} problem={state.problem} scope={scope} />
+          )}
           {(state?.code === 'noProfile' || state?.code === 'noSlicer') && (
             <Allowed needs="file.edit">
               <a className="button" href={settingsHref('slicing')} onClick={closeDialog}>
@@ -158,7 +163,11 @@ export function ModelPanel({
   );
 }
 
-function Slice({ plate: { file, plate, quantity, filaments, slice } }: Readonly<{ plate: LibraryPlate }>) {
+function Slice({
+  plate: { file, plate, quantity, filaments, slice },
+  scope,
+}: Readonly<{ plate: LibraryPlate; scope: string }>) {
+  const download = useDownload(scope);
   const { t, modelName, number, duration, roundedWeight } = useTranslator();
   const { material, weightMg } = filaments[0] ?? {};
   return (
@@ -174,6 +183,15 @@ function Slice({ plate: { file, plate, quantity, filaments, slice } }: Readonly<
             material,
           )}
         </p>
+        {slice?.isUnproven && (
+          <Warning text={t('slicing.warnings.unproven')}>
+            <Allowed needs="files.download">
+              <button type="button" className="button" onClick={() => download(file)}>
+                {t('slicing.downloadPlate')}
+              </button>
+            </Allowed>
+          </Warning>
+        )}
         {slice?.warnings.map((text) => (
           <Warning key={text} text={text} />
         ))}

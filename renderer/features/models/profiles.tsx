@@ -1,7 +1,15 @@
 /** The files whose settings new parts are sliced with, and the computers that can do it. */
 import { Eye, EyeOff, Layers, X } from 'lucide-react';
-import { canBeProfile, isSlicerTooNew } from '#shared/domain/files/schema.ts';
+import {
+  isExperimental,
+  isSlicerTooNew,
+  shortVersion,
+  SLICER_FACTS,
+  slicerOf,
+  whyNotProfile,
+} from '#shared/domain/files/profiles.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
+import type { Slicers } from '#shared/domain/slicing/schema.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -15,6 +23,7 @@ import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { partHref, useLibrary } from '../files/parts.ts';
 import { rowsOf } from '../files/selectors.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
+import { ProfileTest } from './profile-test.tsx';
 
 const SCOPE = 'slicing';
 /** Older files are made profiles from their own menus. */
@@ -35,22 +44,38 @@ export function useProfileActions(scope: string): (file: LibraryFile) => MenuAct
       needs: 'file.edit' as const,
       run: () => run({ type: 'file.edit', id: file.id, profile }, scope),
     });
-    if (file.profile === null) return canBeProfile(file) ? [sets('review', 'use', Layers)] : [];
+    // A file for two nozzles is offered too, so that its refusal can say why.
+    if (file.profile === null)
+      return whyNotProfile(file) === 'notProfile' ? [] : [sets('review', 'use', Layers)];
     const other =
       file.profile === 'review' ? sets('automatic', 'trust', EyeOff) : sets('review', 'check', Eye);
     return [other, sets(null, 'stop', X)];
   };
 }
 
-const formatSetup = (
-  { modelName, millimetres }: Translator,
-  { printerModel, nozzleUm, plates }: LibraryFile,
-) =>
-  joinFacts(
+function formatSetup({ t, modelName, millimetres }: Translator, file: LibraryFile): string {
+  const { printerModel, nozzleUm, plates } = file;
+  return joinFacts(
     printerModel && modelName(printerModel),
     plates[0]?.filaments[0]?.material,
     nozzleUm !== null && millimetres(nozzleUm),
+    isExperimental(file) &&
+      t('slicing.profiles.experimental', { slicer: SLICER_FACTS[slicerOf(file)].label }),
   );
+}
+
+function formatPrograms({ t }: Translator, { programs, tests }: Slicers): string {
+  const texts = programs.map(({ name, version: stated, build }) => {
+    const { label: slicer, newest = '' } = SLICER_FACTS[name];
+    // A program that prints no version states it in the test part's G-code.
+    const version = stated || tests.find((test) => test.build === build)?.version;
+    if (!version) return slicer;
+    return isSlicerTooNew(name, version)
+      ? t('slicing.computers.tooNew', { slicer, version, newest })
+      : `${slicer} ${shortVersion(version)}`;
+  });
+  return joinFacts(...texts);
+}
 
 /** @param app the desktop app's settings, if this person may change them */
 export function SlicingSettings({
@@ -68,7 +93,7 @@ export function SlicingSettings({
   const profiles = profilesOf(library);
   const offered = rowsOf(library)
     .flatMap(({ name, plates }) => plates.flatMap(({ file, slice }) => (slice ? [] : { name, file })))
-    .filter(({ file }) => file.profile === null && canBeProfile(file))
+    .filter(({ file }) => file.profile === null && whyNotProfile(file) === null)
     .sort((a, b) => b.file.createdAt - a.file.createdAt)
     .slice(0, MAX_OFFERED)
     .flatMap(({ name, file }) =>
@@ -93,6 +118,7 @@ export function SlicingSettings({
               <>
                 <a href={partHref(file.id)}>{file.name}</a> ·{' '}
                 {t(`slicing.profiles.${file.profile ?? 'review'}`)}
+                <ProfileTest file={file} scope={SCOPE} />
               </>
             }
           >
@@ -105,14 +131,16 @@ export function SlicingSettings({
         </div>
         <InlineNotice scope={SCOPE} />
       </SettingsGroup>
-      <SettingsGroup title="PrusaSlicer" description={t('slicing.computers.description')}>
+      <SettingsGroup title={t('slicing.computers.title')} description={t('slicing.computers.description')}>
         {members.map(({ id, name }) => {
-          const version = slicers.get(id)?.version;
-          const found =
-            version && isSlicerTooNew(version)
-              ? t('slicing.computers.tooNew', { version })
-              : `PrusaSlicer ${version}`;
-          return <SettingsRow key={id} name={name} description={version ? found : absent} />;
+          const found = slicers.get(id);
+          return (
+            <SettingsRow
+              key={id}
+              name={name}
+              description={found ? formatPrograms(translator, found) : absent}
+            />
+          );
         })}
         {app && (
           <SettingsRow

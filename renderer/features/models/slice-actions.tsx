@@ -4,7 +4,8 @@ import { useEffect, useState } from 'react';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { awaitsReview, isAsDrawn } from '#shared/domain/parts/schema.ts';
 import { hasModel } from '#shared/domain/slicing/tasks.ts';
-import type { DesktopStatus, SlicerName } from '#shared/contract/desktop.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
+import { SLICER_FACTS, type SlicerName } from '#shared/domain/files/profiles.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
@@ -21,6 +22,7 @@ import { FixModel } from '../personalised/fill-actions.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 import { DownloadPlate } from '../mixed/download-plate.tsx';
+import { SaveReport } from './profile-test.tsx';
 
 /** A list of rows asks only once. */
 let finding: Promise<DesktopStatus | null> | undefined;
@@ -52,7 +54,7 @@ export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: stri
   if (!useAllows()('files.download') || slicers === null || part.model.withdrawn) return null;
   const icon = <ExternalLink size={15} />;
   const entries = (isProject ? [] : slicers).map((slicer) => ({
-    label: slicer === 'BambuStudio' ? 'Bambu Studio' : slicer,
+    label: SLICER_FACTS[slicer].label,
     icon,
     run: () => void request({ type: 'openInSlicer', part: part.id, slicer }),
   }));
@@ -97,7 +99,12 @@ function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<
   const { t } = useTranslator();
   const part = useRecord('parts', subject.id);
   if (!hasModel(part) || state.code !== 'review' || state.doubt || part.model.doubts) return null;
-  if (part.plates.some((plate) => awaitsReview(part, plate) && plate.slice?.warnings.length)) return null;
+  if (
+    part.plates.some(
+      (plate) => awaitsReview(part, plate) && (plate.slice?.isUnproven ?? plate.slice?.warnings.length),
+    )
+  )
+    return null;
   const command = {
     type: 'part.approve' as const,
     id: part.id,
@@ -131,13 +138,17 @@ function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
       </>
     );
   // The slicer would refuse the same model again, so its refusals lead to the settings.
-  if (state.code === 'failed' && !['tooLarge', 'offBed', 'failed'].includes(state.problem.code))
+  if (
+    state.code === 'failed' &&
+    (state.isTest || !['tooLarge', 'offBed', 'failed'].includes(state.problem.code))
+  )
     return (
       <>
         <Runs needs="jobs.manage" command={{ type: 'part.slice', id }}>
           {t('jobs.history.tryAgain')}
         </Runs>
         <SliceByHand part={part} scope="page" />
+        <SaveReport profile={state.profile} problem={state.problem} scope="page" />
       </>
     );
   return (

@@ -17,6 +17,7 @@ import type { SaveFile } from '../../lib/save-file.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
 import { profitFileName, type ProfitScope } from '#shared/contract/profit.ts';
 import { reportFileName, type ReportScope } from '#shared/contract/reports.ts';
+import { SLICING_REPORT_NAME } from '#shared/contract/slicing-messages.ts';
 
 /** Why a file could not be previewed. `failed` carries the workstation's message. */
 export type PreviewError = Readonly<
@@ -50,6 +51,7 @@ export type FileClient = Readonly<{
    * @param rows the header row comes first
    */
   saveActivity: (rows: readonly (readonly string[])[]) => Promise<ExportError | null>;
+  saveSlicingReport: (text: string) => Promise<ExportError | null>;
 }>;
 
 /** Allowance for the request envelope. */
@@ -122,6 +124,11 @@ export function createFileClient(transport: Pick<Transport, 'request'>, browser:
     async saveRecording(printer) {
       if (browser === null) return saveByApp({ kind: 'recording', printer });
       return download(browser, RECORDING_FILE_NAME, `printers/${encodeURIComponent(printer)}/recording/file`);
+    },
+    async saveSlicingReport(text) {
+      if (browser === null) return saveByApp({ kind: 'slicingReport', text });
+      browser.save(SLICING_REPORT_NAME, new Blob([text], { type: 'text/plain;charset=utf-8' }));
+      return null;
     },
     async saveActivity(rows) {
       if (browser !== null) {

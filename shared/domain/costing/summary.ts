@@ -21,6 +21,7 @@ import { settingsOf } from '../settings/schema.ts';
 import { Costs } from './costs.ts';
 import type { Entry } from './entries.ts';
 import { costEntriesOf } from './order-cost.ts';
+import { asProven } from '../parts/schema.ts';
 
 export type LineSummary = LineProgress &
   Readonly<{
@@ -62,7 +63,7 @@ const toAmount = ({ millicents, isComplete: complete }: Entry): Amount => ({
 function costOnceApproved(shop: Shop, item: OrderItem, count: number): Amount {
   const part = item.toSlice ? findPart(shop, item.part) : undefined;
   if (!part?.model) return UNKNOWN;
-  const approved = { ...part, model: { ...part.model, reviewed: true } };
+  const approved = { ...part, model: { ...part.model, reviewed: true }, plates: part.plates.map(asProven) };
   const library = { files: shop.files, parts: { get: () => approved } };
   const found = defaultPlate(library, item);
   const stated = materialsOf(found?.filaments ?? []);

@@ -228,6 +228,10 @@ export const fileFields = {
       'PrintRaft sliced it with a profile that ejects, so it clears only what its printer is said to.',
     derived: true,
   }),
+  approvedVersions: managed(z.array(z.string()).default([]), {
+    description:
+      'For a profile of Bambu Studio or OrcaSlicer: the versions whose first plate a person has approved.',
+  }),
   holders: managed(z.array(z.string()).default([]), {
     description: 'The IDs of the workstations that have a verified copy on disk.',
     derived: true,
@@ -257,17 +261,6 @@ export const isModel = ({ plates, format }: Pick<LibraryFile, 'plates' | 'format
   plates.length === 0 && format !== 'zip';
 
 export const isUnread = ({ mesh }: StoredFile): boolean => mesh?.loses === 'unread';
-
-/** Whether this is PrusaSlicer 3 or later, which keeps its settings in another form and takes other arguments. */
-export const isSlicerTooNew = (version: string | null): boolean => Number.parseInt(version ?? '') >= 3;
-
-/** Whether PrusaSlicer 2 can load the file's settings, and they are for one or two filaments of one known material. */
-export const canBeProfile = ({ slicer, slicerVersion, format, plates: [plate] }: LibraryFile): boolean =>
-  slicer === 'PrusaSlicer' &&
-  !isSlicerTooNew(slicerVersion) &&
-  (format === 'gcode' || format === 'bgcode') &&
-  (plate?.filaments.length === 1 || plate?.filaments.length === 2) &&
-  plate.filaments.every(({ material }) => material && material === plate.filaments[0]?.material);
 
 export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);

@@ -209,6 +209,9 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   // Meanwhile the two parts may have become versions of each other the other way round.
   const circular = changes.find(({ id }) => latestVersion(libraryOf(draft), id)?.supersededBy);
   if (circular) return changedSince(circular);
+  // The approval of a slice may also have been that of its profile.
+  for (const { table, id, before } of activity.changes)
+    if (table === 'files' && before?.approvedVersions) edit(draft, table, id, before);
   for (const { id } of changes) restock(draft, id, meta);
   return null;
 }

@@ -1,15 +1,15 @@
 /** Keeps parts in step with the library: every sliced plate and model belongs to one, from its upload until its file is deleted. */
 import { editSchema, newRecord } from '../fields.ts';
-import { canBeProfile, fileFields, isModel, type LibraryFile, type Plate } from '../files/schema.ts';
+import { whyNotProfile } from '../files/profiles.ts';
+import { fileFields, isModel, type LibraryFile, type Plate } from '../files/schema.ts';
 import { command, edit, refuse } from '../handler.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
-import { inIdOrder } from '../text.ts';
 import { putPlate } from './handlers.ts';
 import { partName, platePartName } from './name.ts';
 import { entryOf, partsWith } from './plates.ts';
 import { AS_DRAWN, isScaled, type Part, partFields, type PartPlate } from './schema.ts';
-import { isSameSetup, type Setup } from './suggestions.ts';
+import { replaceProfiles, retryTests } from './profiles.ts';
 import { followScan, membersOf } from './members.ts';
 
 /**
@@ -83,9 +83,6 @@ export function adoptPlates(draft: Draft): void {
   }
 }
 
-/** A file as the source of a profile: its printer model, nozzle and material. */
-export const setupOf = (file: LibraryFile): Setup => ({ file, filaments: file.plates[0]?.filaments ?? [] });
-
 export const editFile = command(
   {
     permission: 'files.manage',
@@ -96,16 +93,11 @@ export const editFile = command(
   (draft, { id, ...fields }) => {
     const file = draft.get('files', id);
     if (file === undefined || !fields.profile) return edit(draft, 'files', id, fields);
-    if (!canBeProfile(file)) return refuse({ code: 'notProfile', params: { name: file.name } });
+    const code = whyNotProfile(file);
+    if (code) return refuse({ code, params: { name: file.name } });
     const result = edit(draft, 'files', id, fields);
-    // Each printer model, nozzle and material has one profile for each number of colours.
-    for (const other of [...draft.all('files')].filter(({ profile }) => profile !== null).sort(inIdOrder))
-      if (
-        other.id !== id &&
-        setupOf(other).filaments.length === setupOf(file).filaments.length &&
-        isSameSetup(setupOf(other), setupOf(file))
-      )
-        edit(draft, 'files', other.id, { profile: null });
+    retryTests(draft, id);
+    if (file.profile === null) replaceProfiles(draft, file);
     return result;
   },
 );

@@ -93,6 +93,10 @@ export const Slice = z.strictObject({
       'Its profile prints one object after another, or a vase, so it is not mixed with other models.',
   }),
   needsReview: z.boolean(),
+  isUnproven: z.literal(true).optional().meta({
+    description:
+      'Nobody has approved a plate of its profile and slicer version yet, so it waits even if its model is approved.',
+  }),
   warnings: z
     .array(requiredLine(500))
     .max(MAX_SLICER_WARNINGS)
@@ -261,7 +265,15 @@ export const isOutdated = ({ model }: Part, { slice, member }: PartPlate): boole
   (slice ?? member) !== undefined && (slice ?? member)?.source !== (model && sourceOf(model));
 
 export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
-  entry.slice?.needsReview === true && !part.model?.reviewed && !isOutdated(part, entry);
+  (entry.slice?.isUnproven ?? (entry.slice?.needsReview === true && !part.model?.reviewed)) &&
+  !isOutdated(part, entry);
+
+/** The plate as it is once a person has approved one from its profile. */
+export function asProven(entry: PartPlate): PartPlate {
+  if (!entry.slice?.isUnproven) return entry;
+  const { isUnproven: _isUnproven, ...slice } = entry.slice;
+  return { ...entry, slice };
+}
 
 export const isPrintable = (part: Part, entry: PartPlate): boolean =>
   part.supersededBy === null &&

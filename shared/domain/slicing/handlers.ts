@@ -6,6 +6,7 @@ import { isSameValue } from '../canonical.ts';
 import { omitUndefined } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { addFile, addSender, Holder, NewFile } from '../files/handlers.ts';
+import { isExperimental, isUnproven } from '../files/profiles.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
 import { setApproval } from '../jobs/handlers.ts';
@@ -16,8 +17,10 @@ import type { Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/delete-file.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
+import { retryTests } from '../parts/profiles.ts';
 import { atScale } from '../parts/scales.ts';
 import {
+  asProven,
   awaitsFile,
   isSamePlate,
   type Part,
@@ -33,11 +36,12 @@ import { Count, Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
-import { Id, inIdOrder, requiredLine } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import { saveSlicing, slicingOf } from './attempts.ts';
 import { doubtAbout, meshOf } from './models.ts';
 import { type Attempt, hasFailed, SliceProblem } from './schema.ts';
 import { hasModel, keepsTo, type ModelPart, platesLike, slicesToReview } from './tasks.ts';
+import { canSlice } from './workstations.ts';
 
 /** One for each material of an order's lines is plenty. */
 const MAX_REQUESTS = 5;
@@ -89,6 +93,8 @@ export const slicePart = command(
     for (const { id: other, requests } of [...draft.all('slicings')])
       if (requests.some(({ at }) => at < meta.at - REQUEST_MS) && other !== part.id)
         saveSlicing(draft, other, { requests: [] });
+    if (quantity === undefined && Object.keys(given).length === 0 && actorCan(draft, meta, 'jobs.manage'))
+      retryTests(draft);
     const { requests, attempts } = slicingOf(draft, part.id);
     const others = requests.filter((request) => request.material !== material);
     return saveSlicing(draft, part.id, {
@@ -131,15 +137,33 @@ export const approveSlice = command(
     if (isResult(part)) return part;
     if (settings !== undefined && !isSameValue(settings, part.model.settings))
       return refuse({ code: 'changedSince', params: { kind: 'part', id: part.name } });
-    if (slicesToReview(libraryOf(draft), part).length === 0)
-      return refuse({ code: 'alreadyDone', params: NO_PARAMS });
+    const slices = slicesToReview(libraryOf(draft), part);
+    if (slices.length === 0) return refuse({ code: 'alreadyDone', params: NO_PARAMS });
     edit(draft, 'parts', part.id, { model: { ...part.model, reviewed: true } });
+    for (const { slice, file } of slices)
+      if (slice?.isUnproven) proveProfile(draft, slice.profile, file.slicerVersion ?? '');
     for (const order of draft.find('orders', byPart(part.id)))
       if (order.needsApproval && (orders?.includes(order.id) ?? true))
         queueApproved(draft, order, part.id, meta);
     return accept(part.id);
   },
 );
+
+/** A person has approved a profile's first plate from this version, so its others wait only as any slice does. */
+function proveProfile(draft: Draft, id: Id, version: string): void {
+  const profile = draft.get('files', id);
+  if (profile && isUnproven(profile, version))
+    edit(draft, 'files', id, { approvedVersions: [...profile.approvedVersions, version] });
+  const isProven = ({ slice, fileId }: PartPlate) =>
+    slice?.isUnproven &&
+    slice.profile === id &&
+    (draft.get('files', fileId)?.slicerVersion ?? '') === version;
+  for (const { id: part, plates } of [...draft.all('parts')].sort(inIdOrder))
+    if (plates.some(isProven))
+      edit(draft, 'parts', part, {
+        plates: plates.map((entry) => (isProven(entry) ? asProven(entry) : entry)),
+      });
+}
 
 /** Queues a submitter's parts that have waited for the slice, and approves their new jobs. */
 function queueApproved(draft: Draft, order: Order, part: Id, meta: Meta): void {
@@ -174,18 +198,6 @@ export const cancelSlicing = command(
     return saveSlicing(draft, part.id, { requests: [], attempts });
   },
 );
-
-/** Records which PrusaSlicer or OpenSCAD a workstation has. Where it is installed never enters the log. */
-export const reportProgram = (table: 'slicers' | 'renderers') =>
-  command(
-    { permission: null },
-    z.object({ id: Holder, version: requiredLine(40).nullable() }),
-    (draft, { id, version }) => {
-      if (version !== null) draft.put(table, { id, version });
-      else if (draft.get(table, id)) draft.remove(table, id);
-      return accept(id);
-    },
-  );
 
 export const OfTask = z.object({
   part: Id,
@@ -283,6 +295,8 @@ export const finishSlice = command(
     const profile = draft.get('files', task.profile);
     // Another part may have the same geometry, and so get the very same plate.
     if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
+    if (profile && isExperimental(profile) && !canSlice(draft.get('slicers', task.holder), profile))
+      return STALE;
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
     // A conversion may be in the library already, under another person's name.
@@ -309,6 +323,7 @@ export const finishSlice = command(
         isFull,
         area,
         needsReview,
+        ...(isUnproven(profile, file.metadata.slicerVersion) && { isUnproven: true }),
         warnings,
         ...(standsAlone && { standsAlone }),
       },

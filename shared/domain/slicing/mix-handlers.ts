@@ -17,6 +17,7 @@ import { findClaim, OfTask, requireModel, STALE } from './handlers.ts';
 import { MixRequest } from './schema.ts';
 import { isSameValue } from '../canonical.ts';
 import { MINUTE_MS } from '../../lib/time.ts';
+import { isUnproven } from '../files/profiles.ts';
 
 const isPending = (draft: Draft, part: Id, at: number) =>
   at - (slicingOf(draft, part).mix?.at ?? 0) < MINUTE_MS;
@@ -60,6 +61,7 @@ export const finishMix = command(
     const profile = draft.get('files', task.profile);
     const [plate] = file.metadata.plates;
     if (!found || !plate || !profile?.profile || mix?.profile !== profile.id) return STALE;
+    if (isUnproven(profile, file.metadata.slicerVersion)) return STALE;
     draft.event = 'unlogged';
     const jobOf = (part: Id) => mix.members.find(({ job }) => draft.get('jobs', job)?.part === part)?.job;
     const contents = contentsOf(draft, plate);

@@ -1,15 +1,11 @@
 /** Slicing on the shop's own workstations. See docs/development/orders-and-parts.md#slicing. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
-import { MESH_LOSSES } from '../files/schema.ts';
+import { SLICER_NAMES } from '../files/profiles.ts';
+import { MESH_LOSSES, Sha256 } from '../files/schema.ts';
 import { Count } from '../quantities.ts';
 import { line } from '../text.ts';
 import { MAX_MIXED_OBJECTS } from '../parts/schema.ts';
-
-export const slicerFields = {
-  id: managed(z.string(), { description: 'The ID of a workstation that has PrusaSlicer.' }),
-  version: managed(z.string(), { description: 'Such as 2.9.2.' }),
-};
 
 export const rendererFields = {
   id: managed(z.string(), { description: 'The ID of a workstation that has OpenSCAD.' }),
@@ -31,6 +27,20 @@ const TEMPLATE_PROBLEMS = [
   'direction',
 ] as const;
 
+/** A slice that is not what was asked for. */
+const DIFFERENCES = [
+  'otherPrinter',
+  'otherFilament',
+  'otherTemperature',
+  'otherGcode',
+  'otherSettings',
+  'olderProfile',
+  'otherTools',
+  'otherObjects',
+] as const;
+
+export const MAX_REPORT_LINES = 20;
+
 /** Why a model gave no plate, or a template no model. `detail` is in the program's words, or empty. */
 export const SliceProblem = z.strictObject({
   code: z.enum([
@@ -45,11 +55,38 @@ export const SliceProblem = z.strictObject({
     'unavailable',
     'noFile',
     'oldModel',
+    'oldSlicer',
+    'noSettings',
+    'twoNozzles',
+    ...DIFFERENCES,
     ...TEMPLATE_PROBLEMS,
   ]),
   detail: line(500),
+  report: z.array(line(500)).max(MAX_REPORT_LINES).optional().meta({
+    description: "More of what went wrong, without anything of the model or a person's text.",
+  }),
 });
 export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;
+
+export const InstalledSlicer = z.strictObject({
+  name: z.enum(SLICER_NAMES),
+  version: line(40).meta({ description: 'Such as 2.9.2. Empty if the program does not say.' }),
+  build: line(40).meta({ description: 'Changes whenever the program does.' }),
+});
+
+/** What came of the test part that one build of a slicer sliced with a profile. */
+export const ProfileTest = z.strictObject({
+  profile: Sha256,
+  ...InstalledSlicer.pick({ build: true, version: true }).shape,
+  problem: SliceProblem.nullable(),
+});
+
+export const slicerFields = {
+  id: managed(z.string(), { description: 'The ID of a workstation that has a slicer.' }),
+  programs: managed(z.array(InstalledSlicer)),
+  tests: managed(z.array(ProfileTest), { description: 'The latest with each profile that needs one.' }),
+};
+export type Slicers = RecordOf<typeof slicerFields>;
 
 /** A workstation's work on a model with one profile. It is a claim until it has a problem, and is removed if it succeeds. */
 const Attempt = z.strictObject({
@@ -115,12 +152,22 @@ export const attemptFor = (
 /** What stands between a model and a plate that can be printed. */
 export const SlicingState = z.discriminatedUnion('code', [
   z.object({ code: z.literal('slicing'), percent: Count }),
-  z.object({ code: z.literal('review'), doubt: z.enum(['inches', 'metres', ...MESH_LOSSES]).optional() }),
-  z.object({ code: z.literal('failed'), problem: SliceProblem }),
+  z.object({
+    code: z.literal('review'),
+    doubt: z.enum(['inches', 'metres', ...MESH_LOSSES, 'unproven']).optional(),
+  }),
+  /** `isTest` if even the test part failed. `profile` is present then, or if the problem has a report. */
+  z.object({
+    code: z.literal('failed'),
+    problem: SliceProblem,
+    profile: z.string().optional(),
+    isTest: z.literal(true).optional(),
+  }),
   z.object({ code: z.literal('noProfile'), colours: Count.optional() }),
   /** `version` is the one that is needed, if a workstation has an older or a newer one. */
   z.object({
     code: z.literal('noSlicer'),
+    slicer: z.enum(SLICER_NAMES),
     version: z.string().nullable(),
     isTooNew: z.literal(true).optional(),
   }),

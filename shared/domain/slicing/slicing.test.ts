@@ -3,7 +3,7 @@ import type { CommandInput } from '../commands.ts';
 import { omitUndefined } from '../fields.ts';
 import type { Change } from '../model.ts';
 import { MESH_LOSSES } from '../files/schema.ts';
-import { file, fileId, model, NO_SLICER } from '../testing/files.ts';
+import { file, fileId, model, NO_SLICER, slicerReport } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
 import { OPERATOR, PEOPLE, sentBy, SUBMITTER } from '../testing/people.ts';
@@ -136,15 +136,15 @@ describe('a model', () => {
 });
 
 describe('a profile', () => {
-  it('needs a file from PrusaSlicer, replaces the one for the same setup, and keeps its file', () => {
+  it('needs a file from a slicer that PrintRaft runs, replaces the one for the same setup, and keeps its file', () => {
     const shop = new ModelShop().addProfile('review').addProfile('review', 'MK4S', 'PETG');
-    shop.do(file('orca', { slicer: 'OrcaSlicer' }), {
+    shop.do(file('cura', { slicer: 'Cura' }), {
       type: 'file.edit',
       id: fileId('box'),
       profile: 'automatic',
     });
     expect(profilesOf(shop).map(({ name }) => name)).toEqual(['box', 'MK4S-PETG']);
-    for (const id of [fileId('orca'), CLIP])
+    for (const id of [fileId('cura'), CLIP])
       expect(shop.refusal({ type: 'file.edit', id, profile: 'review' })).toMatchObject({
         code: 'notProfile',
       });
@@ -575,10 +575,10 @@ describe('a claim', () => {
 
   it('needs a workstation that is on, with a slicer as new as the profile', () => {
     const { shop } = claimed();
-    expect(shop.stateOf('PLA', false)).toEqual({ code: 'noSlicer', version: null });
-    shop.do({ type: 'slicer.report', id: 'node-1', version: '2.5.0' });
-    expect(shop.stateOf()).toEqual({ code: 'noSlicer', version: '2.9' });
-    shop.do({ type: 'slicer.report', id: 'node-1', version: '3.0.0' });
+    expect(shop.stateOf('PLA', false)).toEqual({ code: 'noSlicer', slicer: 'PrusaSlicer', version: null });
+    shop.do(slicerReport('2.5.0'));
+    expect(shop.stateOf()).toEqual({ code: 'noSlicer', slicer: 'PrusaSlicer', version: '2.9' });
+    shop.do(slicerReport('3.0.0'));
     expect(shop.stateOf()).toMatchObject({ code: 'noSlicer', isTooNew: true });
     const newer = file('newer', { slicerVersion: '3.0.0-beta1' });
     expect(shop.do(newer).refusal({ type: 'file.edit', id: newer.id, profile: 'review' })).toMatchObject({

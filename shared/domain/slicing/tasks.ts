@@ -1,9 +1,9 @@
 /** What has to be sliced follows from what is wanted, so nothing is queued and nothing can be left behind in a queue. */
 import { distinct, distinctBy } from '../../lib/arrays.ts';
-import { compareNatural } from '../../lib/strings.ts';
 import { isSameValue } from '../canonical.ts';
 import { type BedArea, clearedArea } from '../ejection/reach.ts';
-import { isSlicerTooNew, type LibraryFile } from '../files/schema.ts';
+import { isSlicerTooNew, neededVersion, SLICER_FACTS, slicerOf } from '../files/profiles.ts';
+import type { LibraryFile } from '../files/schema.ts';
 import { plateOf, waitingParts } from '../jobs/schema.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Job, Order, Part, Printer, Shop } from '../model.ts';
@@ -11,7 +11,7 @@ import { type OrderItem, partsToSlice } from '../orders/schema.ts';
 import { viewJob } from '../jobs/figures.ts';
 import { keepsStock } from '../catalogue/stocked.ts';
 import { minimumsOf } from '../inventory/stock.ts';
-import { setupOf } from '../parts/files.ts';
+import { setupOf } from '../parts/profiles.ts';
 import {
   awaitsSlicing,
   defaultPlate,
@@ -37,6 +37,7 @@ import { type Id, inIdOrder } from '../text.ts';
 import { doubtAbout, meshOf } from './models.ts';
 import { attemptFor, hasFailed, type MixRequest, type SlicingState, type TaskKey } from './schema.ts';
 import { canMix, type Mixable, mixableOf } from './mixing.ts';
+import { bestStanding, hasSlicer, type IsOnline, type Standing } from './workstations.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
@@ -92,7 +93,6 @@ export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
     .sort((a, b) => a.createdAt - b.createdAt || inIdOrder(a, b));
 
 type Records = Pick<Shop, 'parts' | 'files' | 'printers' | 'slicings' | 'slicers'>;
-type IsOnline = (workstation: Id) => boolean;
 type Wanted = Pick<Demand, 'part' | 'material'>;
 
 /** The material for a model if nobody names one: that of its plates, or else of the first profile. Null without either. */
@@ -117,7 +117,7 @@ function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf
     (file) =>
       setupOf(file).filaments.length === bodiesOf(shop, part) &&
       isInMaterial(setupOf(file), chosen) &&
-      !isSlicerTooNew(file.slicerVersion),
+      !isSlicerTooNew(slicerOf(file), file.slicerVersion),
   );
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const fitting = profiles.filter((file) => printers.some((printer) => fitsFile(file, printer)));
@@ -261,18 +261,6 @@ export function tasksOf(shop: Shop): Task[] {
   return tasks.filter((task) => !hasFailed(attemptAt(shop, task)));
 }
 
-/** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */
-const releaseOf = (version?: string | null) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? '0';
-
-/** The last release before the one that `isSlicerTooNew`. */
-const NEWEST_USABLE = '2.9';
-
-export const canUse = (version: string, profile: LibraryFile | null): boolean =>
-  !isSlicerTooNew(version) && compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
-
-export const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: IsOnline) =>
-  [...slicers.values()].some(({ id, version }) => isOnline(id) && canUse(version, profile));
-
 /**
  * The profiles that will give a plate for this many parts, which is lacking so far. That ends with the plate, with a
  * problem, or with the last workstation that could slice it.
@@ -309,8 +297,11 @@ export function slicingState(
   isOnline: IsOnline,
 ): SlicingState | null {
   const { part, material, quantity } = wanted;
-  if (hasSliceToReview(shop, { part: part.id, material }))
-    return { code: 'review', doubt: doubtAbout(meshOf(shop, part), part.model.settings) };
+  if (hasSliceToReview(shop, { part: part.id, material })) {
+    const isUnproven = slicesToReview(shop, part).some(({ slice }) => slice?.isUnproven);
+    const doubt = doubtAbout(meshOf(shop, part), part.model.settings);
+    return { code: 'review', doubt: doubt ?? (isUnproven ? 'unproven' : undefined) };
+  }
   const isPending = quantity && pendingProfiles(shop, { ...wanted, quantity }, isOnline).length > 0;
   if (!isPending && !awaitsSlicing(shop, { part: part.id, material })) return null;
   if (part.model.withdrawn) return { code: 'failed', problem: { code: 'oldModel', detail: '' } };
@@ -323,16 +314,35 @@ export function slicingState(
     ...attemptAt(shop, { part, profile }),
     file: profile,
   }));
-  const open = steps.filter(({ problem }) => !problem);
-  if (open.some(({ file }) => hasSlicer(shop, file, isOnline)))
+  const open = steps
+    .filter(({ problem }) => !problem)
+    .map((step) => ({ ...step, standing: bestStanding(shop, step.file, isOnline) }));
+  if (
+    open.some(
+      ({ standing }) => standing.code === 'ready' || (standing.code === 'untested' && !standing.problem),
+    )
+  )
     return { code: 'slicing', percent: Math.max(...open.map(({ percent = 0 }) => percent)) };
-  const problem = open.length === 0 && steps[0]?.problem;
-  if (problem) return { code: 'failed', problem };
-  const online = [...shop.slicers.values()].filter(({ id }) => isOnline(id));
-  if (online.length > 0 && online.every(({ version }) => isSlicerTooNew(version)))
-    return { code: 'noSlicer', version: NEWEST_USABLE, isTooNew: true };
-  return {
-    code: 'noSlicer',
-    version: hasSlicer(shop, null, isOnline) ? releaseOf(open[0]?.file?.slicerVersion) : null,
-  };
+  // A profile that has failed its test stands beside the one that it was to replace, whose problem counts.
+  const failed = steps.find(({ problem }) => problem);
+  const next = open.find(({ standing }) => standing.code !== 'failed') ?? (failed ? undefined : open[0]);
+  if (next) return stateWithout(next.file, next.standing);
+  return failed?.problem
+    ? {
+        code: 'failed',
+        problem: failed.problem,
+        ...(failed.problem.report && failed.file && { profile: failed.file.id }),
+      }
+    : null;
+}
+
+/** Why no workstation slices with a profile. */
+function stateWithout(profile: LibraryFile | null, standing: Standing): SlicingState {
+  const slicer = slicerOf(profile);
+  if ('problem' in standing && standing.problem && profile)
+    return { code: 'failed', problem: standing.problem, profile: profile.id, isTest: true };
+  if (standing.code !== 'wrongVersion') return { code: 'noSlicer', slicer, version: null };
+  return isSlicerTooNew(slicer, standing.version)
+    ? { code: 'noSlicer', slicer, version: SLICER_FACTS[slicer].newest ?? null, isTooNew: true }
+    : { code: 'noSlicer', slicer, version: neededVersion(profile) };
 }

@@ -1,5 +1,6 @@
 /** Library files for tests that need a record but no contents. */
 import type { InternalCommand } from '../commands.ts';
+import type { SlicerName } from '../files/profiles.ts';
 import type { FileMetadata, Plate } from '../files/schema.ts';
 import type { LibraryFile } from '../model.ts';
 
@@ -56,6 +57,14 @@ export const NO_SLICER = {
   plates: [],
 };
 
+/** The command with which a workstation says that it has this slicer, or with null none. */
+export const slicerReport = (version: string | null, name: SlicerName = 'PrusaSlicer', id = 'node-1') =>
+  ({
+    type: 'slicer.report',
+    id,
+    programs: version === null ? [] : [{ name, version, build: version }],
+  }) satisfies InternalCommand;
+
 /** The record that `file(name)` creates. */
 export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): LibraryFile => ({
   id: fileId(name),
@@ -65,6 +74,7 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   inheritsEjection: false,
   acceptedAsWhole: false,
   profile: null,
+  approvedVersions: [],
   tags: [],
   sizeBytes: 1_000,
   ...METADATA,

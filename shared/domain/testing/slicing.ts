@@ -2,7 +2,7 @@
 import type { InternalCommand } from '../commands.ts';
 import { sourceOf } from '../parts/schema.ts';
 import { hasModel, slicingState, type Task, tasksOf } from '../slicing/tasks.ts';
-import { fileId, model } from './files.ts';
+import { fileId, model, slicerReport } from './files.ts';
 import { plateFile } from './parts.ts';
 import { OrderShop } from './orders.ts';
 
@@ -22,7 +22,7 @@ export class ModelShop extends OrderShop {
 
   constructor(sizeMm?: number[]) {
     super();
-    this.do(model('clip.stl', sizeMm), { type: 'slicer.report', id: 'node-1', version: '2.9.2' });
+    this.do(model('clip.stl', sizeMm), slicerReport('2.9.2'));
   }
 
   addProfile(profile: 'review' | 'automatic', printerModel = 'MK4S', material = 'PLA'): this {

@@ -77,6 +77,7 @@ export const fields: Translation<typeof english> = {
     group: 'Gruppe',
     folder: 'Ordner',
     profile: 'Slicen neuer Teile',
+    approvedVersions: 'freigegebene Slicer-Versionen',
     acceptedAsWhole: 'als vollständig angenommen',
     ejects: 'wirft ihr Teil aus',
     pauseOnAlarm: 'pausiert bei Alarm',

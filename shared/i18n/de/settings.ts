@@ -109,7 +109,7 @@ export const settings: Translation<typeof english> = {
     open: 'Der Ordner ließ sich nicht öffnen: {{reason}}.',
     slicer: 'Der Slicer ließ sich nicht starten: {{reason}}.',
     noSlicer: 'Dieser Slicer ist auf diesem Computer nicht mehr installiert.',
-    notProgram: 'Diese Datei ist kein Programm. Bitte PrusaSlicer selbst wählen.',
+    notProgram: 'Diese Datei ist kein Programm. Bitte den Slicer selbst wählen.',
     network: 'Die Netzwerkeinstellungen ließen sich nicht öffnen: {{reason}}.',
     unreached: 'Nicht ausgeführt: Die App antwortet nicht.',
     tooOften: 'Zu viele Anfragen. In einer Minute noch einmal versuchen.',

@@ -27,10 +27,14 @@ export const slicing: Translation<typeof english> = {
   download: 'Modell herunterladen',
   open: 'Im Slicer öffnen',
   openIn: 'In {{slicer}} öffnen',
+  downloadPlate: 'Geslicte Datei herunterladen',
+  saveReport: 'Bericht speichern',
   setUp: 'Slicen einrichten',
   noQuote:
     'Keine Schätzung, weil es dafür kein Profil gibt. Speichern und später slicen ist trotzdem möglich.',
   warnings: {
+    unproven:
+      'Dies ist die erste Platte aus einem experimentellen Profil. Im Slicer ansehen und den Start beobachten.',
     inches: 'Das ist winzig. Vermutlich wurde es in Zoll gezeichnet.',
     metres: 'Das ist winzig. Vermutlich wurde es in Metern gezeichnet.',
     plates: 'Dieses Projekt hat mehrere Platten, die als ein Teil gedruckt würden. Bitte von Hand slicen.',
@@ -72,7 +76,7 @@ export const slicing: Translation<typeof english> = {
   profiles: {
     title: 'Profile',
     description: 'PrintRaft slict Modelle mit den Einstellungen von Dateien, die schon gut drucken.',
-    hint: 'Jede Datei aus PrusaSlicer 2 kann ein Profil sein, eine je Druckermodell und Material.',
+    hint: 'Eine Datei aus PrusaSlicer 2 kann ein Profil sein, eine je Druckermodell und Material. Bambu Studio und OrcaSlicer sind experimentell.',
     add: 'Profil hinzufügen',
     use: 'Neue Teile so slicen',
     stop: 'Nicht mehr so slicen',
@@ -81,27 +85,36 @@ export const slicing: Translation<typeof english> = {
     review: 'Erstes Slicing wird geprüft',
     automatic: 'Erstes Slicing wird ungeprüft gedruckt',
     inUse: 'Neue Teile werden so geslict.',
+    experimental: '{{slicer}} (experimentell)',
+    testAgain: 'Erneut testen',
+    testing: 'Ein Testteil wird geslict…',
+    passed: 'Das Testteil ist mit {{slicer}} {{version}} gelungen.',
+    failedTitle: 'Profil nicht verwendbar',
+    refused: 'Dieses Profil lässt sich nicht verwenden.',
+    missing: 'Kein eingeschalteter Computer hat {{slicer}}.',
   },
   computers: {
-    description: 'Jeder Computer, der ihn hat, kann slicen.',
+    title: 'Slicer',
+    description: 'Jeder Computer, der den Slicer eines Profils hat, kann damit slicen.',
     program: 'Programm auf diesem Computer',
     usual: 'Wird an den üblichen Orten gesucht',
-    choose: 'PrusaSlicer wählen…',
+    choose: 'Slicer wählen…',
     forget: 'Vergessen',
     none: 'Nicht gefunden',
-    tooNew: 'PrusaSlicer {{version}}, den PrintRaft nicht nutzen kann. Zusätzlich 2.9 installieren.',
+    tooNew: '{{slicer}} {{version}}, den PrintRaft nicht nutzen kann. Zusätzlich {{newest}} installieren.',
     unknown: 'Wird gesucht, sobald es ein Profil gibt',
   },
   states: {
     slicing: 'Wird geslict, {{percent}} %',
     review: 'Geslict. Gedruckt wird nach der Freigabe.',
+    testFailed: 'Das Profil hat seinen Test nicht bestanden.',
     noProfile: 'Von Hand slicen oder in den Einstellungen ein Profil hinzufügen.',
     noProfileFor: 'Von Hand slicen oder in den Einstellungen ein Profil für {{material}} hinzufügen.',
-    noSlicer: 'Kein eingeschalteter Computer hat PrusaSlicer. Installieren oder von Hand slicen.',
+    noSlicer: 'Kein eingeschalteter Computer hat {{slicer}}. Installieren oder von Hand slicen.',
     newSlicer:
-      'Es wurde nur PrusaSlicer 3 gefunden, den PrintRaft nicht nutzen kann. Zusätzlich 2.9 installieren oder von Hand slicen.',
+      'Die gefundene Version von {{slicer}} ist für PrintRaft zu neu. Zusätzlich {{version}} installieren oder von Hand slicen.',
     oldSlicer:
-      'Kein eingeschalteter Computer hat PrusaSlicer {{version}} oder neuer. Aktualisieren oder von Hand slicen.',
+      'Kein eingeschalteter Computer hat {{slicer}} {{version}} oder neuer. Aktualisieren oder von Hand slicen.',
   },
   problems: {
     template: 'Die Vorlage konnte es nicht erzeugen.',
@@ -123,8 +136,21 @@ export const slicing: Translation<typeof english> = {
       'Schürze, Rand oder Stützen würden über das Bett hinausragen. Auf eine andere Seite legen oder von Hand slicen.',
     spreadOut:
       'So wie seine Objekte angeordnet sind, passen sie nicht auf den Drucker. Bitte von Hand slicen.',
-    failed: 'PrusaSlicer konnte es nicht slicen.',
-    badOutput: 'Das Ergebnis von PrusaSlicer lässt sich nicht drucken.',
+    failed: 'Der Slicer konnte es nicht slicen.',
+    badOutput: 'Das Ergebnis des Slicers lässt sich nicht drucken.',
+    oldSlicer: 'Der Slicer ist zu alt. Mindestens auf diese Version aktualisieren:',
+    noSettings: 'Die Datei des Profils hat keine lesbaren Einstellungen. Erneut aus dem Slicer exportieren.',
+    twoNozzles: 'PrintRaft kann noch nicht für Drucker mit zwei oder mehr Düsen slicen.',
+    otherPrinter:
+      'Der Slicer hat für einen anderen Drucker, eine andere Düse oder Druckplatte geslict als das Profil:',
+    otherFilament: 'Der Slicer hat für ein anderes Filament geslict als das Profil:',
+    otherTemperature: 'Der Slicer hat eine andere Temperatur eingestellt als das Profil:',
+    otherGcode: 'Der Slicer hat den Start-, End- oder sonstigen eigenen G-Code des Profils geändert:',
+    otherSettings: 'Der Slicer hat eine Einstellung des Profils geändert:',
+    olderProfile:
+      'Das Profil stammt aus einer anderen Version des Slicers. Sein Teil erneut slicen und die neue Datei wählen, denn diese Version ändert eine Einstellung:',
+    otherTools: 'Der Slicer hat andere Filamentplätze verwendet als das Profil:',
+    otherObjects: 'Der Slicer hat ein Objekt verschoben, skaliert, hinzugefügt oder ausgelassen:',
     timeout: 'Das Slicen dauerte zu lange und wurde beendet.',
     outOfMemory: 'Das Slicen brauchte zu viel Speicher und wurde beendet.',
     unavailable: 'Es lässt sich gerade nicht slicen. PrintRaft versucht es weiter.',
@@ -141,7 +167,9 @@ export const slicing: Translation<typeof english> = {
     twoModels:
       'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Eine neue Version auf der Seite des Teils ablegen.',
     notProfile:
-      '{{name}} eignet sich nicht als Profil. Eine Datei wählen, die PrusaSlicer 2 für ein Material in einer oder zwei Farben geslict hat.',
+      '{{name}} eignet sich nicht als Profil. Eine Datei aus PrusaSlicer 2 oder OrcaSlicer oder eine geslicte 3MF aus Bambu Studio wählen, mit einem Material in einer oder zwei Farben.',
+    twoNozzles:
+      '{{name}} eignet sich nicht als Profil, weil PrintRaft noch nicht für Drucker mit zwei Düsen slicen kann.',
     fileIsProfile: 'Die Datei {{name}} wird noch als Vorlage für neue Teile gebraucht.',
   },
 };

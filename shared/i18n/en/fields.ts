@@ -76,6 +76,7 @@ export const fields = {
     group: 'group',
     folder: 'folder',
     profile: 'slicing of new parts',
+    approvedVersions: 'approved slicer versions',
     acceptedAsWhole: 'accepted as complete',
     ejects: 'ejects its part',
     pauseOnAlarm: 'pauses on an alarm',

@@ -105,7 +105,7 @@ export const settings = {
     open: 'The folder could not be opened: {{reason}}.',
     slicer: 'The slicer could not be started: {{reason}}.',
     noSlicer: 'This slicer is no longer installed on this computer.',
-    notProgram: 'This file is not a program. Choose PrusaSlicer itself.',
+    notProgram: 'This file is not a program. Choose the slicer itself.',
     network: 'The network settings could not be opened: {{reason}}.',
     unreached: 'The app is not responding.',
     tooOften: 'Too many requests. Try again in a minute.',

@@ -25,6 +25,8 @@ export const slicing = {
   download: 'Download model',
   open: 'Open in slicer',
   openIn: 'Open in {{slicer}}',
+  downloadPlate: 'Download sliced file',
+  saveReport: 'Save report',
   setUp: 'Set up slicing',
   noQuote:
     'No estimate, because the shop has no slicing profile for it. You can still save it, and slice it later.',
@@ -41,6 +43,8 @@ export const slicing = {
     settings:
       'This project has its own print settings or supports, and would get the profile’s instead. Slice it by hand to keep them.',
     unread: 'This project has not been checked yet for colours, pauses and settings that would be lost.',
+    unproven:
+      'This is the first plate from an experimental profile. Look at it in your slicer, and watch it start.',
     spreadOut: 'As they are laid out, its objects fit none of your printers. Slice it by hand.',
     fitsNoPrinter: 'This fits none of your printers. Scale it, or lay it on another side.',
     open: 'Its surface has holes, which the slicer closes by guessing.',
@@ -66,7 +70,7 @@ export const slicing = {
   profiles: {
     title: 'Profiles',
     description: 'PrintRaft slices models with the settings of files that already print well.',
-    hint: 'Any library file that PrusaSlicer 2 sliced can be a profile, one for each printer model and material.',
+    hint: 'A file from PrusaSlicer 2 can be a profile, one for each printer model and material. Bambu Studio and OrcaSlicer are experimental.',
     add: 'Add a profile',
     use: 'Slice new parts like this',
     stop: 'Stop slicing like this',
@@ -75,27 +79,36 @@ export const slicing = {
     review: 'First slices are checked',
     automatic: 'First slices print unchecked',
     inUse: 'New parts are sliced like this.',
+    experimental: '{{slicer}} (experimental)',
+    testAgain: 'Test again',
+    testing: 'Slicing a test part…',
+    passed: 'The test part came out right with {{slicer}} {{version}}.',
+    failedTitle: 'Profile cannot be used',
+    refused: 'This profile cannot be used.',
+    missing: 'No computer that is on has {{slicer}}.',
   },
   computers: {
-    description: 'Any computer that has it does the slicing.',
+    title: 'Slicers',
+    description: 'Any computer that has a profile’s slicer does its slicing.',
     program: 'Program on this computer',
     usual: 'Looked for where it is usually installed',
-    choose: 'Choose PrusaSlicer…',
+    choose: 'Choose a slicer…',
     forget: 'Forget',
     none: 'Not found',
-    tooNew: 'PrusaSlicer {{version}}, which PrintRaft cannot use. Install 2.9 as well.',
+    tooNew: '{{slicer}} {{version}}, which PrintRaft cannot use. Install {{newest}} as well.',
     unknown: 'Looked for once there is a profile',
   },
   states: {
     slicing: 'Slicing, {{percent}}%',
     review: 'Sliced. It prints once you approve it.',
+    testFailed: 'The profile failed its test.',
     noProfile: 'Slice it by hand, or add a profile in Settings.',
     noProfileFor: 'Slice it by hand, or add a profile for {{material}} in Settings.',
-    noSlicer: 'No computer that is on has PrusaSlicer. Install it, or slice this by hand.',
+    noSlicer: 'No computer that is on has {{slicer}}. Install it, or slice this by hand.',
     newSlicer:
-      'Only PrusaSlicer 3 was found, which PrintRaft cannot use. Install 2.9 as well, or slice this by hand.',
+      'The {{slicer}} that was found is too new for PrintRaft. Install {{version}} as well, or slice this by hand.',
     oldSlicer:
-      'No computer that is on has PrusaSlicer {{version}} or later. Update it, or slice this by hand.',
+      'No computer that is on has {{slicer}} {{version}} or later. Update it, or slice this by hand.',
   },
   problems: {
     template: 'The template could not make it.',
@@ -115,8 +128,20 @@ export const slicing = {
     tooLarge: 'It does not fit the printer. Scale it, or lay it on another side.',
     offBed: 'Its skirt, brim or supports would run off the bed. Lay it on another side, or slice it by hand.',
     spreadOut: 'As they are laid out, its objects do not fit the printer. Slice it by hand.',
-    failed: 'PrusaSlicer could not slice it.',
-    badOutput: 'What PrusaSlicer made of it cannot be printed.',
+    failed: 'The slicer could not slice it.',
+    badOutput: 'What the slicer made of it cannot be printed.',
+    oldSlicer: 'The slicer is too old. Update it to at least this version:',
+    noSettings: 'The profile’s file has no settings that can be read. Export it from the slicer again.',
+    twoNozzles: 'PrintRaft cannot slice for a printer with two or more nozzles yet.',
+    otherPrinter: 'The slicer sliced for another printer, nozzle or build plate than the profile’s:',
+    otherFilament: 'The slicer sliced for another filament than the profile’s:',
+    otherTemperature: 'The slicer set another temperature than the profile does:',
+    otherGcode: 'The slicer changed the profile’s start, end or other custom G-code:',
+    otherSettings: 'The slicer changed one of the profile’s settings:',
+    olderProfile:
+      'The profile is from another version of the slicer. Slice its part again and choose the new file, because this version changes a setting:',
+    otherTools: 'The slicer used other filament slots than the profile does:',
+    otherObjects: 'The slicer moved, resized, added or left out an object:',
     timeout: 'Slicing took too long and was stopped.',
     outOfMemory: 'Slicing needed too much memory and was stopped.',
     unavailable: 'It cannot be sliced at the moment. PrintRaft keeps trying.',
@@ -133,7 +158,9 @@ export const slicing = {
     twoModels:
       'A part has one model, and {{name}} would bring a second. If it is a new version, drop its file on the part’s page.',
     notProfile:
-      '{{name}} cannot be a profile. Choose a file that PrusaSlicer 2 sliced for one material, in one or two colours.',
+      '{{name}} cannot be a profile. Choose a file from PrusaSlicer 2 or OrcaSlicer, or a sliced 3MF from Bambu Studio, in one material and one or two colours.',
+    twoNozzles:
+      '{{name}} cannot be a profile, because PrintRaft cannot slice for a printer with two nozzles yet.',
     fileIsProfile: 'The file {{name}} cannot be deleted because new parts are sliced like it.',
   },
 } as const;

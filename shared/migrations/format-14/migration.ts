@@ -8,6 +8,7 @@ import { keepOpenApi } from './open-api.ts';
 import { keepSendingPhotos } from './channels.ts';
 import { addVariants } from './variants.ts';
 import { hideCameraPaths } from './cameras.ts';
+import { listSlicers } from './slicers.ts';
 
 export const TO_FORMAT_14: Migration = {
   format: 14,
@@ -20,5 +21,6 @@ export const TO_FORMAT_14: Migration = {
     keepSendingPhotos,
     hideCameraPaths,
     addVariants,
+    listSlicers,
   ],
 };

@@ -15,6 +15,7 @@ import { TestShop } from '../../library/testing/test-shop.ts';
 import type { Limits } from '../program.ts';
 import { ClaimService, type Trade } from '../claims.ts';
 import { SLICING } from '../trade.ts';
+import type { ProgramName } from '../../../platform/installed-slicers.ts';
 
 /** Writes a shell script that answers `--help` as PrusaSlicer 2.9 does, and otherwise runs `body`. */
 export async function slicerScript(body: string): Promise<string> {
@@ -39,7 +40,12 @@ export class SlicingShop extends TestShop {
     return this.startProgram(SLICING, self, program, limits);
   }
 
-  async startProgram<T>(trade: Trade<T>, self: string, program: string, limits?: Limits) {
+  async startProgram<T, P extends ProgramName>(
+    trade: Trade<T, P>,
+    self: string,
+    program: string,
+    limits?: Limits,
+  ) {
     const { library, ports } = await this.start(self);
     const directory = join(await createTempDir(), 'slicing');
     const now = () => performance.now() + this.skippedMs;

@@ -1,23 +1,6 @@
-/** What a profile's settings mean for a plate's layout. Pure. */
-import type { Outline, Vector } from '../slicer/hull.ts';
-
-export type PlateSettings = Readonly<{
-  bed: Outline;
-  maxHeightMm: number;
-  /** Between two copies. */
-  distanceMm: number;
-  /** What may do instead on a full plate. */
-  leastDistanceMm: number;
-  /** About how far the skirt and brim reach beyond the first layer. */
-  rimMm: number;
-  hasSupports: boolean;
-  /** Above this, the printer would hit a finished copy while it prints the next. */
-  maxHeightOfSeveralMm: number;
-  /** It prints one object after another, or a vase. */
-  standsAlone: boolean;
-  hasTower: boolean;
-  towerWidthMm: number;
-}>;
+/** What a PrusaSlicer profile means for a plate's layout. Pure. */
+import type { Vector } from '../../slicer/hull.ts';
+import type { PlateSettings } from '../slicer.ts';
 
 /** Copies that are closer than this may fuse. */
 const MIN_DISTANCE_MM = 2.5;
@@ -48,6 +31,7 @@ export function readSettings(ini: string): PlateSettings | null {
   return {
     bed,
     maxHeightMm: number('max_print_height') || Infinity,
+    maxCopies: Infinity,
     distanceMm,
     leastDistanceMm: needsDistance ? distanceMm : MIN_DISTANCE_MM,
     rimMm: skirtMm + brimMm,

@@ -2,11 +2,11 @@
  * Finds a plate that can be printed. How far supports spread is known only once they have been sliced, so each slice is
  * checked, and a faulty one gives the measurements for the next.
  */
-import { type Outline, reachOf, type Vector } from '../slicer/hull.ts';
-import type { Outlines } from '../usage/outlines.ts';
-import { arrange, isWithin, type Layout, type Room, type Shape, toBed } from './layout.ts';
-import { sliceError } from './program.ts';
-import type { PlateSettings } from './settings.ts';
+import { type Outline, reachOf, type Vector } from '../../slicer/hull.ts';
+import type { Outlines } from '../../usage/outlines.ts';
+import { arrange, isWithin, type Layout, type Room, type Shape, toBed } from '../layout.ts';
+import { sliceError } from '../program.ts';
+import type { PlateSettings } from '../slicer.ts';
 
 /** What came of a layout. `hasConflict` if the slicer said that paths cross, or crashed after writing them, as it then does. */
 type Trial = Readonly<{ outlines: Outlines; hasConflict: boolean }>;

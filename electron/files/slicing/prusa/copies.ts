@@ -2,10 +2,10 @@
 import { createWriteStream } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { repack } from '../slicer/add-text.ts';
-import { Archive } from '../slicer/archive.ts';
-import { MODEL } from '../slicer/three-mf.ts';
-import type { Layout } from './layout.ts';
+import { repack } from '../../slicer/add-text.ts';
+import { Archive } from '../../slicer/archive.ts';
+import { MODEL } from '../../slicer/three-mf.ts';
+import type { Layout } from '../layout.ts';
 
 /** The list of what to build is the last thing in the file, and has one item. */
 const TAIL_BYTES = 1_024;
@@ -33,5 +33,8 @@ export const writeCopies = (from: string, to: string, layout: Layout): Promise<u
     const stream = new PassThrough();
     const contentOf = (name: string) =>
       name === MODEL ? withItems(archive.chunks(name), layout) : archive.chunks(name);
-    return Promise.all([repack(archive, stream, contentOf, false), pipeline(stream, createWriteStream(to))]);
+    return Promise.all([
+      repack(archive, stream, contentOf, { compresses: false }),
+      pipeline(stream, createWriteStream(to)),
+    ]);
   });

@@ -1,8 +1,10 @@
 /** PrusaSlicer's command line and its console output, as of 2.9. Pure. */
-import type { LibraryFile } from '#shared/domain/files/schema.ts';
-import { MAX_SLICER_WARNINGS, type SliceSettings } from '#shared/domain/parts/schema.ts';
+import { basename } from 'node:path';
+import { MAX_SLICER_WARNINGS } from '#shared/domain/parts/schema.ts';
 import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { oneLine, saysDiskFull } from '../program.ts';
+import type { SliceRequest } from '../slicer.ts';
 
 /** The files in the slicer's working folder. Their names end up in the G-code, so none comes from a person. */
 export const FILES = {
@@ -13,7 +15,6 @@ export const FILES = {
   copies: 'copies.3mf',
   plate: 'plate.gcode',
 } as const;
-export const profileName = ({ format }: LibraryFile) => `profile.${format}`;
 
 /** Keeps the slicer away from the user's presets, and from any command that a profile names. */
 const ISOLATED = ['--datadir', 'data', '--post-process', ''];
@@ -24,11 +25,8 @@ export const CONVERT_ARGUMENTS = [...ISOLATED, '--export-stl', '--output', FILES
 const NO_COLOUR = '#29B2B2';
 
 /** The scale and the side that lies down are not among them, because the geometry already has both. */
-function settingArguments(
-  profile: LibraryFile,
-  { supports, infillPercent }: SliceSettings,
-  copies: number,
-): string[] {
+function settingArguments({ profile, profilePath, settings }: SliceRequest, copies: number): string[] {
+  const { supports, infillPercent } = settings;
   const [plate] = profile.plates;
   const extruder = (plate?.filaments[0]?.tool ?? 0) + 1;
   const lastExtruder = (plate?.filaments.at(-1)?.tool ?? 0) + 1;
@@ -49,12 +47,12 @@ function settingArguments(
   const flags = Object.entries(options).flatMap(([name, value]) =>
     value === null ? [] : `--${name}=${value}`,
   );
-  return [...ISOLATED, '--load', profileName(profile), ...flags];
+  return [...ISOLATED, '--load', basename(profilePath), ...flags];
 }
 
 /** Writes the settings as text, and the model as a 3MF. The slicer repairs a mesh only when it reads an STL. */
-export const prepareArguments = (profile: LibraryFile, settings: SliceSettings): string[] => [
-  ...settingArguments(profile, settings, 1),
+export const prepareArguments = (request: SliceRequest): string[] => [
+  ...settingArguments(request, 1),
   '--save',
   FILES.settings,
   '--export-3mf',
@@ -63,8 +61,8 @@ export const prepareArguments = (profile: LibraryFile, settings: SliceSettings):
   FILES.mesh,
 ];
 
-export const sliceArguments = (profile: LibraryFile, settings: SliceSettings, copies: number): string[] => [
-  ...settingArguments(profile, settings, copies),
+export const sliceArguments = (request: SliceRequest, copies: number): string[] => [
+  ...settingArguments(request, copies),
   '--dont-arrange',
   '--export-gcode',
   '--output',
@@ -81,13 +79,6 @@ export const versionIn = (help: string): string | null =>
 export const percentIn = (stdout: string): number =>
   Math.max(0, ...Array.from(stdout.matchAll(/^(\d\d?) => /gm), ([, percent]) => Number(percent)));
 
-export const oneLine = (text: string): string =>
-  text
-    .replace(/[\s\p{C}]+/gu, ' ')
-    .trim()
-    .slice(0, 500)
-    .toWellFormed();
-
 /** A warning can take several lines, and names the model by our file. */
 export function warningsIn(stdout: string): string[] {
   const messages = stdout.split(/^(?=\d+ => |\w+ warning: |Slicing result)/m);
@@ -102,7 +93,5 @@ export function warningsIn(stdout: string): string[] {
 export function problemIn(stderr: string): SliceProblem {
   if (/outside of the print volume|exceeds the maximum build volume/.test(stderr))
     return { code: 'tooLarge', detail: '' };
-  // Another computer may have room.
-  const isDiskFull = /disk full|no space left|not enough space/i.test(stderr);
-  return { code: isDiskFull ? 'unavailable' : 'failed', detail: oneLine(stderr) };
+  return { code: saysDiskFull(stderr) ? 'unavailable' : 'failed', detail: oneLine(stderr) };
 }
