@@ -72,9 +72,11 @@ async function measure(when: string): Promise<Record<string, number>> {
 
 const without = await measure('Without a detector');
 await node.request({ method: 'PUT', path: DETECTOR_PATH, body: { url: detector.url } });
-console.log(
-  formatResults([{ name: 'this', rounds: [{ ...without, ...(await measure('With a detector')) }] }]),
-);
+const withDetector = {
+  ...(await measure('With a detector, at first')),
+  ...(await measure('With a detector, later')),
+};
+console.log(formatResults([{ name: 'this', rounds: [{ ...without, ...withDetector }] }]));
 client.socket.terminate();
 await shop.stop();
 detector.close();

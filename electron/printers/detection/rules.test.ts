@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { PrinterStatus, WatchProblem } from '#shared/contract/printer-status.ts';
-import { isAlarming, isExtruding, printShownBy, problemAfter } from './rules.ts';
+import { isAlarming, isExtruding, mayBeDark, printShownBy, problemAfter } from './rules.ts';
 import { printingShop, printingStatus } from './testing/printing-shop.ts';
 
 it.each([
@@ -24,6 +24,15 @@ it.each<[WatchProblem | null, (WatchProblem | null)[], WatchProblem | null]>([
   ['frozen', [null, 'frozen', null], null],
 ])('turns the problem %s and the checks %j into %s', (standing, checks, expected) => {
   expect(problemAfter(standing, checks)).toBe(expected);
+});
+
+it('measures the light again once the size has changed, after five minutes, and while it is dark', () => {
+  const lit = { at: 0, bytes: 100_000, isDark: false };
+  const next = { at: 30_000, bytes: 104_000 };
+  expect(mayBeDark(lit, next)).toBe(false);
+  expect(mayBeDark(lit, { ...next, bytes: 20_000 })).toBe(true);
+  expect(mayBeDark(lit, { ...next, at: 300_000 })).toBe(true);
+  expect(mayBeDark({ ...lit, isDark: true }, next)).toBe(true);
 });
 
 const nozzle = (actual: number, target: number) => ({ heater: 'nozzle', actual, target }) as const;

@@ -3,6 +3,7 @@ import type { PrinterStatus, WatchProblem } from '#shared/contract/printer-statu
 import { ejectingSince } from '#shared/domain/ejection/duration.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
 import { printUnderWay } from '#shared/domain/prints/lookup.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { SUSPICIOUS_SCORE } from './printguard.ts';
 
 /** How many of a print's latest pictures are judged together. */
@@ -27,6 +28,22 @@ export function problemAfter(
   if (problems.length === WINDOW) return problems.at(-1) ?? null;
   return problems.length <= 1 ? null : standing;
 }
+
+/** The last picture whose light was measured, with its time and size. */
+export type Light = Readonly<{ at: number; bytes: number; isDark: boolean }>;
+
+const LIGHT_KEPT_MS = 5 * MINUTE_MS;
+const SAME_SIZE_SHARE = 0.1;
+
+/**
+ * Whether a picture's light has to be measured, which costs more than the rest of its check. Darkness changes a JPEG's
+ * size, so one of 104 kB after a lit one of 100 kB counts as lit too, for up to five minutes.
+ */
+export const mayBeDark = (last: Light | null, { at, bytes }: Omit<Light, 'isDark'>): boolean =>
+  last === null ||
+  last.isDark ||
+  at - last.at >= LIGHT_KEPT_MS ||
+  Math.abs(bytes - last.bytes) > SAME_SIZE_SHARE * last.bytes;
 
 /** The recorded print that a printer is running now. The records can lag, and still name the one before. */
 export function printShownBy(

@@ -15,7 +15,15 @@ import type { DetectorProblem } from '#shared/domain/detector/schema.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DetectorError } from './printguard.ts';
-import { isAlarming, isExtruding, printShownBy, problemAfter, WINDOW } from './rules.ts';
+import {
+  isAlarming,
+  isExtruding,
+  type Light,
+  mayBeDark,
+  printShownBy,
+  problemAfter,
+  WINDOW,
+} from './rules.ts';
 
 const INTERVAL_MS = CHECK_SECONDS * SECOND_MS;
 /** PrintGuard scores two pictures at a time. */
@@ -54,8 +62,9 @@ type Watched = {
   /** Whether it has been extruding ever since `checkedAt`, so that the time until its next check says something. */
   isSteady: boolean;
   everyMs: number;
-  /** The last picture's checksum, and whether that was dark. */
-  last: Readonly<{ checksum: number; isDark: boolean }> | null;
+  /** The last picture's checksum. */
+  checksum: number | null;
+  light: Light | null;
   scores: readonly number[];
   checks: readonly (WatchProblem | null)[];
   problem: WatchProblem | null;
@@ -176,10 +185,13 @@ export class WatchLoop {
   /** Returns a picture's score, or why it has none. The same picture is never scored twice, or it would be an alarm. */
   async #examine(watched: Watched, picture: Picture): Promise<number | WatchProblem> {
     const checksum = crc32(picture.bytes);
-    if (watched.last?.checksum === checksum) return watched.last.isDark ? 'dark' : 'frozen';
-    const isDark = await this.#ports.isDark(picture);
-    watched.last = { checksum, isDark };
-    if (isDark) return 'dark';
+    const isRepeated = watched.checksum === checksum;
+    watched.checksum = checksum;
+    const shot = { at: this.#now, bytes: picture.bytes.length };
+    if (!isRepeated && mayBeDark(watched.light, shot))
+      watched.light = { ...shot, isDark: await this.#ports.isDark(picture) };
+    if (watched.light?.isDark) return 'dark';
+    if (isRepeated) return 'frozen';
     try {
       const score = await this.#inTurn(() => this.#score(picture));
       this.#failures = null;
@@ -237,7 +249,8 @@ const newWatched = ({ id, printer }: Print): Watched => ({
   checkedAt: -INTERVAL_MS,
   isSteady: false,
   everyMs: INTERVAL_MS,
-  last: null,
+  checksum: null,
+  light: null,
   scores: [],
   checks: [],
   problem: null,
