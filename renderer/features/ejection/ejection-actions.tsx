@@ -12,15 +12,19 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Confirm } from '../printers/controls/printer-controls.tsx';
 import { useSender } from '../printers/controls/use-sender.ts';
-import { Open, Runs } from '../today/buttons.tsx';
+import { OpenLink, CommandButton } from '../today/buttons.tsx';
 
 export function ReachAnswers({ printer: id }: Readonly<{ printer: string }>) {
   const { t } = useTranslator();
   return (
     <>
-      <Runs needs="printer.edit" command={{ type: 'printer.edit', id, clears: 'plate' }} printer={id}>
+      <CommandButton
+        needs="printer.edit"
+        command={{ type: 'printer.edit', id, clears: 'plate' }}
+        printer={id}
+      >
         {t('ejection.clears.plate')}
-      </Runs>
+      </CommandButton>
       <DialogButton needs="printer.edit" dialog={{ form: 'printer.ejection', id, isArea: true }}>
         {t('ejection.reach.area')}
       </DialogButton>
@@ -29,7 +33,7 @@ export function ReachAnswers({ printer: id }: Readonly<{ printer: string }>) {
 }
 
 export function EndOverrun({ item: { action, subject } }: Readonly<{ item: ItemOf<'overrun'> }>) {
-  if (action === 'openPrinter') return <Open href={routeHref('printers', subject.id)} />;
+  if (action === 'openPrinter') return <OpenLink href={routeHref('printers', subject.id)} />;
   const Button = action === 'cancel' ? StopEjection : EmergencyStop;
   return (
     <Allowed needs="prints.control">

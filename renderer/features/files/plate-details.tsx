@@ -15,7 +15,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useTable } from '../../store/replica/replica-store.ts';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 import { AcceptFile, PlateMenu } from './file-actions.tsx';
 import { Holders, Tags } from './part-card.tsx';
 import { PlateQuantity } from './plate-quantity.tsx';
@@ -112,7 +112,7 @@ function Replace({ row: { part, plates }, plate }: PlateProps) {
   if (!useAllows()('part.edit') || !old?.fileId || (plate.slice && !plate.replacedBy)) return null;
   const replaces = { fileId: old.fileId, plate: old.plateIndex };
   return (
-    <Runs
+    <CommandButton
       needs="part.setPlate"
       command={{
         type: 'part.setPlate',
@@ -123,7 +123,7 @@ function Replace({ row: { part, plates }, plate }: PlateProps) {
       }}
     >
       {t(plate.replacedBy ? 'files.page.useAgain' : 'files.page.replaceOlder')}
-    </Runs>
+    </CommandButton>
   );
 }
 

@@ -10,7 +10,7 @@ import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useStockRecords } from '../stock/levels.ts';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 import { asOneCommand } from './queue-plates.ts';
 import { PartThumbnail } from './thumbnail.tsx';
 import { isActive } from './uploads/upload-panel.tsx';
@@ -71,9 +71,13 @@ function MergeAll({ items }: Readonly<{ items: readonly ItemOf<'samePart'>[] }>)
           </ul>
         </details>
       </div>
-      <Runs needs="jobs.manage" kind="primary" command={asOneCommand(items.flatMap(({ yes }) => yes))}>
+      <CommandButton
+        needs="jobs.manage"
+        kind="primary"
+        command={asOneCommand(items.flatMap(({ yes }) => yes))}
+      >
         {t('files.mergeAll.action', { count })}
-      </Runs>
+      </CommandButton>
     </section>
   );
 }
@@ -91,12 +95,12 @@ export function SuggestionButtons({ item: { parts, version, yes, no }, returns =
     );
   return (
     <>
-      <Runs needs="jobs.manage" command={asOneCommand(yes)}>
+      <CommandButton needs="jobs.manage" command={asOneCommand(yes)}>
         {t('attention.samePart.merge')}
-      </Runs>
-      <Runs needs="jobs.manage" command={asOneCommand(no)}>
+      </CommandButton>
+      <CommandButton needs="jobs.manage" command={asOneCommand(no)}>
         {t('attention.samePart.separate')}
-      </Runs>
+      </CommandButton>
     </>
   );
 }

@@ -21,7 +21,7 @@ import { closeDialog } from '../../store/ui-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { MadeFor } from '../personalised/made-for.tsx';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 import {
   type ModelProps,
   ModelSize,
@@ -131,19 +131,19 @@ export function ModelPanel({
         ))}
         <div className="button-row">
           {state?.code === 'review' && !inDialog && (
-            <Runs needs="part.approve" kind="primary" command={approvalOf(shop, part)}>
+            <CommandButton needs="part.approve" kind="primary" command={approvalOf(shop, part)}>
               {t('slicing.approve')}
-            </Runs>
+            </CommandButton>
           )}
           {state?.code === 'slicing' && (
-            <Runs needs="part.cancelSlicing" command={{ type: 'part.cancelSlicing', id }}>
+            <CommandButton needs="part.cancelSlicing" command={{ type: 'part.cancelSlicing', id }}>
               {t('slicing.cancel')}
-            </Runs>
+            </CommandButton>
           )}
           {(isIdle || state?.code === 'failed') && !part.model.withdrawn && (
-            <Runs needs="part.slice" command={slice}>
+            <CommandButton needs="part.slice" command={slice}>
               {t(isIdle ? 'slicing.slice' : 'jobs.history.tryAgain')}
-            </Runs>
+            </CommandButton>
           )}
           <SliceByHand part={part} scope={scope} />
           {state?.code === 'failed' && (

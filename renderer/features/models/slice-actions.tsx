@@ -19,7 +19,7 @@ import { useDownload } from '../files/file-actions.tsx';
 import { partHref } from '../files/parts.ts';
 import { DeclineButton } from '../jobs/approval.tsx';
 import { FixModel } from '../personalised/fill-actions.tsx';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 import { DownloadPlate } from '../mixed/download-plate.tsx';
 import { SaveReport } from './profile-test.tsx';
@@ -112,9 +112,9 @@ function ApproveSlice({ item: { subject, state }, order }: ItemProps & Readonly<
     orders: [order],
   };
   return (
-    <Runs needs="part.approve" icon={<Check size={14} />} command={command}>
+    <CommandButton needs="part.approve" icon={<Check size={14} />} command={command}>
       {t('slicing.approve')}
-    </Runs>
+    </CommandButton>
   );
 }
 
@@ -144,9 +144,9 @@ function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
   )
     return (
       <>
-        <Runs needs="jobs.manage" command={{ type: 'part.slice', id }}>
+        <CommandButton needs="jobs.manage" command={{ type: 'part.slice', id }}>
           {t('jobs.history.tryAgain')}
-        </Runs>
+        </CommandButton>
         <SliceByHand part={part} scope="page" />
         <SaveReport profile={state.profile} problem={state.problem} scope="page" />
       </>

@@ -17,7 +17,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { partHref } from '../files/parts.ts';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 import { type FillTarget, takesFile, targetOfPart, zoneOf } from './fill-target.ts';
 
 type TargetProps = Readonly<{ target: FillTarget }>;
@@ -37,9 +37,12 @@ function PickFile({ target, replaces = false }: TargetProps & Readonly<{ replace
 
 function StartAgain({ target: { order, line, own }, label }: TargetProps & Readonly<{ label: string }>) {
   return (
-    <Runs needs="jobs.manage" command={{ type: 'order.fill', id: order, line, part: own, fileId: null }}>
+    <CommandButton
+      needs="jobs.manage"
+      command={{ type: 'order.fill', id: order, line, part: own, fileId: null }}
+    >
       {label}
-    </Runs>
+    </CommandButton>
   );
 }
 
@@ -74,9 +77,9 @@ function LeaveOut({ target, option }: TargetProps & Readonly<{ option: string }>
     }),
   }));
   return (
-    <Runs needs="order.edit" command={{ type: 'order.edit', id: target.order, lines }}>
+    <CommandButton needs="order.edit" command={{ type: 'order.edit', id: target.order, lines }}>
       {t('personalised.leaveOut', { option })}
-    </Runs>
+    </CommandButton>
   );
 }
 

@@ -7,7 +7,7 @@ import { formatJobProgress } from '../../lib/format-job.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Picture } from '../files/picture.tsx';
 import { Size, SlicingStatus, Warning } from '../models/model-facts.tsx';
-import { Runs } from '../today/buttons.tsx';
+import { CommandButton } from '../today/buttons.tsx';
 
 const BADGES = {
   toSlice: 'starting',
@@ -48,14 +48,14 @@ export function OwnPrintRow({ print }: Readonly<{ print: OwnPrint }>) {
         {model && <ModelNotes {...model} />}
       </div>
       {withdrawal && (
-        <Runs needs={withdrawal.type} command={withdrawal}>
+        <CommandButton needs={withdrawal.type} command={withdrawal}>
           {t('submitter.withdraw')}
-        </Runs>
+        </CommandButton>
       )}
       {kind === 'job' && stage === 'cancelled' && (
-        <Runs needs="job.repeat" command={{ type: 'job.repeat', job: id }}>
+        <CommandButton needs="job.repeat" command={{ type: 'job.repeat', job: id }}>
           {t('submitter.sendAgain')}
-        </Runs>
+        </CommandButton>
       )}
     </li>
   );

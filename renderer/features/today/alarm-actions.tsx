@@ -12,7 +12,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { printOnPlate } from '../dispatch/selectors.ts';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
-import { Open, Runs } from './buttons.tsx';
+import { OpenLink, CommandButton } from './buttons.tsx';
 
 type AlarmProps = Readonly<{ item: ItemOf<'alarm'> }>;
 
@@ -41,9 +41,9 @@ function AllIsWell({ item: { print, subject, resumes } }: AlarmProps) {
   const dismiss = { type: 'print.dismissAlarm', id: print.id } as const;
   if (!busy && !(resumes && target?.actions.includes('resume')))
     return (
-      <Runs needs="print.dismissAlarm" command={dismiss} printer={subject.id}>
+      <CommandButton needs="print.dismissAlarm" command={dismiss} printer={subject.id}>
         {t('alarms.fine')}
-      </Runs>
+      </CommandButton>
     );
   // Resuming comes first, or the pause would be announced as new trouble.
   const resume = async (seen: ControlTarget) => {
@@ -79,16 +79,20 @@ function PartsAnswers({ item: { print, subject } }: AlarmProps) {
   });
   return (
     <>
-      <Runs needs="print.dismissAlarm" command={{ type: 'print.dismissAlarm', id }} printer={subject.id}>
+      <CommandButton
+        needs="print.dismissAlarm"
+        command={{ type: 'print.dismissAlarm', id }}
+        printer={subject.id}
+      >
         {t('tasks.actions.partsGood')}
-      </Runs>
-      <Runs
+      </CommandButton>
+      <CommandButton
         needs="print.correct"
         command={{ type: 'print.correct', id, outcome: 'failed' }}
         printer={subject.id}
       >
         {t('alarms.failed')}
-      </Runs>
+      </CommandButton>
       {after && (
         <span className="task-second">
           <DialogButton needs="printer.clear" dialog={{ form: 'printer.clear', id: subject.id, after }}>
@@ -113,10 +117,10 @@ export function UnwatchedFix({
     setBusy(false);
   };
   if (action === 'openPrinters')
-    return <Open href={routeHref('printers', printers.length === 1 ? printers[0]?.id : null)} />;
+    return <OpenLink href={routeHref('printers', printers.length === 1 ? printers[0]?.id : null)} />;
   return action === 'openSettings' ? (
     <Allowed needs="settings.manage">
-      <Open href={settingsHref('integrations')} />
+      <OpenLink href={settingsHref('integrations')} />
     </Allowed>
   ) : (
     <Allowed needs="prints.control">

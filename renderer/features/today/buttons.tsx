@@ -9,7 +9,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-export function Open({ href, onClick }: Readonly<{ href: string; onClick?: () => void }>) {
+export function OpenLink({ href, onClick }: Readonly<{ href: string; onClick?: () => void }>) {
   return (
     <a className="button" href={href} onClick={onClick}>
       {useTranslator().t('tasks.actions.open')}
@@ -25,7 +25,7 @@ export function ChooseSpoolButton({ printer, slot }: Readonly<{ printer: string;
   );
 }
 
-type RunsProps = Readonly<{
+type CommandButtonProps = Readonly<{
   needs: Requirement;
   command: CommandInput;
   printer?: string;
@@ -38,7 +38,16 @@ type RunsProps = Readonly<{
   children: ReactNode;
 }>;
 
-export function Runs({ needs, command, printer, icon, kind, job = '', waits = false, children }: RunsProps) {
+export function CommandButton({
+  needs,
+  command,
+  printer,
+  icon,
+  kind,
+  job = '',
+  waits = false,
+  children,
+}: CommandButtonProps) {
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>

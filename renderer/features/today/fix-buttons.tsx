@@ -15,7 +15,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { useSender } from '../printers/controls/use-sender.ts';
-import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
+import { ChooseSpoolButton, OpenLink, CommandButton } from './buttons.tsx';
 import { useDirectStart } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
 import { ShadeButton } from './shade-button.tsx';
@@ -115,9 +115,9 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
       return editJob;
     case 'resumeJob':
       return (
-        <Runs needs="job.hold" command={{ type: 'job.hold', id: jobId, held: false }}>
+        <CommandButton needs="job.hold" command={{ type: 'job.hold', id: jobId, held: false }}>
           {t('jobs.resume')}
-        </Runs>
+        </CommandButton>
       );
     case 'addPrinter':
       return (
@@ -133,9 +133,9 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
       );
     case 'endMaintenance':
       return (
-        <Runs needs="printer.maintain" command={{ type: 'printer.maintain', id, on: false }}>
+        <CommandButton needs="printer.maintain" command={{ type: 'printer.maintain', id, on: false }}>
           {t('printers.actions.endMaintenance')}
-        </Runs>
+        </CommandButton>
       );
     case 'loadFilament':
       return <ReviewStart job={jobId} printer={id} label={t('tasks.actions.startAnyway')} />;
@@ -144,13 +144,13 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
     case 'acceptFile': {
       const fileId = cause?.code === 'mayBeCut' ? cause.fileId : '';
       return (
-        <Runs
+        <CommandButton
           needs="file.edit"
           command={{ type: 'file.edit', id: fileId, acceptedAsWhole: true }}
           printer={id}
         >
           {t('files.accept')}
-        </Runs>
+        </CommandButton>
       );
     }
     case 'enableControl':
@@ -160,13 +160,13 @@ function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): Re
         </DialogButton>
       );
     case 'openPrinter':
-      return <Open href={routeHref('printers', id)} />;
+      return <OpenLink href={routeHref('printers', id)} />;
     case 'openJob':
-      return <Open href={routeHref('jobs', jobId)} />;
+      return <OpenLink href={routeHref('jobs', jobId)} />;
     case 'reorder':
-      return <Open href={routeHref('filament')} />;
+      return <OpenLink href={routeHref('filament')} />;
     case 'openShop':
-      return <Open href={settingsHref('computers')} />;
+      return <OpenLink href={settingsHref('computers')} />;
   }
 }
 
@@ -180,9 +180,15 @@ function StartJob({ job, printer }: StartProps) {
   if (start === null || start.command.cleared)
     return <ReviewStart job={job} printer={printer} label={t('tasks.actions.start')} />;
   return (
-    <Runs needs="job.start" command={start.command} printer={printer} icon={<Play size={15} />} job={job}>
+    <CommandButton
+      needs="job.start"
+      command={start.command}
+      printer={printer}
+      icon={<Play size={15} />}
+      job={job}
+    >
       {t('tasks.actions.startJob', { name: start.name })}
-    </Runs>
+    </CommandButton>
   );
 }
 
@@ -221,7 +227,7 @@ function ControlButton({ printer, action, label }: ControlProps) {
   const isOffered = useLivePrinter(printer, ({ status }) =>
     isPower ? status?.plug?.on === false : status?.controls.includes(action),
   );
-  if (!isOffered) return <Open href={routeHref('printers', printer)} />;
+  if (!isOffered) return <OpenLink href={routeHref('printers', printer)} />;
   return (
     <Allowed needs="prints.control">
       <BusyButton busy={isSending(action)} onClick={() => send(action, isPower ? { on: true } : {})}>

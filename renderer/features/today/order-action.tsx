@@ -11,7 +11,7 @@ import { FailedTestActions } from '../models/profile-test.tsx';
 import { ToSliceAction } from '../models/slice-actions.tsx';
 import { AnswerButton } from '../orders/answers/answer-button.tsx';
 import { ChooseEarlierOrders } from '../stores/earlier-orders.tsx';
-import { Open, Runs } from './buttons.tsx';
+import { OpenLink, CommandButton } from './buttons.tsx';
 import { screenOf } from './screen-of.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import type { OrderItem } from '#shared/attention/topics.ts';
@@ -25,21 +25,21 @@ export function OrderAction({ item }: Readonly<{ item: OrderItem }>): ReactNode 
     case 'store':
       return (
         <Allowed needs="settings.manage">
-          <Open href={settingsHref('integrations')} />
+          <OpenLink href={settingsHref('integrations')} />
         </Allowed>
       );
     case 'storeOrders':
     case 'missedOrders': {
       const notices = item.kind === 'storeOrders' ? item.reason : 'missed';
       return (
-        <Runs needs="store.dismiss" command={{ type: 'store.dismiss', store: id, notices }}>
+        <CommandButton needs="store.dismiss" command={{ type: 'store.dismiss', store: id, notices }}>
           {t('components.dismiss')}
-        </Runs>
+        </CommandButton>
       );
     }
     case 'paymentMethod':
       return (['printUnpaid', 'paidFirst'] as const).map((answer) => (
-        <Runs
+        <CommandButton
           key={answer}
           needs="store.answerPayment"
           command={{
@@ -49,15 +49,19 @@ export function OrderAction({ item }: Readonly<{ item: OrderItem }>): ReactNode 
           }}
         >
           {t(`stores.attention.${answer}`)}
-        </Runs>
+        </CommandButton>
       ));
     case 'whichRefunded':
       return (
         <div className="task-choices">
           {item.lines.map(({ id: line, text }) => (
-            <Runs key={line} needs="order.refund" command={{ type: 'order.refund', id, line, units: 1 }}>
+            <CommandButton
+              key={line}
+              needs="order.refund"
+              command={{ type: 'order.refund', id, line, units: 1 }}
+            >
               {t('stores.attention.cancelUnit', { text })}
-            </Runs>
+            </CommandButton>
           ))}
         </div>
       );
@@ -85,40 +89,41 @@ export function OrderAction({ item }: Readonly<{ item: OrderItem }>): ReactNode 
       );
     case 'missingParts':
       return (
-        <Runs needs="order.requeue" command={{ type: 'order.requeue', id }}>
+        <CommandButton needs="order.requeue" command={{ type: 'order.requeue', id }}>
           {t('tasks.actions.requeue')}
-        </Runs>
+        </CommandButton>
       );
     case 'checkOrder':
       return (
         <>
-          <Open href={routeHref('orders', id)} />
+          <OpenLink href={routeHref('orders', id)} />
           <span className="task-second">
-            <Runs needs="order.edit" command={{ type: 'order.edit', id, needsCheck: false }}>
+            <CommandButton needs="order.edit" command={{ type: 'order.edit', id, needsCheck: false }}>
               {t('tasks.actions.orderIsRight')}
-            </Runs>
+            </CommandButton>
             {item.cancelled && (
-              <Runs
+              <CommandButton
                 needs="order.edit"
                 command={{ type: 'order.edit', id, needsCheck: false, refundedCents: 0 }}
               >
                 {t('tasks.actions.notRefunded')}
-              </Runs>
+              </CommandButton>
             )}
           </span>
         </>
       );
     case 'lateOrder':
-      return <Open href={routeHref('orders', id)} />;
+      return <OpenLink href={routeHref('orders', id)} />;
     case 'readyOrders':
-      return <Open href={routeHref('orders', item.orders.length === 1 ? item.orders[0]?.id : null)} />;
+      return <OpenLink href={routeHref('orders', item.orders.length === 1 ? item.orders[0]?.id : null)} />;
   }
 }
 
 /** Filament and bought parts are ordered on different screens. */
 function Reorder({ item }: Readonly<{ item: ItemOf<'stock'> }>) {
   const { t } = useTranslator();
-  if (screenOf(item) === 'stock' || item.parts.length === 0) return <Open href={routeHref(screenOf(item))} />;
+  if (screenOf(item) === 'stock' || item.parts.length === 0)
+    return <OpenLink href={routeHref(screenOf(item))} />;
   return (['filament', 'stock'] as const).map((screen) => (
     <a key={screen} className="button" href={routeHref(screen)}>
       {t(`shell.screens.${screen}`)}

@@ -22,7 +22,7 @@ import { openDialog } from '../../store/ui-store.ts';
 import { NextStart } from '../dispatch/reasons.tsx';
 import { clearCommand, isReadyAfter, printOnPlate } from '../dispatch/selectors.ts';
 import { AlreadyDone } from './already-done.tsx';
-import { Runs } from './buttons.tsx';
+import { CommandButton } from './buttons.tsx';
 import { allOf, type Start, usePlannedStart, useStartByHand } from './direct-start.ts';
 import { PrintSummary } from './print-summary.tsx';
 import { BadObjects, namesIn } from '../mixed/bad-objects.tsx';
@@ -75,7 +75,7 @@ export function ClearPlate({ printer, roomy = false }: ClearProps) {
     );
   return (
     <Allowed needs="printer.clear">
-      <Runs
+      <CommandButton
         needs="printer.clear"
         command={allOf(command, start?.command)}
         printer={printer}
@@ -84,12 +84,12 @@ export function ClearPlate({ printer, roomy = false }: ClearProps) {
         waits={planned === undefined}
       >
         {clearLabel(translator, command.resume, start)}
-      </Runs>
+      </CommandButton>
       {byHand && (
         <span className="task-second">
-          <Runs needs="printer.clear" command={command} printer={printer}>
+          <CommandButton needs="printer.clear" command={command} printer={printer}>
             {translator.t('tasks.plate.onlyClear')}
-          </Runs>
+          </CommandButton>
         </span>
       )}
       {details && (

@@ -21,7 +21,7 @@ import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { AlarmAnswers, UnwatchedFix } from './alarm-actions.tsx';
-import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
+import { ChooseSpoolButton, OpenLink, CommandButton } from './buttons.tsx';
 import { dialogForControl } from './control-tasks.ts';
 import { WaitFix } from './fix-buttons.tsx';
 import { useNeedsRestart } from './fault-steps.tsx';
@@ -62,12 +62,16 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
     case 'model':
       return <ModelAnswers item={item} />;
     case 'identity':
-      return <Open href={routeHref('printers', id)} />;
+      return <OpenLink href={routeHref('printers', id)} />;
     case 'offline':
       // If the printer was found at a new address, its page offers to use that.
-      return item.newAddress === null ? <Reconnect item={item} /> : <Open href={routeHref('printers', id)} />;
+      return item.newAddress === null ? (
+        <Reconnect item={item} />
+      ) : (
+        <OpenLink href={routeHref('printers', id)} />
+      );
     case 'plug':
-      if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
+      if (item.action === 'openPrinter') return <OpenLink href={routeHref('printers', id)} />;
       return (
         <DialogButton needs="printers.manage" dialog={{ form: 'printer.plug', id }}>
           {t('power.attention.action')}
@@ -87,9 +91,9 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
       );
     case 'notStarted':
       return (
-        <Runs needs="printer.dismiss" command={{ type: 'printer.dismiss', id }} printer={id}>
+        <CommandButton needs="printer.dismiss" command={{ type: 'printer.dismiss', id }} printer={id}>
           {t('components.dismiss')}
-        </Runs>
+        </CommandButton>
       );
     case 'overrun':
       return <EndOverrun item={item} />;
@@ -109,14 +113,14 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
       );
     case 'overdue':
       return (
-        <Runs
+        <CommandButton
           needs="job.finish"
           command={{ type: 'job.finish', id: item.print.job ?? '', print: item.print.id }}
           printer={id}
         >
           <Check {...ICON} />
           {t('jobs.finish')}
-        </Runs>
+        </CommandButton>
       );
     case 'spoolChange':
       return <SpoolChange item={item} />;
@@ -133,20 +137,22 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
     case 'dispatchPaused':
       return <PauseDispatch />;
     case 'unreachable':
-      return <Open href={routeHref('printers', item.printers.length === 1 ? item.printers[0]?.id : null)} />;
+      return (
+        <OpenLink href={routeHref('printers', item.printers.length === 1 ? item.printers[0]?.id : null)} />
+      );
   }
 }
 
 function StopOldVersion({ item: { action, print, subject } }: Readonly<{ item: ItemOf<'oldVersion'> }>) {
   const label = useTranslator().t('stock.oldVersion.stop');
   return action === 'stop' ? (
-    <Runs
+    <CommandButton
       needs="job.stop"
       command={{ type: 'job.stop', id: print.job ?? '', print: print.id }}
       printer={subject.id}
     >
       {label}
-    </Runs>
+    </CommandButton>
   ) : (
     <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: print.id }}>
       {label}…
@@ -164,13 +170,13 @@ function PartsGood({ id }: Readonly<{ id: string }>) {
   if (print === undefined || !mayBeWhole(print)) return null;
   return (
     <span className="task-second">
-      <Runs
+      <CommandButton
         needs="print.correct"
         command={{ type: 'print.correct', id, outcome: 'done' }}
         printer={print.printer}
       >
         {t('tasks.actions.partsGood')}
-      </Runs>
+      </CommandButton>
     </span>
   );
 }
@@ -182,7 +188,7 @@ function PartsGood({ id }: Readonly<{ id: string }>) {
 function Fault({ item: { action, subject } }: Readonly<{ item: ItemOf<'fault'> }>) {
   const { t } = useTranslator();
   const { id } = subject;
-  if (!useNeedsRestart(id) && action !== 'release') return <Open href={routeHref('printers', id)} />;
+  if (!useNeedsRestart(id) && action !== 'release') return <OpenLink href={routeHref('printers', id)} />;
   return (
     <DialogButton needs="printer.release" dialog={{ form: 'printer.release', id }}>
       {t('tasks.actions.release')}

@@ -15,7 +15,7 @@ import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { WarningFix } from '../shop/warning-fix.tsx';
 import { allOf } from './direct-start.ts';
-import { Open, Runs } from './buttons.tsx';
+import { OpenLink, CommandButton } from './buttons.tsx';
 import { ShadeButton } from './shade-button.tsx';
 import { BackupPlaceAnswers } from '../backups/place-answers.tsx';
 import { isOrderItem, isPrinterItem } from '#shared/attention/topics.ts';
@@ -48,9 +48,9 @@ function Action({ item, roomy = false }: Props): ReactNode {
         return <ShadeButton jobs={item.jobs.map((job) => job.id)} colour={item.colour} shade={item.shade} />;
       const edits = item.jobs.map((job): SingleInput => ({ type: 'job.edit', id: job.id, anyColour: true }));
       return (
-        <Runs needs="jobs.manage" command={allOf(...edits.slice(0, MAX_BATCH))}>
+        <CommandButton needs="jobs.manage" command={allOf(...edits.slice(0, MAX_BATCH))}>
           {t('materials.allowAnyColour')}
-        </Runs>
+        </CommandButton>
       );
     }
     case 'approval':
@@ -58,7 +58,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'folder':
       return (
         <Allowed needs="settings.manage">
-          <Open href={settingsHref('integrations')} />
+          <OpenLink href={settingsHref('integrations')} />
         </Allowed>
       );
     case 'notImported':
@@ -78,18 +78,18 @@ function Action({ item, roomy = false }: Props): ReactNode {
           <DialogButton needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
             {t('tasks.actions.setHours')}
           </DialogButton>
-          <Runs needs="settings.edit" command={{ type: 'settings.edit', staffedHours: [] }}>
+          <CommandButton needs="settings.edit" command={{ type: 'settings.edit', staffedHours: [] }}>
             {t('tasks.actions.alwaysStaffed')}
-          </Runs>
+          </CommandButton>
         </>
       );
     case 'late':
     case 'unfit':
     case 'held':
       if (item.action === 'release') return <HeldJob printer={id} job={item.jobs[0]?.id ?? ''} />;
-      if (item.jobs.length === 1) return <Open href={routeHref('jobs', item.jobs[0]?.id)} />;
+      if (item.jobs.length === 1) return <OpenLink href={routeHref('jobs', item.jobs[0]?.id)} />;
       return (
-        <Open
+        <OpenLink
           href={routeHref('jobs')}
           onClick={() => showJobs(item.kind === 'unfit' ? 'blocked' : item.kind)}
         />
@@ -99,7 +99,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'readOnly':
     case 'workstationDown':
     case 'joinRequest':
-      return <Open href={settingsHref('computers')} />;
+      return <OpenLink href={settingsHref('computers')} />;
   }
 }
 
@@ -107,9 +107,9 @@ function HeldJob({ printer, job: id }: Readonly<{ printer: string; job: string }
   const { t } = useTranslator();
   return (
     <>
-      <Runs needs="job.hold" command={{ type: 'job.hold', id, held: false }} printer={printer}>
+      <CommandButton needs="job.hold" command={{ type: 'job.hold', id, held: false }} printer={printer}>
         {t('tasks.actions.releaseJob')}
-      </Runs>
+      </CommandButton>
       <span className="task-second">
         <DialogButton needs="job.cancel" dialog={{ form: 'job.cancel', id }}>
           {t('jobs.cancel')}
@@ -129,9 +129,9 @@ function FromFolder({ item }: Readonly<{ item: ItemOf<'notImported' | 'notQueued
           {t('folder.createJob')}
         </DialogButton>
       )}
-      <Runs needs="folder.dismiss" command={{ type: 'folder.dismiss', file: fileId }}>
+      <CommandButton needs="folder.dismiss" command={{ type: 'folder.dismiss', file: fileId }}>
         {t('folder.ignore')}
-      </Runs>
+      </CommandButton>
     </>
   );
 }
@@ -146,10 +146,10 @@ function showJobs(subset: JobSubset): void {
 function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'warning'> }>) {
   const allows = useAllows();
   const isOwn = useReplica(({ health }) => health?.members.find(({ self }) => self)?.id === subject.id);
-  if (warning.code === 'channelFailing') return <Open href={settingsHref('notifications')} />;
+  if (warning.code === 'channelFailing') return <OpenLink href={settingsHref('notifications')} />;
   if (warning.code === 'backupSameDisk') return <BackupPlaceAnswers />;
   const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
-  const open = <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
+  const open = <OpenLink href={settingsHref(isBackup ? 'backups' : 'computers')} />;
   return isOwn ? <WarningFix warning={warning} fallback={open} /> : open;
 }
 

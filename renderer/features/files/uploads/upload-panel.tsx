@@ -16,7 +16,7 @@ import type { Upload, UploadStatus } from './upload.ts';
 import { useUiStore, openDialog } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { Runs } from '../../today/buttons.tsx';
+import { CommandButton } from '../../today/buttons.tsx';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 import { formatProblems } from '#shared/contract/mixed-messages.ts';
 
@@ -202,12 +202,12 @@ function Offer({ upload: { key, target }, file }: Readonly<{ upload: Upload; fil
   const jobs = isComplete(file.plates) ? jobsFor(file.id, file.plates, {}, printerOf(target)) : [];
   return (
     <div className="task-action">
-      <Runs needs="jobs.manage" kind="primary" command={asOneCommand(offer.yes)}>
+      <CommandButton needs="jobs.manage" kind="primary" command={asOneCommand(offer.yes)}>
         {t('files.uploads.useFor', { name: offer.subject.name })}
-      </Runs>
-      <Runs needs="jobs.manage" command={asOneCommand([...offer.no, ...jobs])}>
+      </CommandButton>
+      <CommandButton needs="jobs.manage" command={asOneCommand([...offer.no, ...jobs])}>
         {t('files.uploads.ownPart')}
-      </Runs>
+      </CommandButton>
     </div>
   );
 }
