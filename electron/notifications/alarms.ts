@@ -3,7 +3,7 @@
  * See docs/development/architecture.md#notifications.
  */
 import { createHash } from 'node:crypto';
-import { about, type AttentionItem } from '#shared/attention/item.ts';
+import { itemBase, type AttentionItem } from '#shared/attention/item.ts';
 import type { AttentionInput } from '#shared/attention/items.ts';
 import { awaitsRecord, OUTAGE_GRACE_MS, type Stop, unrecordedFailures } from '#shared/attention/trouble.ts';
 import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
@@ -130,7 +130,7 @@ function problemOf(item: AttentionItem): string {
 /** Returns the alarm that other workstations would raise about this one. It may be the shop's only workstation. */
 export const ownFailure = ({ id, name }: Readonly<{ id: string; name: string }>): Alarm => ({
   ...shopAlarm({
-    ...about('workstationDown', 'trouble', { type: 'workstation', id, name }),
+    ...itemBase('workstationDown', 'trouble', { type: 'workstation', id, name }),
     action: 'openShop',
   }),
   graceMs: 0,

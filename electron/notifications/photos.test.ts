@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { about } from '#shared/attention/item.ts';
+import { itemBase } from '#shared/attention/item.ts';
 import type { PrinterFault } from '#shared/contract/printer-status.ts';
 import type { Channel } from '#shared/domain/notifications/schema.ts';
 import { type Event, toMessage } from './messages.ts';
@@ -17,7 +17,7 @@ const PORTS: PhotoPorts = {
 async function sentForPause(fault: PrinterFault | null) {
   const printer = { id: 'X1', name: 'X1' };
   const item = {
-    ...about('paused', 'trouble', { type: 'printer', ...printer }),
+    ...itemBase('paused', 'trouble', { type: 'printer', ...printer }),
     action: 'resume',
     fault,
     print: null,

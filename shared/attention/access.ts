@@ -1,7 +1,7 @@
 /** The review that a restored shop waits for. */
 import type { Shop } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
-import { about, type AttentionItem, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, SHOP } from './item.ts';
 
 export const accessItems = (shop: Shop): AttentionItem[] =>
-  settingsOf(shop).accessHeld ? [{ ...about('accessHeld', 'task', SHOP), action: 'reviewAccess' }] : [];
+  settingsOf(shop).accessHeld ? [{ ...itemBase('accessHeld', 'task', SHOP), action: 'reviewAccess' }] : [];

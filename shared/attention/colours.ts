@@ -7,7 +7,7 @@ import type { Job, JobMaterial } from '../domain/model.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import { findPlate } from '../domain/parts/plates.ts';
 import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
-import { about, type ItemOf, SHOP } from './item.ts';
+import { itemBase, type ItemOf, SHOP } from './item.ts';
 import { otherShade } from '../domain/filaments/shades.ts';
 
 /** One question for each colour that the shop does not stock, if it stocks that material in another colour. */
@@ -32,7 +32,7 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
     return entry ? { job, id: `colour/${entry.material}/${entry.colour}`, entry } : [];
   });
   return [...Map.groupBy(waiting, ({ id }) => id)].map(([id, group]) => ({
-    ...about('colour', 'task', SHOP),
+    ...itemBase('colour', 'task', SHOP),
     id,
     action: 'allowAnyColour',
     material: group[0]?.entry.material ?? null,

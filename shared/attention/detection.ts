@@ -3,7 +3,7 @@ import { type PrinterStatus, WATCH_PROBLEMS } from '../contract/printer-status.t
 import { failureFinding } from '../domain/machines/status.ts';
 import type { Print, Shop } from '../domain/model.ts';
 import { hasOpenAlarm } from '../domain/prints/alarm-schema.ts';
-import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, type ItemOf, SHOP } from './item.ts';
 import { type PrinterFacts, summarisePrint } from './printer-facts.ts';
 
 /** The finished prints whose alarm nobody has answered, by printer. */
@@ -14,7 +14,7 @@ export const finishedWithAlarms = ({ prints }: Shop) =>
   );
 
 const alarmItem = ({ shop, subject }: PrinterFacts, print: Print, stage: ItemOf<'alarm'>['stage']) => ({
-  ...about('alarm', stage === 'finished' ? 'task' : 'trouble', subject),
+  ...itemBase('alarm', stage === 'finished' ? 'task' : 'trouble', subject),
   id: `alarm/${print.id}`,
   action: 'answerAlarm' as const,
   print: summarisePrint(shop, print),
@@ -65,7 +65,7 @@ export function unwatchedItems(shop: Shop, statuses: ReadonlyMap<string, Printer
       ({ controls, light }) => reason === 'dark' && controls.includes('set-light') && light !== true,
     );
     return {
-      ...about('unwatched', 'task', SHOP),
+      ...itemBase('unwatched', 'task', SHOP),
       id: `unwatched/${reason}`,
       action: reason === 'detector' ? 'openSettings' : lights.length > 0 ? 'lightOn' : 'openPrinters',
       reason,

@@ -8,7 +8,7 @@ import { needsReachAnswer, stopsShort } from '../domain/ejection/reach.ts';
 import { obstacleOf } from '../domain/ejection/rules.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { MINUTE_MS } from '../lib/time.ts';
-import { about, type ItemOf, type PrintSummary, type Subject } from './item.ts';
+import { itemBase, type ItemOf, type PrintSummary, type Subject } from './item.ts';
 
 /** Enough for a cancel macro to park the head. */
 const CANCEL_LIMIT_MS = MINUTE_MS;
@@ -42,7 +42,7 @@ export function overrunItem({
   const mayCancel = !cancelRequested && printer.connection?.commands === undefined;
   const halt = status.controls.includes('emergency-stop') ? 'emergencyStop' : 'openPrinter';
   return {
-    ...about('overrun', 'trouble', subject),
+    ...itemBase('overrun', 'trouble', subject),
     action: mayCancel ? 'cancel' : halt,
     of: isStuck ? 'ejection' : 'cancellation',
     print: running,
@@ -55,10 +55,10 @@ export function overrunItem({
  */
 export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach' | 'shortPush'> | null {
   if (printer.connection === null || !printer.selfClearing) return null;
-  if (stopsShort(printer)) return { ...about('shortPush', 'task', subject), action: 'editEjection' };
+  if (stopsShort(printer)) return { ...itemBase('shortPush', 'task', subject), action: 'editEjection' };
   const last = shop.prints.get(printer.connection.lastPrint);
   const isAwaited = printer.clears === null && last !== undefined && obstacleOf(last) === 'reachUnknown';
   const isAssumed = printer.clears === 'assumed' && printer.ejectSnippet === '';
   if (!needsReachAnswer(printer) && !isAwaited && !isAssumed) return null;
-  return { ...about('reach', 'task', subject), action: 'describeEjection' };
+  return { ...itemBase('reach', 'task', subject), action: 'describeEjection' };
 }

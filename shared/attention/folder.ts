@@ -5,7 +5,7 @@ import { missingFromPlate } from '../domain/jobs/files.ts';
 import { findPlate } from '../domain/parts/plates.ts';
 import { plateName } from '../domain/jobs/figures.ts';
 import type { LibraryFile, Shop } from '../domain/model.ts';
-import { about, type AttentionItem, type ItemOf, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, type ItemOf, SHOP } from './item.ts';
 import { returnedPlates } from '../domain/parts/returned-plates.ts';
 
 /** Why nothing is taken from a folder, or null. A workstation that is only switched off has an item of its own. */
@@ -26,7 +26,7 @@ export function folderItems({ watchedFolders, files, parts }: Shop, health: Heal
     const problem = folderProblem(folder, health);
     if (problem !== null)
       add({
-        ...about('folder', 'task', SHOP),
+        ...itemBase('folder', 'task', SHOP),
         id: `folder/${folder.id}`,
         action: 'openSettings',
         path,
@@ -34,7 +34,7 @@ export function folderItems({ watchedFolders, files, parts }: Shop, health: Heal
       });
     for (const { reason, ...source } of folder.rejected)
       add({
-        ...about('notImported', 'task', SHOP),
+        ...itemBase('notImported', 'task', SHOP),
         id: `notImported/${source.id}`,
         action: 'dismiss',
         source,
@@ -52,7 +52,7 @@ function unqueuedItem(file: LibraryFile, parts: Shop['parts']): AttentionItem {
   const { isQueued, objects } =
     returnedPlates({ parts }, file).find(({ index }) => index === plateIndex) ?? {};
   return {
-    ...about('notQueued', 'task', SHOP),
+    ...itemBase('notQueued', 'task', SHOP),
     id: `notQueued/${file.id}`,
     action: 'createJob',
     source: { id: file.id, name: plateName(file, plateIndex) },

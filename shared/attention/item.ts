@@ -495,7 +495,7 @@ export type ItemOf<K extends ItemKind> = Extract<AttentionItem, { kind: K }>;
 export const SHOP: Subject = { type: 'shop', id: '', name: '' };
 
 /** The fields that every item has, apart from its action. */
-export const about = <K extends ItemKind>(kind: K, severity: Severity, subject: Subject) => ({
+export const itemBase = <K extends ItemKind>(kind: K, severity: Severity, subject: Subject) => ({
   id: subject.id === '' ? kind : `${kind}/${subject.id}`,
   kind,
   severity,

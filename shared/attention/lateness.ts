@@ -8,7 +8,7 @@ import type { Shop } from '../domain/model.ts';
 import { isUnavailability } from '../domain/preflight/blockers.ts';
 import { byId } from '../domain/text.ts';
 import { getOrAdd } from '../lib/maps.ts';
-import { about, type AttentionItem, type Named, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, type Named, SHOP } from './item.ts';
 import type { Lateness } from './plan.ts';
 import { namedJob } from './printer-facts.ts';
 
@@ -71,7 +71,7 @@ export function withLateness(
     if (cause) delaysOf(cause).orders.push(named);
     else
       lateItems.push({
-        ...about('lateOrder', 'task', { type: 'order', ...named }),
+        ...itemBase('lateOrder', 'task', { type: 'order', ...named }),
         action: 'openOrder',
         lateMs,
         overdue,
@@ -85,7 +85,7 @@ export function withLateness(
     const cause = causeOf(id, obstacle);
     (cause ? delaysOf(cause).jobs : jobs).push(namedJob(shop, id));
   }
-  if (jobs.length > 0) lateItems.push({ ...about('late', 'task', SHOP), action: 'openJobs', jobs });
+  if (jobs.length > 0) lateItems.push({ ...itemBase('late', 'task', SHOP), action: 'openJobs', jobs });
 
   const withDelays = items.map((item): AttentionItem => {
     const delayed = delays.get(item);

@@ -7,7 +7,7 @@ import { uploadFormat } from '../domain/machines/sliced-for.ts';
 import { suggestModel } from '../domain/machines/suggested-model.ts';
 import type { Printer, Shop } from '../domain/model.ts';
 import { distinct } from '../lib/arrays.ts';
-import { about, type ItemOf } from './item.ts';
+import { itemBase, type ItemOf } from './item.ts';
 import { namedJob, subjectOf } from './printer-facts.ts';
 
 const MAX_SUGGESTIONS = 3;
@@ -52,7 +52,7 @@ export function modelItems(shop: Shop): ItemOf<'model'>[] {
     const isUnanswered = printer.model === UNKNOWN_MODEL && printer.connection?.identified !== false;
     if (candidates.length === 0 && !isUnanswered) return [];
     return {
-      ...about('model', candidates.length > 0 ? 'task' : 'notice', subjectOf(printer)),
+      ...itemBase('model', candidates.length > 0 ? 'task' : 'notice', subjectOf(printer)),
       action: 'setModel',
       suggestions: candidates.flatMap(([first]) => first?.suggestion ?? []),
       jobs: distinct(candidates.flat().map(({ job }) => job)).map((job) => namedJob(shop, job)),

@@ -10,7 +10,7 @@ import { nameAt } from '../domain/catalogue/option-names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { byId, sameText } from '../domain/text.ts';
 import { distinct, distinctBy, sumBy } from '../lib/arrays.ts';
-import { about, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
+import { itemBase, type AttentionItem, type Named, SHOP, type Subject } from './item.ts';
 
 const namedOrder = ({ id, customer }: Order): Named => ({ id, name: customer });
 const subjectOf = (order: Order): Subject => ({ type: 'order', ...namedOrder(order) });
@@ -31,7 +31,7 @@ export function orderItems(shop: Shop): AttentionItem[] {
     ...toCheck.map(checkOrderItem),
     ...(ready.length === 0
       ? []
-      : [{ ...about('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
+      : [{ ...itemBase('readyOrders', 'notice', SHOP), action: 'openOrders', orders: ready } as const]),
   ];
 }
 
@@ -50,7 +50,7 @@ function unansweredItems(shop: Shop, active: readonly Order[]): AttentionItem[] 
     ? []
     : [
         {
-          ...about('unanswered', 'task', SHOP),
+          ...itemBase('unanswered', 'task', SHOP),
           action: 'answer',
           names,
           withheld,
@@ -72,7 +72,7 @@ const whichRefundedItems = (order: Order): AttentionItem[] =>
         return { id: line.id, text: typed.join(', ') || line.name };
       });
       return {
-        ...about('whichRefunded', 'task', subjectOf(order)),
+        ...itemBase('whichRefunded', 'task', subjectOf(order)),
         id: `whichRefunded/${order.id}/${key}`,
         action: 'cancelUnit',
         count: units,
@@ -89,7 +89,7 @@ function checkOrderItem(order: Order): AttentionItem {
     sumBy(record?.items ?? [], ({ parts }) => countOf(parts));
   const returned = order.returns.find(({ at }) => at === order.shipments[0]?.at);
   return {
-    ...about('checkOrder', 'task', subjectOf(order)),
+    ...itemBase('checkOrder', 'task', subjectOf(order)),
     action: 'confirmOrder',
     cancelled: order.state === 'cancelled' && returned === undefined,
     shipped: partsIn(order.shipments[0]),
@@ -101,5 +101,5 @@ function missingPartsItems(shop: Shop, order: Order): AttentionItem[] {
   const count = sumBy(order.items, (item) => missingParts(shop, order, item));
   return count === 0
     ? []
-    : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
+    : [{ ...itemBase('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];
 }

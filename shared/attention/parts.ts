@@ -8,7 +8,7 @@ import type { Part } from '../domain/parts/schema.ts';
 import { type Demand, demandsOf, profilesOf, slicesToReview, slicingState } from '../domain/slicing/tasks.ts';
 import { bestStanding } from '../domain/slicing/workstations.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { about, type AttentionItem, type ItemOf, SHOP, type Subject } from './item.ts';
+import { itemBase, type AttentionItem, type ItemOf, SHOP, type Subject } from './item.ts';
 import { isWaiting, suggestionItems } from './same-part.ts';
 import { modelSubmission } from './submission.ts';
 import { newPlateItems } from './versions.ts';
@@ -46,7 +46,7 @@ function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
     const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
     if (!first || !state) return [];
     return {
-      ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
+      ...itemBase('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
       id: `toSlice/${key}`,
       action: state.code === 'review' ? 'review' : 'openPart',
       material: first.material,
@@ -78,7 +78,7 @@ function profileItems(
     )
       return [];
     return {
-      ...about('failedProfile', 'task', SHOP),
+      ...itemBase('failedProfile', 'task', SHOP),
       id: `failedProfile/${id}`,
       action: 'testProfile',
       profile: { id, name },
@@ -109,7 +109,7 @@ function quantityItems(shop: Shop): AttentionItem[] {
     const { file, plateIndex } = guessed;
     const source = { id: file.id, name: file.name };
     return {
-      ...about('quantity', 'task', subjectOf(part)),
+      ...itemBase('quantity', 'task', subjectOf(part)),
       action: 'setQuantity',
       source,
       plateIndex,

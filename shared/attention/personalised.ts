@@ -3,7 +3,7 @@ import type { Health } from '../contract/health.ts';
 import type { Shop } from '../domain/model.ts';
 import { textsFor } from '../domain/orders/own-parts.ts';
 import { fillState, unfilledIn } from '../domain/templates/tasks.ts';
-import { about, type ItemOf } from './item.ts';
+import { itemBase, type ItemOf } from './item.ts';
 import { onlineIn } from './parts.ts';
 
 export function personalisedItems(shop: Shop, health: Health | null): ItemOf<'toFill'>[] {
@@ -14,7 +14,7 @@ export function personalisedItems(shop: Shop, health: Health | null): ItemOf<'to
       const state = fillState(shop, unfilled, onlineIn(health));
       const subject = { type: 'order', id: order.id, name: order.customer } as const;
       return {
-        ...about('toFill', state.code === 'rendering' ? 'notice' : 'task', subject),
+        ...itemBase('toFill', state.code === 'rendering' ? 'notice' : 'task', subject),
         id: `toFill/${part.id}`,
         action: 'addFile',
         line: line.id,

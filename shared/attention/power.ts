@@ -2,7 +2,7 @@
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Printer } from '../domain/model.ts';
 import { isDueToShutdown, plugOf, shutdownOf } from '../domain/machines/power.ts';
-import { about, type AttentionItem, type Subject } from './item.ts';
+import { itemBase, type AttentionItem, type Subject } from './item.ts';
 
 /**
  * A printer that was switched off is expected to be offline or to report errors. This returns its status as `off`
@@ -27,9 +27,9 @@ export function plugItem(
   if (plug === null) return null;
   const problem = status?.plug?.problem ?? null;
   if (plug.shutdown?.phase === 'notUp')
-    return { ...about('plug', 'trouble', subject), action: 'openPrinter', reason: 'notUp', problem };
+    return { ...itemBase('plug', 'trouble', subject), action: 'openPrinter', reason: 'notUp', problem };
   const reason = problem ? 'problem' : plug.hadNoEffect ? 'noEffect' : null;
   // Work waits only if the printer cannot be switched on for it.
   const severity = plug.shutdown?.by === 'auto' ? 'task' : 'notice';
-  return reason && { ...about('plug', severity, subject), action: 'editPlug', reason, problem };
+  return reason && { ...itemBase('plug', severity, subject), action: 'editPlug', reason, problem };
 }

@@ -14,7 +14,7 @@ import { estimateOf } from '../domain/prints/duration.ts';
 import { emptyToolsOf } from '../domain/machines/status.ts';
 import { reportedContent } from '../domain/machines/slot-states.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
-import { about, type AttentionItem, type ItemOf } from './item.ts';
+import { itemBase, type AttentionItem, type ItemOf } from './item.ts';
 import { slotQuestions } from './slots.ts';
 import { namedJob, type PrinterFacts, subjectOf, summarisePrint } from './printer-facts.ts';
 
@@ -37,7 +37,7 @@ export function overdueItem({
     return null;
   const seconds = estimateOf(print, shop.jobs.get(print.job)) ?? Infinity;
   if (now < print.startedAt + seconds * 1_000) return null;
-  return { ...about('overdue', 'task', subject), action: 'finish', print: running };
+  return { ...itemBase('overdue', 'task', subject), action: 'finish', print: running };
 }
 
 export function plateItem({
@@ -53,7 +53,7 @@ export function plateItem({
   const block = printerBlock(asIfOn(printer), settingsOf(shop));
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
-    return { ...about('failures', 'trouble', subject), action: 'clearPlate', count: block.count };
+    return { ...itemBase('failures', 'trouble', subject), action: 'clearPlate', count: block.count };
   const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;
   if (state !== NEEDS_CLEARING && unconfirmed === null) return null;
   const next = agenda?.next.get(printer.id)?.job;
@@ -61,7 +61,7 @@ export function plateItem({
   const isNeeded = (tool: number) =>
     printer.slots === 1 || waiting?.materials.some((material) => material.tool === tool);
   return {
-    ...about(NEEDS_CLEARING, 'task', subject),
+    ...itemBase(NEEDS_CLEARING, 'task', subject),
     action: 'clearPlate',
     print: onPlate ? summarisePrint(shop, onPlate) : null,
     customers: onPlate ? customersOf(shop, onPlate) : [],
@@ -85,7 +85,11 @@ export function stackItem({ printer, subject }: PrinterFacts): AttentionItem | n
   const { selfClearing, connection, stackSize, platesLeft } = printer;
   if (!selfClearing || connection === null || stackSize === null) return null;
   if (platesLeft > Math.min(LOW_STACK, stackSize / 4)) return null;
-  return { ...about('stack', platesLeft === 0 ? 'task' : 'notice', subject), action: 'refill', platesLeft };
+  return {
+    ...itemBase('stack', platesLeft === 0 ? 'task' : 'notice', subject),
+    action: 'refill',
+    platesLeft,
+  };
 }
 
 /** Returns everything that a printer's next start lacks, apart from a clear plate. */
@@ -111,7 +115,7 @@ export function nextStepItems(facts: PrinterFacts): AttentionItem[] {
 function startItem({ shop, printer, subject, status, agenda }: PrinterFacts): AttentionItem | null {
   const start = agenda?.byHand.find((candidate) => candidate.printer === printer.id);
   if (start === undefined || printer.state !== 'ready' || status?.state === 'busy') return null;
-  return { ...about('start', 'task', subject), action: 'start', job: namedJob(shop, start.job) };
+  return { ...itemBase('start', 'task', subject), action: 'start', job: namedJob(shop, start.job) };
 }
 
 function waitingItem(
@@ -121,7 +125,7 @@ function waitingItem(
   const { action } = ruleOf(wait);
   if (isBrief || action === null || action === 'listed') return null;
   return {
-    ...about('waiting', 'task', subject),
+    ...itemBase('waiting', 'task', subject),
     action,
     job: namedJob(shop, job),
     wait,
@@ -137,7 +141,7 @@ function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): Att
     return { ...load, name: filament ? productName(filament) : load.spool };
   });
   return {
-    ...about('spoolChange', 'task', subjectOf(printer)),
+    ...itemBase('spoolChange', 'task', subjectOf(printer)),
     action: loads.every(({ link }) => link) ? 'linkSpool' : 'changeSpool',
     job: namedJob(shop, change.job),
     loads,
@@ -170,5 +174,5 @@ export function slotsItem(
     .sort((a, b) => Number(a.reason === 'unlinked') - Number(b.reason === 'unlinked'));
   if (slots.length === 0) return null;
   const severity = slots.every(({ reason }) => reason === 'unlinked') ? 'notice' : 'task';
-  return { ...about('slots', severity, subject), action: 'linkSpool', slots };
+  return { ...itemBase('slots', severity, subject), action: 'linkSpool', slots };
 }

@@ -6,7 +6,7 @@ import { SETUP_PROBLEMS } from '../domain/printers/connection-schema.ts';
 import { standingFault } from '../domain/machines/status.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
-import { about, type AttentionItem, type ItemOf } from './item.ts';
+import { itemBase, type AttentionItem, type ItemOf } from './item.ts';
 import { namedJob, type PrinterFacts, summarisePrint } from './printer-facts.ts';
 
 /** The connection problems that do not end by themselves. Any other may only mean that the printer is switched off. */
@@ -27,7 +27,7 @@ export function faultItem({
   const fault = printer.fault ?? reportedFault(status) ?? null;
   if (fault === null && status?.state !== 'error') return null;
   return {
-    ...about('fault', 'trouble', subject),
+    ...itemBase('fault', 'trouble', subject),
     action: printer.fault ? 'release' : 'openPrinter',
     fault,
     print: running ?? (onPlate?.outcome === 'failed' ? summarisePrint(shop, onPlate) : null),
@@ -49,7 +49,7 @@ export function unknownOutcomeItem({ shop, printer, subject, running }: PrinterF
   const attempt = shop.prints.get(printer.print)?.attempt;
   if (attempt?.state !== 'unknown' || running === null) return null;
   const { reason } = attempt;
-  return { ...about('unknownOutcome', 'trouble', subject), action: 'settle', reason, print: running };
+  return { ...itemBase('unknownOutcome', 'trouble', subject), action: 'settle', reason, print: running };
 }
 
 export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionItem | null {
@@ -66,7 +66,7 @@ export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionIte
   if (runout && feed && !feed.isFresh) {
     const { slot, from } = feed;
     return {
-      ...about('runout', 'trouble', subject),
+      ...itemBase('runout', 'trouble', subject),
       action: 'replaceSpool',
       fault: runout,
       print,
@@ -76,15 +76,16 @@ export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionIte
   }
   if (hasFault) return null;
   if (isAsking)
-    return { ...about('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
+    return { ...itemBase('question', 'trouble', subject), action: 'openPrinter', text: busyWith.text, print };
   const [fault = null] = faults;
-  if (state === 'paused') return { ...about('paused', 'trouble', subject), action: 'resume', fault, print };
+  if (state === 'paused')
+    return { ...itemBase('paused', 'trouble', subject), action: 'resume', fault, print };
   const problem = state === 'idle' ? (status.problem ?? storageProblem(status)) : null;
   // An automatic printer's problem matters once a job waits, and the planner then reports it.
   if (problem === null || isAutomatic(printer) || !settingsOf(shop).printerControl) return null;
   // The item for the failed start already names this problem.
   if (problem.code === printer.connection?.failure?.code) return null;
-  return { ...about('notReady', 'notice', subject), action: 'openPrinter', problem };
+  return { ...itemBase('notReady', 'notice', subject), action: 'openPrinter', problem };
 }
 
 function offlineItem(
@@ -99,7 +100,7 @@ function offlineItem(
   const isTrouble = isPrinting || LASTING_PROBLEMS.has(problem.code);
   if (!isTrouble && newAddress === null) return null;
   return {
-    ...about('offline', isTrouble ? 'trouble' : 'task', subject),
+    ...itemBase('offline', isTrouble ? 'trouble' : 'task', subject),
     action: problem.code === 'duplicate' && !isPrinting ? 'retire' : 'reconnect',
     problem,
     newAddress,
@@ -111,7 +112,12 @@ export function notStartedItem({ shop, printer, subject }: PrinterFacts): Attent
   const failure = printer.connection?.failure;
   if (!failure || failure.code === 'printFailed') return null;
   const { job, ...reason } = failure;
-  return { ...about('notStarted', 'trouble', subject), action: 'dismiss', reason, job: namedJob(shop, job) };
+  return {
+    ...itemBase('notStarted', 'trouble', subject),
+    action: 'dismiss',
+    reason,
+    job: namedJob(shop, job),
+  };
 }
 
 /** Returns an item for a failed print on the plate, or for a cancelled one whose job is still open. */
@@ -121,7 +127,7 @@ export function failedItem({ shop, subject, status, onPlate }: PrinterFacts): At
   const job = shop.jobs.get(onPlate.job);
   if (outcome !== 'failed' && !(outcome === 'cancelled' && job?.completedAt === null)) return null;
   return {
-    ...about('failed', outcome === 'failed' ? 'trouble' : 'task', subject),
+    ...itemBase('failed', outcome === 'failed' ? 'trouble' : 'task', subject),
     action: 'reprint',
     outcome,
     reason: failureReason || faultDetail(status?.faults[0]),

@@ -9,7 +9,7 @@ import { usageQuestions } from '../domain/prints/questions.ts';
 import { byId } from '../domain/text.ts';
 import { finishedAlarmItems, finishedWithAlarms, unwatchedItems, withRunningAlarm } from './detection.ts';
 import { overrunItem, reachItem } from './ejection.ts';
-import { about, type AttentionItem, type ItemKind, type ItemOf, type Named, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, type ItemKind, type ItemOf, type Named, SHOP } from './item.ts';
 import { allowForShutdown, plugItem } from './power.ts';
 import { oldVersionItem } from './versions.ts';
 import { type PrinterFacts, runningOn, subjectOf, summarisePrint } from './printer-facts.ts';
@@ -64,7 +64,7 @@ export function printerItems(
       unreachable.push({ id, name });
   }
   if (unreachable.length > 0)
-    items.push({ ...about('unreachable', 'notice', SHOP), action: 'openPrinters', printers: unreachable });
+    items.push({ ...itemBase('unreachable', 'notice', SHOP), action: 'openPrinters', printers: unreachable });
   return [...items, ...unwatchedItems(shop, statuses), ...usageItems(shop), ...maintenanceItems(shop, now)];
 }
 
@@ -82,7 +82,7 @@ function itemsOf(facts: PrinterFacts): AttentionItem[] {
     plugItem(printer, subject, facts.status),
   ].filter((item) => item !== null);
   if (printer.connection?.identityInDoubt)
-    items.push({ ...about('identity', 'trouble', subject), action: 'recognise' });
+    items.push({ ...itemBase('identity', 'trouble', subject), action: 'recognise' });
   // A printer with one of these problems cannot start anything, so its next steps are not listed yet.
   const isDuplicate = items.some(({ action }) => action === 'retire');
   if (isDuplicate || hasKind(items, 'fault', 'identity', 'unknownOutcome')) return items;
@@ -120,7 +120,7 @@ function usageItems(shop: Shop): AttentionItem[] {
     const question = first && usageQuestions(first).at(-1);
     if (!printer || !first || !question) return [];
     return {
-      ...about('usage', question === 'outcome' ? 'task' : 'notice', subjectOf(printer)),
+      ...itemBase('usage', question === 'outcome' ? 'task' : 'notice', subjectOf(printer)),
       action: 'checkPrint',
       print: summarisePrint(shop, first),
       question,
@@ -134,7 +134,7 @@ function maintenanceItems(shop: Shop, now: number): AttentionItem[] {
     const printer = shop.printers.get(printerId);
     if (printer === undefined) return [];
     return {
-      ...about('maintenance', 'notice', subjectOf(printer)),
+      ...itemBase('maintenance', 'notice', subjectOf(printer)),
       id: `maintenance/${id}`,
       action: 'completeTask',
       task: { id, name },

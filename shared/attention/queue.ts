@@ -11,7 +11,7 @@ import { failureHold } from '../domain/preflight/automatic.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { viewJob } from '../domain/jobs/figures.ts';
 import { undecidedOf } from '../domain/orders/undecided.ts';
-import { about, type AttentionItem, type Severity, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, type Severity, SHOP } from './item.ts';
 import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printer-facts.ts';
 import { jobSubmission } from './submission.ts';
@@ -26,7 +26,9 @@ export function queueItems(
   const open = [...shop.jobs.values()].filter(({ completedAt }) => completedAt === null);
   const jobsItem = (kind: 'unfit' | 'held', severity: Severity, ids: readonly string[] = []) => {
     const jobs = ids.filter((id) => shop.jobs.get(id)?.completedAt === null).map((id) => namedJob(shop, id));
-    return jobs.length === 0 ? [] : [{ ...about(kind, severity, SHOP), action: 'openJobs', jobs } as const];
+    return jobs.length === 0
+      ? []
+      : [{ ...itemBase(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
   // A job that is being cancelled is held until its printers have stopped.
   const beingCancelled = new Set(
@@ -40,12 +42,12 @@ export function queueItems(
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
     ...open.filter(awaitsApproval).map((job): AttentionItem => ({
-      ...about('approval', 'task', { type: 'job', id: job.id, name: viewJob(shop, job).name }),
+      ...itemBase('approval', 'task', { type: 'job', id: job.id, name: viewJob(shop, job).name }),
       action: 'approve',
       customer: job.customer,
       submission: jobSubmission(shop, viewJob(shop, job)),
     })),
-    ...(plan.hasFailed ? [{ ...about('noForecast', 'task', SHOP), action: 'wait' } as const] : []),
+    ...(plan.hasFailed ? [{ ...itemBase('noForecast', 'task', SHOP), action: 'wait' } as const] : []),
     ...jobsItem(
       'unfit',
       'task',
@@ -76,7 +78,7 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   if (order && undecidedOf(order).length > 0) return [];
   const cause = failureHold(job, settingsOf(shop)) ?? { code: job.heldBy === null ? 'held' : 'stopped' };
   return {
-    ...about('held', 'task', subjectOf(printer)),
+    ...itemBase('held', 'task', subjectOf(printer)),
     action: 'release',
     jobs: [namedJob(shop, jobId)],
     cause,
@@ -96,17 +98,17 @@ function stockItems(shop: Shop, { stock }: AttentionPlan, now: number): Attentio
   const parts = low.map(({ part: { id, name } }) => ({ id, name }));
   if (filaments.length + shortages.length + parts.length === 0) return [];
   const severity = shortages.length > 0 || low.some(({ free }) => free < 0) ? 'task' : 'notice';
-  return [{ ...about('stock', severity, SHOP), action: 'reorder', filaments, shortages, parts }];
+  return [{ ...itemBase('stock', severity, SHOP), action: 'reorder', filaments, shortages, parts }];
 }
 
 function settingsItems(shop: Shop): AttentionItem[] {
   const { dispatchPaused, printerControl, staffedHours, staffedHoursSet } = settingsOf(shop);
   const items: AttentionItem[] = [];
   if (!printerControl && [...shop.printers.values()].some(({ connection }) => connection !== null))
-    items.push({ ...about('controlOff', 'notice', SHOP), action: 'enableControl' });
-  if (dispatchPaused) items.push({ ...about('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
+    items.push({ ...itemBase('controlOff', 'notice', SHOP), action: 'enableControl' });
+  if (dispatchPaused) items.push({ ...itemBase('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
   // The hours matter only once a finish time is promised to someone.
   if (!staffedHoursSet && staffedHours.length === 0 && hasDueJobs(shop))
-    items.push({ ...about('staffedHours', 'task', SHOP), action: 'setHours' });
+    items.push({ ...itemBase('staffedHours', 'task', SHOP), action: 'setHours' });
   return items;
 }

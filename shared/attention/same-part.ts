@@ -18,7 +18,7 @@ import {
   withoutPrinter,
 } from '../domain/parts/suggestions.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { about, type ItemOf } from './item.ts';
+import { itemBase, type ItemOf } from './item.ts';
 import {
   isOrderedOrSold,
   mayBeVersion,
@@ -74,7 +74,7 @@ function replacedPlateItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): 
   ];
   return [
     {
-      ...about('samePart', 'task', { type: 'part', id, name }),
+      ...itemBase('samePart', 'task', { type: 'part', id, name }),
       id: `samePart/${id}/replaced`,
       action: 'merge',
       parts: [id],
@@ -129,7 +129,7 @@ function suggestionItem(
   ];
   const { files, models: printerModels } = filesAndModels(added);
   return {
-    ...about('samePart', isTask ? 'task' : 'notice', { type: 'part', id, name }),
+    ...itemBase('samePart', isTask ? 'task' : 'notice', { type: 'part', id, name }),
     ...(models.length > 0 && { id: `samePart/${id}/model` }),
     action: 'merge',
     parts: parts.map((part) => part.id),

@@ -4,7 +4,7 @@ import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { printsUnpaid } from '../domain/stores/payment.ts';
 import { hostOf, NoticeReason, type Store } from '../domain/stores/schema.ts';
 import { MINUTE_MS } from '../lib/time.ts';
-import { about, type AttentionItem, type Subject } from './item.ts';
+import { itemBase, type AttentionItem, type Subject } from './item.ts';
 
 /** Other problems are listed only after this long, since no order is lost during an outage. */
 const GRACE_MS = 10 * MINUTE_MS;
@@ -18,20 +18,20 @@ function itemsOf(store: Store, settings: Settings, now: number): AttentionItem[]
   const subject: Subject = { type: 'store', id, name: hostOf(store) };
   const items: AttentionItem[] = [];
   if (problem !== null && (LASTING.includes(problem.code) || now - problem.since >= GRACE_MS))
-    items.push({ ...about('store', 'task', subject), action: 'openSettings', failure: problem });
+    items.push({ ...itemBase('store', 'task', subject), action: 'openSettings', failure: problem });
   if (orderRefsToImport === null && preexistingOrderRefs?.length)
     items.push({
-      ...about('earlierOrders', 'task', subject),
+      ...itemBase('earlierOrders', 'task', subject),
       action: 'chooseOrders',
       count: preexistingOrderRefs.length,
     });
   if (missed !== null)
-    items.push({ ...about('missedOrders', 'task', subject), action: 'dismiss', ...missed });
+    items.push({ ...itemBase('missedOrders', 'task', subject), action: 'dismiss', ...missed });
   const open = notices.filter(({ dismissed }) => !dismissed);
   for (const [method, waiting] of Map.groupBy(open, (notice) => notice.method))
     if (method !== undefined && printsUnpaid(settings, method) === undefined)
       items.push({
-        ...about('paymentMethod', 'task', subject),
+        ...itemBase('paymentMethod', 'task', subject),
         id: `paymentMethod/${id}/${method}`,
         action: 'answerPayment',
         method,
@@ -41,7 +41,7 @@ function itemsOf(store: Store, settings: Settings, now: number): AttentionItem[]
     const orders = open.filter((notice) => notice.reason === reason).map(named);
     if (orders.length > 0)
       items.push({
-        ...about('storeOrders', 'task', subject),
+        ...itemBase('storeOrders', 'task', subject),
         id: `storeOrders/${id}/${reason}`,
         action: 'dismiss',
         reason,

@@ -19,7 +19,7 @@ import { isScrappedVersion, isSamePlate, type Part } from '../domain/parts/schem
 import { isSameSetup, type Match, platesIfCurrent } from '../domain/parts/suggestions.ts';
 import { profilesOf } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { about, type ItemOf, type PrintSummary } from './item.ts';
+import { itemBase, type ItemOf, type PrintSummary } from './item.ts';
 
 export type Records = StockRecords;
 
@@ -96,7 +96,7 @@ export function oldVersionItem(
   // Other orders need the rest of a mixed plate.
   if (part === undefined || print.members.length > 1 || !isScrappedVersion(part)) return null;
   return {
-    ...about('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
+    ...itemBase('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
     action: print.attempt === null ? 'cancel' : 'stop',
     print: summary,
     toDiscard: isOwned(job) ? print.parts : 0,
@@ -162,7 +162,7 @@ export function newPlateItems(shop: Shop): ItemOf<'newPlates'>[] {
     const models = distinct(lacking.flatMap(({ file }) => file.printerModel ?? []));
     if (models.length === 0) return [];
     return {
-      ...about('newPlates', 'task', { type: 'part', id: part.id, name: part.name }),
+      ...itemBase('newPlates', 'task', { type: 'part', id: part.id, name: part.name }),
       action: 'openPart',
       models,
     };

@@ -1,7 +1,7 @@
 /** The items about the workstations: a read-only shop, one that is down, their warnings and requests to join. */
 import { isOffline, isSerious, unwrapWarning } from '../contract/health-messages.ts';
 import type { Health, Member } from '../contract/health.ts';
-import { about, type AttentionItem, SHOP } from './item.ts';
+import { itemBase, type AttentionItem, SHOP } from './item.ts';
 
 export function workstationItems({
   mode,
@@ -13,11 +13,15 @@ export function workstationItems({
   const items: AttentionItem[] = [];
   // A workstation that is rejoining shows a banner, and needs no item as well.
   if (mode === 'readOnly' && !warnings.some(({ code }) => code === 'rejoining'))
-    items.push({ ...about('readOnly', 'trouble', SHOP), action: 'openShop', waitingFor });
+    items.push({ ...itemBase('readOnly', 'trouble', SHOP), action: 'openShop', waitingFor });
   for (const { id, name, leaving, voter, pinned } of mode === 'starting' ? [] : members.filter(isOffline))
     if (!leaving)
       items.push({
-        ...about('workstationDown', voter || pinned ? 'trouble' : 'task', { type: 'workstation', id, name }),
+        ...itemBase('workstationDown', voter || pinned ? 'trouble' : 'task', {
+          type: 'workstation',
+          id,
+          name,
+        }),
         action: 'openShop',
       });
   const self = members.find((member) => member.self);
@@ -28,7 +32,7 @@ export function workstationItems({
     if (warning.code === 'rejoining') continue;
     if (warning.code === 'channelFailing') {
       const id = `channel/${warning.id}`;
-      items.push({ ...about('warning', 'task', SHOP), id, action: 'openSettings', warning });
+      items.push({ ...itemBase('warning', 'task', SHOP), id, action: 'openSettings', warning });
       continue;
     }
     // A shop that is read-only until an update already says which workstation needs it.
@@ -39,19 +43,19 @@ export function workstationItems({
     }
     const key = 'id' in warning ? warning.id : 'name' in warning ? warning.name : '';
     items.push({
-      ...about('warning', isSerious(warning) ? 'trouble' : 'task', subject),
+      ...itemBase('warning', isSerious(warning) ? 'trouble' : 'task', subject),
       id: ['warning', subject.id, warning.code, key].filter(Boolean).join('/'),
       action: 'openShop',
       warning,
     });
   }
   for (const { id, name } of membership?.requests ?? [])
-    items.push({ ...about('joinRequest', 'task', { type: 'workstation', id, name }), action: 'admit' });
+    items.push({ ...itemBase('joinRequest', 'task', { type: 'workstation', id, name }), action: 'admit' });
   return items;
 }
 
 const outdatedItem = ({ id, name }: Member): AttentionItem => ({
-  ...about('warning', 'task', { type: 'workstation', id, name }),
+  ...itemBase('warning', 'task', { type: 'workstation', id, name }),
   id: `warning/${id}/peerOutdated`,
   action: 'openShop',
   warning: { code: 'peerOutdated', names: [name] },

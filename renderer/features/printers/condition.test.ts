@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { about } from '#shared/attention/item.ts';
+import { itemBase } from '#shared/attention/item.ts';
 import { attentionItems } from '#shared/attention/items.ts';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
@@ -108,7 +108,7 @@ it('lets a question about the records colour only an idle printer', () => {
 
 it('mentions the plate while a spool change comes first', () => {
   const change = {
-    ...about('spoolChange', 'task', { type: 'printer', id: '', name: '' }),
+    ...itemBase('spoolChange', 'task', { type: 'printer', id: '', name: '' }),
     ...({ action: 'changeSpool', job: { id: 'J-1', name: 'lid.gcode' } } as const),
     loads: [{ spool: 'S1', name: 'PLA Red', slot: 1, replaces: null }],
     otherColour: false,
@@ -124,7 +124,7 @@ it('mentions the plate while a spool change comes first', () => {
 
 it('mentions the plate while an empty stack comes first', () => {
   const empty = {
-    ...about('stack', 'task', { type: 'printer', id: '', name: '' }),
+    ...itemBase('stack', 'task', { type: 'printer', id: '', name: '' }),
     ...({ action: 'refill', platesLeft: 0 } as const),
   };
   expect(describePrinter('E-plate', [empty])).toMatchObject({

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { about, type AttentionItem } from '#shared/attention/item.ts';
+import { itemBase, type AttentionItem } from '#shared/attention/item.ts';
 import { countRows } from '#shared/attention/rows.ts';
 import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';
 
 const printer = (id: string) => ({ type: 'printer', id, name: id }) as const;
 const plate = (id: string): AttentionItem => ({
-  ...about('plate', 'task', printer(id)),
+  ...itemBase('plate', 'task', printer(id)),
   action: 'clearPlate',
   print: null,
   customers: [],
@@ -21,12 +21,12 @@ const plate = (id: string): AttentionItem => ({
   next: null,
 });
 const start = (id: string): AttentionItem => ({
-  ...about('start', 'task', printer(id)),
+  ...itemBase('start', 'task', printer(id)),
   action: 'start',
   job: { id: 'J', name: 'J' },
 });
 const doubt = (id: string): AttentionItem => ({
-  ...about('identity', 'trouble', printer(id)),
+  ...itemBase('identity', 'trouble', printer(id)),
   action: 'recognise',
 });
 
