@@ -12,11 +12,10 @@ export const DETECTOR_PATH = '/api/v2/detector';
 export const DETECTOR_TESTS_PATH = '/api/v2/detector-tests';
 
 /** A bare host gets PrintGuard's own port, and a route copied from its docs is dropped. */
-const baseOf = (text: string) =>
-  normaliseAddress(
-    HTTP_ADDRESS,
-    /^[\w.-]+$/.test(text) ? `${text}:8000` : text.replace(/\/api\/v1(\/classify)?\/?$/, ''),
-  );
+function baseOf(text: string): string | null {
+  const base = text.replace(/(\/api\/v1(\/classify)?)?\/?$/, '');
+  return normaliseAddress(HTTP_ADDRESS, /^([\w.-]+|\[.+\])$/.test(base) ? `${base}:8000` : base);
+}
 
 export const DetectorConnection = z.strictObject({
   url: requiredLine(500)
@@ -27,6 +26,7 @@ export const DetectorConnection = z.strictObject({
     .overwrite((text) => baseOf(text) ?? text)
     .meta({ description: "The PrintGuard server's address. A bare host name means port 8000." }),
   token: line(500)
+    .overwrite((text) => text.replace(/^(authorization: *)?bearer +/i, ''))
     .regex(/^[!-~]*$/, 'must be a token as PrintGuard shows it')
     .default('')
     .meta({ description: 'A token with the scope `read`. Empty if the server has issued none.' }),

@@ -108,8 +108,21 @@ it.each([
   [' nas:9000/ ', 'http://nas:9000'],
   ['https://nas/guard/api/v1/classify', 'https://nas/guard'],
   ['http://ada:password@nas', undefined],
+  [' 192.168.1.20/ ', 'http://192.168.1.20:8000'],
+  ['nas/api/v1/classify', 'http://nas:8000'],
+  ['[fd00::20]', 'http://[fd00::20]:8000'],
+  ['http://nas:8000/#/settings', 'http://nas:8000'],
   ['http://nas/?token=pg_secret', undefined],
   ['ftp://nas', undefined],
 ])('reads the address "%s" as %s', (url, expected) => {
   expect(DetectorConnection.safeParse({ url }).data?.url).toBe(expected);
+});
+
+it.each([
+  [' pg_secret\r\n', 'pg_secret'],
+  ['Bearer pg_secret', 'pg_secret'],
+  ['Authorization: bearer  pg_secret', 'pg_secret'],
+  ['pg_sec\nret', undefined],
+])('reads the token %j as %s', (token, expected) => {
+  expect(DetectorConnection.safeParse({ url: 'nas', token }).data?.token).toBe(expected);
 });
