@@ -22,6 +22,7 @@ function setUp(count = 1) {
     answer: 0.1 as number | DetectorProblem,
     scoreMs: 0,
     hasMajority: true,
+    diskMs: 0,
     scoring: 0,
     mostScoring: 0,
   };
@@ -49,7 +50,7 @@ function setUp(count = 1) {
         scored.push(textOf(picture));
         return world.answer;
       },
-      keepPhoto: (_, picture) => Promise.resolve(photos.push(textOf(picture))),
+      keepPhoto: (_, picture) => delay(world.diskMs).then(() => photos.push(textOf(picture))),
       submit(command) {
         if (!world.hasMajority) return Promise.reject(new Error('no majority'));
         commands.push(command.type);
@@ -129,6 +130,13 @@ it('shows an alarm without a majority, and records it later', async () => {
   world.hasMajority = true;
   await pass(1);
   expect(alarm()).toMatchObject({ photoAt: 1 });
+});
+
+it('shows an alarm while its picture waits for a disk that hangs', async () => {
+  const { world, state } = setUp();
+  Object.assign(world, { answer: 0.9, diskMs: 600_000 });
+  await pass(40);
+  expect(state()).toBe('alarm');
 });
 
 it.each([

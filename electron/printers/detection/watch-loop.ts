@@ -175,6 +175,8 @@ export class WatchLoop {
     if (typeof result !== 'number' || !this.#isCurrent(watched)) return;
     watched.scores = [...watched.scores, result].slice(-WINDOW);
     if (isAlarming(watched.scores)) {
+      // The status shows the alarm even if the disk hangs.
+      watched.alarm = { photoAt: null };
       watched.alarm = { photoAt: await this.#ports.keepPhoto(watched.print, picture) };
       await this.#raise(watched);
     }
