@@ -40,8 +40,7 @@ export function printerItems(
     const running = runningOn(shop, printer);
     // The status also changes in a read-only shop, where a new print is not recorded.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
-    if (printer.retired) continue;
-    const onPlate = state === NEEDS_CLEARING && !isPrinting ? lastPrints.get(id) : undefined;
+    const onPlate = state === NEEDS_CLEARING && !isPrinting && !printer.retired ? lastPrints.get(id) : undefined;
     const facts = {
       shop,
       printer,
@@ -54,6 +53,7 @@ export function printerItems(
       now,
     };
     items.push(...finishedAlarmItems(facts, alarmed.get(id)));
+    if (printer.retired) continue;
     if (state === 'maintenance' && !isPrinting) {
       items.push(...maintenanceFault(facts));
       continue;

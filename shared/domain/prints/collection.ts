@@ -35,8 +35,11 @@ function isOnPlate(draft: Draft, print: Print): boolean {
   return !draft.all('prints').some((other) => follows(other) && !isUndoneStart(other));
 }
 
-/** Parts that may be spaghetti do not count before a person has looked, even if they have left the plate. */
-const awaitsVerdict = (print: Print) => print.outcome === 'done' && hasOpenAlarm(print);
+/**
+ * Parts that may be spaghetti do not count before a person has looked, even if they have left the plate, or an answer
+ * was undone. Pass only a live print, since Today cannot ask about an archived one.
+ */
+const awaitsVerdict = (print: Print | undefined) => print?.outcome === 'done' && hasOpenAlarm(print);
 
 /**
  * Sets `collectedAt` once the printer no longer waits to have a print cleared, whatever has ended the wait. Only an undo
@@ -63,8 +66,10 @@ export function collectPrints(draft: Draft, isUndo: boolean): void {
     const job = draft.getLiveOrArchived('jobs', print?.job);
     if (print === undefined) continue;
     const isDue = print.outcome !== 'running' && job !== undefined && isOwned(job);
-    const isWaiting = () => awaitsVerdict(print) || isOnPlate(draft, print);
-    const collectedAt = isDue ? (print.collectedAt ?? (isWaiting() ? null : draft.at)) : null;
+    const collectedAt =
+      isDue && !awaitsVerdict(draft.get('prints', id))
+        ? (print.collectedAt ?? (isOnPlate(draft, print) ? null : draft.at))
+        : null;
     if (collectedAt !== print.collectedAt) storePrint(draft, { ...print, collectedAt });
   }
 }
