@@ -40,7 +40,13 @@ const STEPS = {
   callGood: [1, (_, id) => ({ type: 'print.correct', id, outcome: 'done' })],
   reject: [
     2,
-    (shop, print) => ({ type: 'job.reject', id: shop.prints.get(print)?.job ?? 'none', print, parts: 1, reason: 'Warped' }),
+    (shop, print) => ({
+      type: 'job.reject',
+      id: shop.prints.get(print)?.job ?? 'none',
+      print,
+      parts: 1,
+      reason: 'Warped',
+    }),
   ],
   undo: [4, (shop) => ({ type: 'activity.undo', id: shop.lastActivity() })],
   cancelOrder: [1, () => ({ type: 'order.cancel', id: 'A' })],

@@ -53,6 +53,21 @@ it('does not resume a print that a person has paused', () => {
   expect(items({ state: 'paused' })).toMatchObject([{ kind: 'alarm', resumes: false }, { kind: 'paused' }]);
 });
 
+it('does not take a later pause for a change of filament for its own', () => {
+  shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true }, ALARM);
+  const paused = items({ state: 'paused', faults: [{ kind: 'filament', code: '', text: '' }] });
+  expect(paused).toMatchObject([{ kind: 'alarm', resumes: false }, { kind: 'paused' }]);
+});
+
+it('says that the printer did not pause, and leaves a later pause to whoever made it', () => {
+  shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true }, ALARM);
+  shop.do({ type: 'print.notePause', print: 'P-0001', pause: 'failed' });
+  expect(items({}).map((item) => formatItem(ENGLISH, item).detail)).toEqual([
+    expect.stringContaining('could not be paused'),
+  ]);
+  expect(items({ state: 'paused' })).toMatchObject([{ stage: 'paused', resumes: false }, { kind: 'paused' }]);
+});
+
 it("is the same item for a printer's own finding, before and after it is recorded", () => {
   const before = items({ state: 'paused', faults });
   expect(before).toMatchObject([{ kind: 'alarm', finding: 'spaghetti', resumes: true }]);
@@ -73,6 +88,11 @@ it("asks about a finished print's parts for as long as they are not counted", ()
   expect(items({ state: 'idle' })).toMatchObject([{ kind: 'alarm', severity: 'task', stage: 'finished' }]);
   shop.do(DISMISS);
   expect(kinds({ state: 'idle' })).toEqual([]);
+});
+
+it('still asks about the parts once their printer is retired', () => {
+  shop.do(ALARM).do(report().end('done')).do({ type: 'printer.retire', id: 'P1' });
+  expect(kinds({ state: 'idle' })).toEqual(['alarm']);
 });
 
 it('has one item for a dead detector, and offers the light for a dark camera', () => {

@@ -43,12 +43,16 @@ export function withRunningAlarm(
   const { alarm, attempt } = print;
   const isPaused = status?.state === 'paused';
   const finding = isPaused ? failureFinding(status) : undefined;
-  const isOwnPause = reported?.kind === 'paused' && (finding !== undefined || Boolean(alarm?.pause));
+  const mayHavePaused = alarm?.pause === 'due' || alarm?.pause === 'done';
+  const isOwnPause =
+    reported?.kind === 'paused' &&
+    (finding !== undefined || (mayHavePaused && reported.fault?.kind !== 'filament'));
   const others = isOwnPause ? [] : [reported];
   if (alarm?.verdict === 'failed' && attempt?.cancelRequested) return others;
   const isOpen = alarm ? alarm.verdict === null : finding !== undefined || status?.watch?.state === 'alarm';
   if (!isOpen) return [reported];
-  const item = alarmItem(facts, print, isPaused ? 'paused' : 'printing');
+  const unpaused = alarm?.pause === 'failed' ? 'pauseFailed' : 'printing';
+  const item = alarmItem(facts, print, isPaused ? 'paused' : unpaused);
   return [{ ...item, finding: item.finding ?? finding ?? null, resumes: isOwnPause }, ...others];
 }
 

@@ -96,7 +96,7 @@ export const ITEM_SCHEMAS = [
     {
       print: PrintSummary,
       finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
-      stage: z.enum(['printing', 'paused', 'finished']),
+      stage: z.enum(['printing', 'pauseFailed', 'paused', 'finished']),
       resumes: z
         .boolean()
         .meta({ description: 'It is paused for this alarm, so a false one needs `resume`.' }),

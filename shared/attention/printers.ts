@@ -40,7 +40,8 @@ export function printerItems(
     const running = runningOn(shop, printer);
     // The status also changes in a read-only shop, where a new print is not recorded.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
-    const onPlate = state === NEEDS_CLEARING && !isPrinting && !printer.retired ? lastPrints.get(id) : undefined;
+    const onPlate =
+      state === NEEDS_CLEARING && !isPrinting && !printer.retired ? lastPrints.get(id) : undefined;
     const facts = {
       shop,
       printer,

@@ -29,7 +29,7 @@ import { changeSpool } from './printers/continue-print.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { importHistory, markHistory } from './prints/history.ts';
 import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
-import { claimPause, dismissAlarm, noteWatched, raiseAlarm } from './prints/alarms.ts';
+import { dismissAlarm, notePause, noteWatched, raiseAlarm } from './prints/alarms.ts';
 import { notePhoto } from './prints/photo.ts';
 import { rejectParts } from './prints/rejects.ts';
 import { scanFile } from './prints/scan.ts';
@@ -358,7 +358,7 @@ const INTERNAL_COMMANDS = {
   'print.photo': notePhoto,
   'print.watch': noteWatched,
   'print.alarm': raiseAlarm,
-  'print.claimPause': claimPause,
+  'print.notePause': notePause,
   'print.end': endAttempt,
   'spoolman.addVendor': addVendor,
   'spoolman.updateVendor': updateVendor,

@@ -138,7 +138,7 @@ const CASES: Cases = {
   'print.photo': ['nobody', { print: id, at: 0 }],
   'print.watch': ['nobody', { print: id }],
   'print.alarm': ['nobody', { print: id, seenBy: 'detector', photoAt: null }],
-  'print.claimPause': ['nobody', { print: id }],
+  'print.notePause': ['nobody', { print: id, pause: 'done' }],
   'print.linkFile': ['nobody', { print: id, fileId: id, plateIndex: null }],
   'print.end': ['nobody', { ...aboutPrint, outcome: 'done' }],
   'spoolman.addVendor': ['operator', { name: id }],

@@ -55,6 +55,7 @@ export class FailureDetection {
         const result = await ports.control(printer, { action: 'pause', file, runId });
         if (!result.ok)
           log.warn({ printer, problem: result.problem }, 'Could not pause a print for its alarm.');
+        return result.ok;
       },
     });
   }

@@ -9,8 +9,10 @@ export const PrintAlarm = z.strictObject({
   seenBy: SeenBy,
   finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
   photoAt: z.number().nullable().meta({ description: 'When its picture was taken. Null without one.' }),
-  /** Only `due` leads to `sent`, and nothing leads back, so at most one pause is sent. */
-  pause: z.enum(['due', 'sent']).nullable().meta({ description: 'Null unless PrintRaft pauses the print.' }),
+  /** Nothing leads back to `due`, so whoever resumes the print is not overruled. */
+  pause: z.enum(['due', 'done', 'failed']).nullable().meta({
+    description: 'Null unless PrintRaft pauses the print. `failed` means that the printer would not pause.',
+  }),
   verdict: z.enum(['failed', 'fine']).nullable().meta({
     description: 'Whether the print had really failed. Null while that is not known.',
   }),

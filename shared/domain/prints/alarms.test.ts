@@ -9,7 +9,7 @@ import type { ShopFixture } from '../testing/shop-fixture.ts';
 
 const ID = 'P-0001';
 const ALARM = { type: 'print.alarm', print: ID, seenBy: 'detector', photoAt: 5 } as const;
-const CLAIM = { type: 'print.claimPause', print: ID } as const;
+const PAUSED = { type: 'print.notePause', print: ID, pause: 'done' } as const;
 const DISMISS = { type: 'print.dismissAlarm', id: ID } as const;
 const FAIL = { type: 'print.fail', id: ID, reason: 'Spaghetti' } as const;
 
@@ -47,17 +47,14 @@ describe('a running print', () => {
   });
 
   it('is not paused unless its printer is set to', () => {
-    expect(shop.do(ALARM).try(CLAIM).ok).toBe(false);
+    shop.do(ALARM);
+    expect([alarm()?.pause, shop.try(PAUSED).ok]).toEqual([null, false]);
   });
 
-  it('is paused by only one workstation', () => {
-    shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true }, ALARM, CLAIM);
-    expect(shop.do(report().assign('node-2'), ALARM).try(CLAIM).ok).toBe(false);
-  });
-
-  it('is not paused after its alarm was answered', () => {
-    shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true }, ALARM, DISMISS);
-    expect(shop.try(CLAIM).ok).toBe(false);
+  it('is not paused again when the next owner reports the same alarm', () => {
+    shop.do({ type: 'printer.edit', id: 'P1', pauseOnAlarm: true }, ALARM, PAUSED);
+    shop.do(report().assign('node-2'), ALARM).try({ ...PAUSED, pause: 'failed' });
+    expect(alarm()?.pause).toBe('done');
   });
 
   it('is stopped and queued again by the usual answer, which proves the alarm right', () => {
@@ -132,6 +129,15 @@ describe('a print for an order on a self-clearing printer', () => {
     expect([alarm()?.verdict, shop.job(job()).done]).toEqual(['failed', 0]);
     undo();
     expect([alarm()?.verdict, shop.job(job()).done, allocated()]).toEqual([null, 1, 0]);
+  });
+
+  it('does not count the parts if that answer is undone after the plate was cleared', () => {
+    shop.do(report().end('done')).do(clearPlate(shop, 'P1'));
+    shop.do({ type: 'print.correct', id: ID, outcome: 'failed' });
+    undo();
+    expect(allocated()).toBe(0);
+    shop.do(DISMISS);
+    expect(allocated()).toBe(1);
   });
 });
 

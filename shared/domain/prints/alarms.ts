@@ -45,13 +45,17 @@ export const raiseAlarm = command(
   },
 );
 
-/** Only the workstation that sees this command succeed may send the pause. */
-export const claimPause = command({ permission: null }, OfPrint, (draft, { print: id }) => {
-  const { alarm, outcome } = draft.get('prints', id) ?? {};
-  if (outcome !== 'running' || alarm?.pause !== 'due' || alarm.verdict !== null) return STALE_REPORT;
-  draft.event = 'unlogged';
-  return edit(draft, 'prints', id, { alarm: { ...alarm, pause: 'sent' } });
-});
+/** Notes that the printer has paused for its alarm, or that its workstation has given up. */
+export const notePause = command(
+  { permission: null },
+  OfPrint.extend({ pause: z.enum(['done', 'failed']) }),
+  (draft, { print: id, pause }) => {
+    const alarm = draft.get('prints', id)?.alarm;
+    if (alarm?.pause !== 'due') return STALE_REPORT;
+    draft.event = 'unlogged';
+    return edit(draft, 'prints', id, { alarm: { ...alarm, pause } });
+  },
+);
 
 export const dismissAlarm = command(
   {

@@ -6,6 +6,7 @@ export const alarms: Translation<typeof english> = {
   seenByDetector: 'Die Erkennung hat Anzeichen eines Fehldrucks gesehen.',
   stages: {
     printing: 'Der Druck läuft weiter.',
+    pauseFailed: 'Der Druck ließ sich nicht pausieren und läuft weiter.',
     paused: 'Der Druck ist pausiert.',
     finished: 'Der Druck lief bis zum Ende, und seine Teile warten auf Ihre Antwort.',
   },

@@ -3,6 +3,7 @@ export const alarms = {
   seenByDetector: 'The detector saw signs of a failed print.',
   stages: {
     printing: 'It is still printing.',
+    pauseFailed: 'It could not be paused, and is still printing.',
     paused: 'It is paused.',
     finished: 'It ran to the end, and its parts wait for your answer.',
   },
