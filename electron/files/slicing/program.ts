@@ -52,7 +52,9 @@ export type RunOptions = Readonly<{
   limits?: Limits | undefined;
 }>;
 
-type Watchers = Readonly<{
+type Extras = Readonly<{
+  /** Added to this process's environment. */
+  env?: Readonly<Record<string, string>>;
   /** Gets the end of its standard output whenever that grows. */
   onOutput?: (stdout: string) => void;
   /** Whether it has done its work. If it is still running 2 s later, it is ended, and has not failed. */
@@ -64,12 +66,13 @@ type Watchers = Readonly<{
  * it crashed or gave an error code.
  * Rejects with SliceError if it exceeds a limit, cannot be started or is interrupted, or with the signal's reason.
  */
-export async function runProgram(program: string, args: readonly string[], options: RunOptions & Watchers) {
+export async function runProgram(program: string, args: readonly string[], options: RunOptions & Extras) {
   const { cwd, signal, onOutput, isFinished, limits = LIMITS } = options;
   signal.throwIfAborted();
   const [command, ...prefix] = workingCommand(program, cwd);
   const child = spawn(command, [...prefix, ...args], {
     cwd,
+    env: { ...process.env, ...options.env },
     stdio: ['ignore', 'pipe', 'pipe'],
     windowsHide: true,
   });

@@ -67,15 +67,16 @@ function codeOf(returned: number | null, reason: string): SliceProblem['code'] {
 export async function callSlicer(member: Member, workspace: Workspace, isPackaged: boolean) {
   const { cwd, program } = workspace;
   const folder = join(cwd, 'out');
+  const data = join(cwd, 'data');
   const logPath = join(folder, 'slicer.log');
   const name = isPackaged ? 'plate.3mf' : 'plate_1.gcode';
   const path = join(folder, name);
   // Nothing of an earlier try may pass for this one's.
   await removeDirectory(folder);
   await makeDirectory(folder);
-  await makeDirectory(join(cwd, 'data'));
+  await makeDirectory(data);
   const args = [
-    ['--datadir', join(cwd, 'data')],
+    ['--datadir', data],
     member.logArguments(logPath),
     ['--arrange', '0', '--slice', '1', '--allow-newer-file', '--outputdir', folder],
     isPackaged ? ['--min-save', '--export-3mf', name] : [],
@@ -83,6 +84,8 @@ export async function callSlicer(member: Member, workspace: Workspace, isPackage
   ].flat();
   const run = await runProgram(program, args, {
     ...workspace,
+    // After an error, it leaves the project's pictures in the temporary folder.
+    env: { TMPDIR: data, TMP: data, TEMP: data },
     // It may hang once it has written everything.
     isFinished: async () => (await readResult(folder)) !== undefined,
   });

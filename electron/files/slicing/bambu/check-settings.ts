@@ -1,4 +1,5 @@
 /** Compares a slice's settings block with the profile's. Pure. */
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { Difference, Expected } from './expected.ts';
 import type { Gcode } from './gcode.ts';
@@ -45,11 +46,12 @@ const VITAL: readonly (readonly [Difference['code'], RegExp])[] = [
 const RESPELLED =
   /^(?:ironing_angle: -1 → 0|wall_direction: auto → ccw|tree_support_wall_count: -1 → 0|\w+_pattern: zig-zag → rectilinear|enable_power_loss_recovery: (?:1 → enable|0 → disable))$/;
 
-/** A later version may keep a value for each filament or nozzle, so `50` equals `50,50`. */
+const valuesOf = (text: string) => text.split(/[,;]/).map((value) => value.replace(/\\?"/g, '').trim());
+
+/** Loading a value may change its quotes and spaces. A later version may keep one for each nozzle, so `50` equals `50,50`. */
 function isSame(wanted: string, found: string): boolean {
-  const valuesOf = (text: string) => distinct(text.split(/[,;]/).map((value) => value.replaceAll('"', '')));
-  const [first, ...others] = [...valuesOf(wanted), ...valuesOf(found)];
-  return wanted === found || others.every((value) => value === first);
+  const values = [wanted, found].map(valuesOf);
+  return isSameValue(values[0], values[1]) || distinct(values.flat()).length === 1;
 }
 
 /** A note, a preset's name or a template may hold a person's text. */

@@ -73,6 +73,12 @@ describe('the check', needsExternalFixtures('slicer'), () => {
     },
   );
 
+  it('passes a list whose spaces the program has changed', async () => {
+    const orca = await sample('orca');
+    const text = orca.text.replace(...setting('thumbnails', '48x48/PNG,300x300/PNG'));
+    expect(await check({ ...orca, text }, orca)).toEqual([]);
+  });
+
   it('passes another object that was sliced with the same settings', async () => {
     expect(await check(await sample('x1'), await sample('x1Sphere'))).toEqual([]);
   });
