@@ -66,7 +66,7 @@ export const DesktopParams = z.discriminatedUnion('type', [
   z.object({ type: z.literal('findSlicers') }),
   /** Starts a slicer with a geometry-only copy of a part's model. Needs `files.download`. */
   z.object({ type: z.literal('openInSlicer'), part: z.string(), slicer: z.enum(SLICER_NAMES) }),
-  /** Asks for PrusaSlicer's program in the system's file dialog, and answers once that closes. Needs `settings.manage`. */
+  /** Asks for a slicer's program in the system's file dialog, and answers once that closes. Needs `settings.manage`. */
   z.object({ type: z.literal('chooseSlicer') }),
   z.object({ type: z.literal('forgetSlicer') }),
 ]);

@@ -110,7 +110,7 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
   });
   action('file.edit', {
     name: 'profile',
-    description: 'Slice models with the settings of a file that PrusaSlicer sliced.',
+    description: 'Slice models with the settings of a file from PrusaSlicer, OrcaSlicer or Bambu Studio.',
     params: {
       profile: withChoices(
         new Argument('<mode>', "with review, a person approves each model's first slice"),

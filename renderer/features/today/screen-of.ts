@@ -15,6 +15,7 @@ export function screenOf(item: AttentionItem): Screen {
   )
     return 'orders';
   if (action === 'openSettings' || action === 'reviewAccess' || isAboutComputers(item)) return 'settings';
+  if (kind === 'failedProfile') return 'settings';
   if ('source' in item) return 'files';
   if (item.kind === 'stock') return item.filaments.length + item.shortages.length > 0 ? 'filament' : 'stock';
   if (kind === 'unreachable' || kind === 'unwatched' || kind === 'controlOff') return 'printers';

@@ -12,7 +12,7 @@ const SUMMARY = 'metadata/slice_info.config';
 const MAX_SUMMARY_BYTES = 1024 * 1024;
 const MODEL_ID = /(?<=key="printer_model_id" value=")[\w-]*(?=")/;
 
-export type SlicedFile = Readonly<{
+type SlicedFile = Readonly<{
   gcode: Gcode;
   /** A 3MF's own settings. */
   saved?: Readonly<Record<string, unknown>> | undefined;

@@ -2,7 +2,7 @@
 import { commandIn } from './gcode.ts';
 
 /** A command's text between its placeholders. `M140 S[bed]` has `M140 S` and an empty piece. */
-export type Pattern = readonly string[];
+type Pattern = readonly string[];
 
 /** Stands for whatever a placeholder or a condition gives. */
 const ANYTHING = '\0';
