@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { LANGUAGE_CHOICES } from '../i18n/language.ts';
 import { UpdateAction, UpdateSettings, UpdateState } from './updates.ts';
-import { SLICER_NAMES } from '../domain/files/profiles.ts';
+import { SLICER_NAMES } from '../domain/files/schema.ts';
 
 /**
  * Notification categories that can be turned off. `readOnly`: the shop became read-only, or writable again.

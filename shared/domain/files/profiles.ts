@@ -1,9 +1,7 @@
 /** The slicers that PrintRaft runs, and the files whose settings they can take. */
 import { compareNatural } from '../../lib/strings.ts';
-import type { LibraryFile } from './schema.ts';
+import { type LibraryFile, SLICER_NAMES } from './schema.ts';
 
-/** As a file's `slicer` spells them. */
-export const SLICER_NAMES = ['PrusaSlicer', 'OrcaSlicer', 'BambuStudio'] as const;
 export type SlicerName = (typeof SLICER_NAMES)[number];
 
 type SlicerFacts = Readonly<{

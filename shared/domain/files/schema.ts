@@ -10,6 +10,8 @@ export const MODEL_FORMATS = ['stl', 'obj', 'step'] as const;
 /** The slicers differ in how a project gives an object several colours. `bambu` includes OrcaSlicer. */
 export const PROJECT_SLICERS = ['prusa', 'bambu'] as const;
 export type ProjectSlicer = (typeof PROJECT_SLICERS)[number];
+/** The slicers that PrintRaft runs, as a file's `slicer` spells them. */
+export const SLICER_NAMES = ['PrusaSlicer', 'OrcaSlicer', 'BambuStudio'] as const;
 export const MAX_PLATES = 64;
 export const MAX_PLATE_NAME = 60;
 export const MAX_TOOLS = 32;

@@ -1,7 +1,7 @@
 /** The commands with which a workstation says which programs it has. Where they are installed never enters the log. */
 import { z } from 'zod';
 import { Holder } from '../files/handlers.ts';
-import { SLICER_NAMES } from '../files/profiles.ts';
+import { SLICER_NAMES } from '../files/schema.ts';
 import { accept, command } from '../handler.ts';
 import { hasWorked, replaceProfiles } from '../parts/profiles.ts';
 import { requiredLine } from '../text.ts';

@@ -1,8 +1,7 @@
 /** Slicing on the shop's own workstations. See docs/development/orders-and-parts.md#slicing. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
-import { SLICER_NAMES } from '../files/profiles.ts';
-import { MESH_LOSSES, Sha256 } from '../files/schema.ts';
+import { MESH_LOSSES, Sha256, SLICER_NAMES } from '../files/schema.ts';
 import { Count } from '../quantities.ts';
 import { line } from '../text.ts';
 import { MAX_MIXED_OBJECTS } from '../parts/schema.ts';
