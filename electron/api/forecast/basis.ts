@@ -60,8 +60,8 @@ export function* changesBetween(from: TableCopies | undefined, to: TableCopies):
   for (const table of PUBLIC_TABLES) {
     const old = from?.[table];
     if (old === to[table]) continue;
-    for (const id of old?.keys() ?? []) if (!to[table].has(id)) yield { table, id, entity: null };
     // The entity matches its table, which TypeScript cannot correlate across the union.
+    for (const id of old?.keys() ?? []) if (!to[table].has(id)) yield { table, id, entity: null } as Change;
     for (const [id, entity] of to[table]) if (old?.get(id) !== entity) yield { table, id, entity } as Change;
   }
 }

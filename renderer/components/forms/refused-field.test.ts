@@ -197,6 +197,7 @@ const CASES: {
   attachmentGone: [[job, { code: 'attachmentGone', params: { name: 'drawing.pdf' } }, null]],
   discountTooHigh: [[job, { code: 'discountTooHigh', params: { askedCents: 900, mostCents: 800 } }, null]],
   belowRefunded: [[job, { code: 'belowRefunded', params: { priceCents: 800, refundedCents: 900 } }, null]],
+  twoNozzles: [[job, { code: 'twoNozzles', params: { name: 'Lid' } }, null]],
   notProfile: [[job, { code: 'notProfile', params: { name: 'Lid' } }, null]],
   fileIsProfile: [[job, { code: 'fileIsProfile', params: { name: 'Lid' } }, null]],
   partFileDeleted: [[job, { code: 'partFileDeleted', params: { name: 'Lid' } }, null]],

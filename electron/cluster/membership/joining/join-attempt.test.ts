@@ -119,7 +119,7 @@ describe('joining over TLS', () => {
     const outcomes = await Promise.all(
       Array.from({ length: 30 }, async () => {
         try {
-          const outcome = await (await join(address, credential)).one.outcome;
+          const outcome = await (await join(address, credential)).attempt.outcome;
           return outcome.ok ? 'ok' : outcome.refusal.code;
         } catch (error) {
           return error instanceof JoinDialError ? 'closed' : 'thrown';
