@@ -4,6 +4,7 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { detectorOf, type DetectorSetting } from '#shared/domain/detector/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 import type { Holders } from '../ownership/holders.ts';
 import type { Pictures } from '../pictures.ts';
 import { AlarmResponder, type ResponderPorts } from './alarm-responder.ts';
@@ -18,6 +19,7 @@ type Ports = Omit<DetectorPorts, 'shop'> &
     shop: () => Shop;
     statuses: ReadonlyMap<string, PrinterStatus>;
     control: (printer: string, request: ControlRequest) => Promise<ControlResult>;
+    outbox: Pick<Outbox, 'addAlarm'>;
     log: Logger;
   }>;
 
@@ -28,7 +30,16 @@ export class FailureDetection {
   #running: Readonly<{ setting: DetectorSetting; loop: WatchLoop }> | null = null;
 
   constructor(ports: Ports, holders: Holders, pictures: Pictures) {
-    const { self, shop, submit, statuses, log } = ports;
+    const { self, shop, statuses, outbox, log } = ports;
+    const submit: Ports['submit'] = (command) =>
+      ports.submit(command).catch((cause: unknown) => {
+        // The print may end, or this workstation restart, before there is a majority again.
+        if (command.type === 'print.alarm') {
+          const { type: _type, ...alarm } = command;
+          outbox.addAlarm({ ...alarm, startedAt: shop().prints.get(alarm.print)?.startedAt ?? 0 });
+        }
+        throw cause;
+      });
     const isHeld = (id: string) => holders.connections.has(id) && holders.bestReading(id)?.[0] === self;
     this.#ports = ports;
     this.#loopPorts = {

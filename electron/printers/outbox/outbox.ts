@@ -1,4 +1,4 @@
-/** Keeps the endings and faults that this workstation has seen until they are committed. Printers soon forget them. */
+/** Keeps the endings, faults and alarms that this workstation has seen until they are committed. Printers soon forget them. */
 import { z } from 'zod';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { identityOf } from '#shared/domain/journal/align.ts';
@@ -6,6 +6,7 @@ import type { LiveState } from '#shared/domain/model.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
 import { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
 import { FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
+import { AlarmReport } from '#shared/domain/prints/alarms.ts';
 import { Reading } from '#shared/domain/prints/usage-schema.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { Sighting } from '#shared/domain/prints/sighting-schema.ts';
@@ -52,7 +53,11 @@ type Ending = Readonly<z.output<typeof Ending>>;
 const RunEnding = Sighting.extend({ printer: z.string() });
 type RunEnding = Readonly<z.output<typeof RunEnding>>;
 
-export const OutboxEntry = z.union([Ending, FaultSighting, RunEnding]);
+/** `startedAt` identifies the print, even if a restored backup reuses its id. */
+const Alarm = AlarmReport.extend({ startedAt: z.number() });
+type Alarm = Readonly<z.output<typeof Alarm>>;
+
+export const OutboxEntry = z.union([Ending, FaultSighting, RunEnding, Alarm]);
 export type OutboxEntry = Readonly<z.output<typeof OutboxEntry>>;
 
 const keyOf = (entry: OutboxEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
@@ -105,10 +110,27 @@ export class Outbox {
     this.#save();
   }
 
+  /** Stores an alarm that could not be committed, in the background. */
+  addAlarm(alarm: Alarm): void {
+    if (this.#alarms().some(([, { print }]) => print === alarm.print)) return;
+    this.#entries.set(keyOf(alarm), alarm);
+    this.#save();
+  }
+
   /** Tries to commit every entry. Never rejects: an entry that fails stays for the next call. */
   async flush(access: ShopAccess): Promise<void> {
-    await Promise.allSettled(
-      [...this.#entries].map(([name, entry]) => {
+    // A print that ended before its alarm would count as good, and its self-clearing printer would start the next.
+    if (this.#alarms().length > 0) await this.#commitEach(this.#alarms(), access);
+    if (this.#alarms().length === 0) await this.#commitEach([...this.#entries], access);
+  }
+
+  #alarms() {
+    return [...this.#entries].filter((pair): pair is [string, Alarm] => 'seenBy' in pair[1]);
+  }
+
+  #commitEach(entries: readonly [string, OutboxEntry][], access: ShopAccess): Promise<unknown> {
+    return Promise.allSettled(
+      entries.map(([name, entry]) => {
         const pending =
           this.#commits.get(name) ?? this.#commit(entry, access).finally(() => this.#commits.delete(name));
         this.#commits.set(name, pending);
@@ -152,7 +174,14 @@ export class Outbox {
 
 function commandFor(entry: OutboxEntry, shop: LiveState): InternalCommand | null {
   if ('fileName' in entry) return endCommand(entry, shop);
+  if ('seenBy' in entry) return alarmCommand(entry, shop);
   return 'source' in entry ? faultCommand(entry, shop) : { type: 'printer.pastRun', ...entry };
+}
+
+function alarmCommand({ startedAt, ...alarm }: Alarm, { prints }: LiveState): InternalCommand | null {
+  const print = prints.get(alarm.print);
+  const isRunning = print?.outcome === 'running' && print.startedAt === startedAt;
+  return isRunning ? { type: 'print.alarm', ...alarm } : null;
 }
 
 /**

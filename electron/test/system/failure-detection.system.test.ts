@@ -1,4 +1,6 @@
 /** A print's alarm through real workstations, with a stand-in for PrintGuard. Each alarm takes two checks, 30 s apart. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { startPrintGuard } from '../../printers/detection/testing/printguard.ts';
@@ -15,19 +17,24 @@ const FILE = Buffer.from(
 );
 const PRINT_MS = 5 * MINUTE_MS;
 
+async function startFailingPrinter() {
+  const detector = await startPrintGuard('token');
+  detector.answer = 0.99;
+  const simulated: RunningPrinter = await startSimulatedPrinter('moonraker', {
+    printMs: PRINT_MS,
+    camera: () => cameraPicture(simulated.printer, '#ff6f1e'),
+  });
+  onTestFinished(() => simulated.close());
+  return { detector, simulated };
+}
+
 it(
   'pauses once, reprints, and holds a self-clearing printer, across a failover',
   { timeout: 4 * MINUTE_MS },
   async () => {
     const { shop, running, send, execute, connect, expectRecord, expectStatus, ownerOf } =
       await openPrinterShop();
-    const detector = await startPrintGuard('token');
-    detector.answer = 0.99;
-    const simulated: RunningPrinter = await startSimulatedPrinter('moonraker', {
-      printMs: PRINT_MS,
-      camera: () => cameraPicture(simulated.printer, '#ff6f1e'),
-    });
-    onTestFinished(() => simulated.close());
+    const { detector, simulated } = await startFailingPrinter();
     const expectPictures = (count: number) =>
       expect.poll(() => detector.requests.length, { timeout: MINUTE_MS }).toBe(count);
     const expectItem = (item: object) =>
@@ -87,3 +94,25 @@ it(
     await expectRecord(`/printers/${id}`, { print: 'P-0003' });
   },
 );
+
+it('keeps the alarm of a print that finishes without a majority', { timeout: 3 * MINUTE_MS }, async () => {
+  const { shop, send, connect, printFile, expectRecord, expectStatus, ownerOf } = await openPrinterShop();
+  const { detector, simulated } = await startFailingPrinter();
+  const id = await connect('moonraker', simulated.url, simulated.secret);
+  await expectStatus(id, { state: 'idle' });
+  await send('PUT', '/detector', { url: detector.url, token: detector.token });
+  await printFile(id, FILE);
+  const owner = await ownerOf(id);
+  const expectKept = (text: string) =>
+    expect
+      .poll(() => readFile(join(shop.directory(owner), 'print-endings.json'), 'utf8'), { timeout: MINUTE_MS })
+      .toContain(text);
+
+  for (const number of shop.numbers) if (number !== owner) await shop.kill(number);
+  await expectKept('seenBy');
+  simulated.printer.advance(PRINT_MS);
+  await expectKept('outcome');
+  await shop.kill(owner);
+  await shop.startAll();
+  await expectRecord('/prints/P-0001', { outcome: 'done', alarm: { verdict: null } });
+});

@@ -20,14 +20,16 @@ export const noteWatched = command({ permission: null }, OfPrint, (draft, { prin
   return edit(draft, 'prints', id, { watched: true });
 });
 
+export const AlarmReport = OfPrint.extend({
+  seenBy: SeenBy,
+  finding: CameraFinding.optional(),
+  photoAt: z.int().nonnegative().nullable(),
+});
+
 /** A second report of an alarm can only add the picture that the first one lacked. */
 export const raiseAlarm = command(
   { permission: null },
-  OfPrint.extend({
-    seenBy: SeenBy,
-    finding: CameraFinding.optional(),
-    photoAt: z.int().nonnegative().nullable(),
-  }),
+  AlarmReport,
   (draft, { print: id, seenBy, finding = null, photoAt }, { at }) => {
     const print = draft.get('prints', id);
     if (print?.alarm) {
