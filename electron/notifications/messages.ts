@@ -70,10 +70,11 @@ export function toMessage(event: Event, shop: string, language: Language): Messa
     ?.map((question) => translator.t(`history.questions.${question}`))
     .join(' ');
   const muted = data.muted && translator.t('channels.messages.muted');
+  const alarm = data.alarm && translator.t('alarms.unanswered');
   const plate =
     data.obstacle &&
     translator.t('ejection.notClear', { reason: translator.t(`ejection.obstacles.${data.obstacle}`) });
-  const text = [describe(translator, event), plate, detail, others ?? file, questions, more, muted]
+  const text = [describe(translator, event), alarm, plate, detail, others ?? file, questions, more, muted]
     .filter(Boolean)
     .join('\n');
   return { id, type, timestamp: new Date(at).toISOString(), shop, text, data };

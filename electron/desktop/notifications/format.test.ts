@@ -43,6 +43,11 @@ it.each<[AppNotification, string, string]>([
   ],
   [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Print finished', 'bracket on MK4S-1'],
   [
+    { kind: 'finished', job: job(), printer: 'MK4S-1', hasOpenAlarm: true },
+    'Check the parts',
+    'bracket on MK4S-1',
+  ],
+  [
     { kind: 'low', spool: spool({ printer: 'MK4S-1' }) },
     'Spool running low',
     'Prusament PLA Galaxy Black on MK4S-1: 80 g of 1000 g left',

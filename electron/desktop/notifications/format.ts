@@ -9,6 +9,7 @@ import { sanitiseLine } from '../native-text.ts';
 import { viewJob } from '#shared/domain/jobs/figures.ts';
 import type { AppNotification } from './types.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
+import { hasOpenAlarm } from '#shared/domain/prints/alarm-schema.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { formatLine } from '../attention.ts';
@@ -58,7 +59,7 @@ function formatRaw(translator: Translator, notification: AppNotification, shop: 
       const file = sanitiseName(viewJob(shop, notification.job).name);
       const { printer } = notification;
       return {
-        title: t('desktop.notices.finished'),
+        title: t(notification.hasOpenAlarm ? 'alarms.titles.finished' : 'desktop.notices.finished'),
         body:
           printer === null
             ? file
@@ -67,8 +68,13 @@ function formatRaw(translator: Translator, notification: AppNotification, shop: 
     }
     case 'outside': {
       const { print } = notification;
+      const outcome = print.outcome === 'running' ? 'unknown' : print.outcome;
       return {
-        title: t(`desktop.notices.outcomes.${print.outcome === 'running' ? 'unknown' : print.outcome}`),
+        title: t(
+          outcome === 'done' && hasOpenAlarm(print)
+            ? 'alarms.titles.finished'
+            : `desktop.notices.outcomes.${outcome}`,
+        ),
         body: t(`desktop.notices.${usageQuestions(print).length > 0 ? 'endedUnchecked' : 'endedOn'}`, {
           file: sanitiseName(nameOfPrint(shop, print) || t('history.unnamed')),
           printer: sanitiseName(printerNames(printers)(print.printer)),

@@ -1,6 +1,7 @@
 /** Picks the record events that the desktop shows: finished jobs, outside prints that end, and spools that run low. */
-import type { Change, Shop } from '#shared/domain/model.ts';
+import type { Change, Print, Shop } from '#shared/domain/model.ts';
 import { eventsOf, hasJustEnded } from '#shared/domain/notifications/events.ts';
+import { hasOpenAlarm } from '#shared/domain/prints/alarm-schema.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import type { RecordNotification } from './types.ts';
 
@@ -17,11 +18,11 @@ export class RecordRules {
   /** Returns the notifications for these changes, in order. */
   apply(changes: readonly Change[]): readonly RecordNotification[] {
     // A job's change comes before that of the print that finishes it.
-    const printerOfJob = new Map<string, string>();
+    const printOfJob = new Map<string, Print>();
     for (const { table, entity } of changes)
-      if (table === 'prints' && entity?.job) printerOfJob.set(entity.job, entity.printer);
+      if (table === 'prints' && entity?.job) printOfJob.set(entity.job, entity);
     return changes.flatMap((change) => {
-      const notification = notificationFor(change, this.#before, printerOfJob);
+      const notification = notificationFor(change, this.#before, printOfJob);
       this.#before.put(change);
       return notification ?? [];
     });
@@ -31,7 +32,7 @@ export class RecordRules {
 function notificationFor(
   { table, id, entity }: Change,
   { jobs, prints, spools }: Shop,
-  printerOfJob: ReadonlyMap<string, string>,
+  printOfJob: ReadonlyMap<string, Print>,
 ): RecordNotification | null {
   if (entity === null) return null;
   if (table === 'spools' && eventsOf(table, entity, spools.get(id)).includes('spool.low'))
@@ -41,5 +42,11 @@ function notificationFor(
   // The title is "Print finished", which does not suit a waiting job that an edit has completed.
   if (table !== 'jobs' || jobs.get(id)?.status !== 'Running') return null;
   if (!eventsOf(table, entity, jobs.get(id)).includes('job.finished')) return null;
-  return { kind: 'finished', job: entity, printer: printerOfJob.get(id) ?? entity.printer };
+  const print = printOfJob.get(id);
+  return {
+    kind: 'finished',
+    job: entity,
+    printer: print?.printer ?? entity.printer,
+    hasOpenAlarm: hasOpenAlarm(print),
+  };
 }

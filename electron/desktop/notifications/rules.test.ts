@@ -65,6 +65,28 @@ describe('finished prints', () => {
     expect(notificationsFor(rules, ...changes)).toMatchObject([{ kind: 'finished', printer: 'MK4' }]);
   });
 
+  it('says that a job has finished with an unanswered alarm', () => {
+    const alarm = {
+      at: 0,
+      seenBy: 'detector',
+      finding: null,
+      photoAt: null,
+      pause: null,
+      verdict: null,
+    } as const;
+    const entity = newRecord(printFields, {
+      id: 'P-1',
+      job: 'J-1',
+      printer: 'MK4',
+      spool: '',
+      startedAt: 0,
+      alarm,
+    });
+    const changes = [jobChange('J-1', 'Done'), { table: 'prints', id: 'P-1', entity }] as const;
+    const rules = rulesFor(jobChange('J-1', 'Running'));
+    expect(notificationsFor(rules, ...changes)).toMatchObject([{ kind: 'finished', hasOpenAlarm: true }]);
+  });
+
   it('ignores jobs that were already done, cancelled or never started', () => {
     const rules = rulesFor(jobChange('J-1', 'Done'), jobChange('J-2', 'Running'), jobChange('J-3', 'Queued'));
     const changes = [

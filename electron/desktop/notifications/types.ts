@@ -6,7 +6,7 @@ import type { Job, Print, Spool } from '#shared/domain/model.ts';
 
 export type RecordNotification =
   // `printer` is the printer that made the job's last copy.
-  | Readonly<{ kind: 'finished'; job: Job; printer: string | null }>
+  | Readonly<{ kind: 'finished'; job: Job; printer: string | null; hasOpenAlarm?: boolean }>
   | Readonly<{ kind: 'outside'; print: Print }>
   | Readonly<{ kind: 'low'; spool: Spool }>;
 

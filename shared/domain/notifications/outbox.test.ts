@@ -48,6 +48,22 @@ it("announces a print that failed after its last layer as finished, with the pri
   });
 });
 
+it.each([
+  ['an unanswered', [], true],
+  ['a dismissed', [{ type: 'print.dismissAlarm', id: 'P-0001' }], undefined],
+] as const)(
+  'says whether a print and its job have finished in doubt, after %s alarm',
+  (_, answers, alarm) => {
+    const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('A'));
+    const report = () => reportsOf(shop, 'P1');
+    shop.do({ type: 'job.start', id: 'A', printer: 'P1' }).do(report().advance('starting'));
+    shop.do(report().advance('printing'), save({ events: ['print.finished', 'job.finished'] }));
+    shop.do({ type: 'print.alarm', print: 'P-0001', seenBy: 'detector', photoAt: null }, ...answers);
+    shop.do(report().end('done'));
+    expect(eventsOf(shop).map(({ data }) => data.alarm)).toEqual([alarm, alarm]);
+  },
+);
+
 it('follows a job, and ignores refusals and undo', () => {
   const shop = stocked().do(job('A', { weightMg: 950_000 }), start, { type: 'job.finish', id: 'A' });
   shop.try(job('A'));

@@ -2,6 +2,7 @@
 import { obstacleOf } from '../ejection/rules.ts';
 import type { Job, JobView, Order, Print, Spool } from '../model.ts';
 import { partOf } from '../parts/plates.ts';
+import { hasOpenAlarm } from '../prints/alarm-schema.ts';
 import { worstSource } from '../prints/usage.ts';
 import { printName } from '../prints/names.ts';
 import { usageQuestions } from '../prints/questions.ts';
@@ -94,7 +95,9 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
   }
   const located = consequences.map((event) => {
     const printer = event.type === 'job.finished' && finishedOn(draft, event.data.job?.id, prints);
-    return printer ? { ...event, data: { ...event.data, printer } } : event;
+    if (!printer) return event;
+    const hasAlarm = prints.some(({ data }) => data.alarm && data.job?.id === event.data.job?.id);
+    return { ...event, data: { ...event.data, printer, ...(hasAlarm && { alarm: true as const }) } };
   });
   return [...prints, ...located];
 }
@@ -139,6 +142,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
       },
       ...(before === undefined && endedAt !== null && { late: true }),
       ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
+      ...(type === 'print.finished' && hasOpenAlarm(print) && { alarm: true }),
       ...(type === 'print.finished' && obstacle !== null && { obstacle }),
       ...(type === 'print.finished' && print.failureReason !== '' && { detail: print.failureReason }),
       ...(type === 'print.review' && { questions: usageQuestions(print) }),

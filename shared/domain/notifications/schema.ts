@@ -52,6 +52,8 @@ const EventData = z
     questions: z.array(z.enum(USAGE_QUESTIONS)),
     /** Why a self-clearing printer now waits for a person. */
     obstacle: Obstacle,
+    /** The print has finished with an alarm that nobody has answered, so its parts may be bad. */
+    alarm: z.literal(true),
     /** The print had already ended when it was first seen. */
     late: z.literal(true),
     /** In a chat: the next late prints are left out. */
