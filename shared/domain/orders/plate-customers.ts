@@ -9,6 +9,9 @@ export function customersOf({ jobs }: Pick<Shop, 'jobs'>, print: Print): string[
   const coveredJobs = isOwned(job)
     ? [...jobs.values()].filter(({ coveredBy }) => coveredBy.includes(print.id))
     : [];
-  const all = coveredJobs.length === 0 || print.outcome === 'running' ? [job, ...coveredJobs] : coveredJobs;
+  // A failed plate covers no job, but a mixed one still has the parts of all its members.
+  const others =
+    coveredJobs.length > 0 ? coveredJobs : print.members.flatMap((member) => jobs.get(member.job) ?? []);
+  const all = coveredJobs.length === 0 || print.outcome === 'running' ? [job, ...others] : others;
   return [...new Set(all.map(({ customer }) => customer))].filter((name) => name !== '').sort(compareNatural);
 }
