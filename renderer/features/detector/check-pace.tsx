@@ -1,19 +1,9 @@
-import { CHECK_SECONDS } from '#shared/contract/printer-status.ts';
 import { useLive } from '../../store/live/live-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { formatPace } from './format-pace.ts';
 
-/** How many prints are being checked, and how often the one that waits longest is. */
 export function CheckPace() {
-  const { t } = useTranslator();
-  const statuses = useLive((live) => live.statuses);
-  const paces = [...statuses.values()].flatMap(({ watch, stale }) =>
-    watch?.state === 'watching' && !stale ? watch.everySeconds : [],
-  );
-  const seconds = Math.max(...paces);
-  return (
-    <p className="muted check-pace">
-      {paces.length === 0 ? t('alarms.pace.none') : t('alarms.pace.usual', { count: paces.length, seconds })}
-      {seconds > CHECK_SECONDS && ` ${t('alarms.pace.slow', { seconds: CHECK_SECONDS })}`}
-    </p>
-  );
+  const translator = useTranslator();
+  const text = useLive(({ statuses }) => formatPace(translator, statuses.values()));
+  return <p className="muted check-pace">{text}</p>;
 }
