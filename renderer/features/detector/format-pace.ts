@@ -3,7 +3,10 @@ import { CHECK_SECONDS, type PrinterStatus } from '#shared/contract/printer-stat
 import type { Translator } from '#shared/i18n/translator.ts';
 
 /** How many prints are being checked, how often the one that waits longest is, and what is wrong with the detector. */
-export function formatPace(translator: Translator, statuses: Iterable<Pick<PrinterStatus, 'watch' | 'stale'>>): string {
+export function formatPace(
+  translator: Translator,
+  statuses: Iterable<Pick<PrinterStatus, 'watch' | 'stale'>>,
+): string {
   const { t } = translator;
   const watches = [...statuses].flatMap(({ watch, stale }) => (watch && !stale ? watch : []));
   const paces = watches.filter(({ state }) => state === 'watching').map(({ everySeconds }) => everySeconds);

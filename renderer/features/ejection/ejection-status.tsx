@@ -70,7 +70,14 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
 }
 
 /** The obstacles that no setting of plate clearing removes. */
-const BEYOND_SETTINGS: readonly Obstacle[] = ['format', 'stackEmpty', 'skipped', 'interrupted', 'unobserved'];
+const BEYOND_SETTINGS: readonly Obstacle[] = [
+  'format',
+  'stackEmpty',
+  'skipped',
+  'interrupted',
+  'unobserved',
+  'alarm',
+];
 
 /** Follows the text of an obstacle, and opens the form that can remove it. */
 export function EjectionLink({

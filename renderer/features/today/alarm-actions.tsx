@@ -10,20 +10,27 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { type ControlTarget, controlTargetOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { printOnPlate } from '../dispatch/selectors.ts';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
+import { canPrintAgain, clearAfterEjection } from './alarm-answers.ts';
 import { OpenLink, CommandButton } from './buttons.tsx';
+import { allOf, usePlannedStart } from './direct-start.ts';
 
 type AlarmProps = Readonly<{ item: ItemOf<'alarm'> }>;
 
 /** Every button names the print, so one that is out of date cannot affect the next. */
 export function AlarmAnswers({ item }: AlarmProps) {
   const { t } = useTranslator();
+  const reprints = useReplica(({ tables }) => {
+    const print = tables.prints.get(item.print.id);
+    return print !== undefined && canPrintAgain(tables, print);
+  });
   if (item.stage === 'finished') return <PartsAnswers item={item} />;
   return (
     <>
       <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
-        {t('alarms.stop')}
+        {t(reprints ? 'alarms.stop' : 'alarms.onlyStop')}
       </DialogButton>
       <AllIsWell item={item} />
     </>
@@ -79,13 +86,7 @@ function PartsAnswers({ item: { print, subject } }: AlarmProps) {
   });
   return (
     <>
-      <CommandButton
-        needs="print.dismissAlarm"
-        command={{ type: 'print.dismissAlarm', id }}
-        printer={subject.id}
-      >
-        {t('tasks.actions.partsGood')}
-      </CommandButton>
+      <PartsAreGood print={id} printer={subject.id} />
       <CommandButton
         needs="print.correct"
         command={{ type: 'print.correct', id, outcome: 'failed' }}
@@ -101,6 +102,27 @@ function PartsAnswers({ item: { print, subject } }: AlarmProps) {
         </span>
       )}
     </>
+  );
+}
+
+/** On a self-clearing printer, it also confirms the plate, and its label says so. */
+function PartsAreGood({ print, printer }: Readonly<{ print: string; printer: string }>) {
+  const { t } = useTranslator();
+  const clear = useLivePrinter(printer, (live, tables) => clearAfterEjection(live, tables, print));
+  const planned = usePlannedStart(printer);
+  const start = clear ? planned : null;
+  return (
+    <CommandButton
+      needs="print.dismissAlarm"
+      command={allOf({ type: 'print.dismissAlarm', id: print }, clear, start?.command)}
+      printer={printer}
+      job={start?.command.id}
+      waits={start === undefined}
+    >
+      {start
+        ? t('alarms.goodClearStart', { name: start.name })
+        : t(clear ? 'alarms.goodClear' : 'tasks.actions.partsGood')}
+    </CommandButton>
   );
 }
 

@@ -28,6 +28,7 @@ import { UsageFields, useEndingUsage } from '../jobs/forms/print-forms.tsx';
 import { usageCheck } from '../jobs/forms/usage-checked.ts';
 import { mayBeWhole } from '../prints/extent.ts';
 import { useStartAgain } from './after-failure.ts';
+import { canPrintAgain } from './alarm-answers.ts';
 import { AlreadyDone } from './already-done.tsx';
 import { allOf } from './direct-start.ts';
 import { FaultSteps, formatFault, releaseCommand, useNeedsRestart } from './fault-steps.tsx';
@@ -126,7 +127,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const target = useLivePrinter(printer.id, controlTargetOf);
   const needsRestart = useNeedsRestart(printer.id);
   const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId));
-  const canRetry = job?.completedAt === null || hasFile;
+  const canRetry = useReplica(({ tables }) => canPrintAgain(tables, print));
   const settings = useReplica(({ tables }) => settingsOf(tables));
   // A person's hold ends only if this person asks for the print again.
   const [wasHeld] = useState(job !== undefined && isOnHold(job) && failureHold(job, settings) === null);

@@ -7,6 +7,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import { goodPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Print, Printer, Shop } from '#shared/domain/model.ts';
+import { hasOpenAlarm } from '#shared/domain/prints/alarm-schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import { Allowed } from '../../components/allowed.tsx';
@@ -115,6 +116,8 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const [print] = useState(() => printOnPlate(useReplica.getState().tables, printer));
   const current = useLivePrinter(id, clearCommand);
   const parts = useReplica(({ tables }) => (print ? partsToCheck(tables, print) : 0));
+  // The dialog says how many parts are good, so confirming it answers the print's alarm too.
+  const hasAlarm = useReplica(({ tables }) => parts > 0 && hasOpenAlarm(tables.prints.get(print?.id)));
   const planned = usePlannedStart(id);
   const byHand = useStartByHand(id);
   const startOf = ({ start }: Partial<Values>) => planned ?? (start === 'yes' ? byHand : null);
@@ -143,7 +146,9 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
           reason: t(`parts.reasons.${reason}`),
         };
         return allOf(
-          badParts + objects.length > 0 && reject,
+          badParts + objects.length > 0
+            ? reject
+            : hasAlarm && { type: 'print.dismissAlarm', id: print?.id ?? '' },
           { type: 'printer.clear', id, after, resume },
           startOf({ start })?.command,
         );

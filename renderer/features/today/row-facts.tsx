@@ -13,7 +13,7 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
+import { useRecord, useTable } from '../../store/replica/replica-store.ts';
 import { formatContents } from '../orders/format-order.ts';
 import { OrderFinish } from '../orders/order-times.tsx';
 import { filamentFor, spareSpool } from './spool-change.ts';
@@ -31,6 +31,19 @@ export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
     typeof at === 'number' && (
       <span className="muted today-since">
         <Trans t={t} i18nKey="today.since" components={{ since: <Elapsed at={at} /> }} />
+      </span>
+    )
+  );
+}
+
+/** How long ago a print raised its alarm. It has run on since, so the picture may be hours old. */
+export function AlarmAge({ print }: Readonly<{ print: string }>) {
+  const { t } = useTranslator();
+  const alarm = useRecord('prints', print)?.alarm;
+  return (
+    alarm && (
+      <span className="muted today-since">
+        <Trans t={t} i18nKey="alarms.age" components={{ since: <Elapsed at={alarm.at} /> }} />
       </span>
     )
   );

@@ -14,7 +14,7 @@ import { BuyersText } from '../orders/line-values.tsx';
 import { targetOfItem } from '../personalised/fill-actions.tsx';
 import { zoneOf } from '../personalised/fill-target.ts';
 import { PlatePicture } from './print-summary.tsx';
-import { SpoolsToBring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
+import { AlarmAge, SpoolsToBring, LateOrder, needsFilament, OrderNumber, StoppedFor } from './row-facts.tsx';
 import { screenOf } from './screen-of.ts';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
@@ -54,6 +54,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
     <li
       className="today-row"
       data-severity={done ? 'done' : severity}
+      data-kind={item.kind}
       data-drop={item.kind === 'toFill' ? zoneOf(targetOfItem(item)) : undefined}
       aria-labelledby={`${id}-name ${id}-state`}
     >
@@ -63,6 +64,9 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
             <FileName file={name} />
           </a>{' '}
           {printer !== null && severity !== 'notice' && !done && <StoppedFor printer={printer} />}
+          {item.kind === 'alarm' && item.stage !== 'paused' && item.stage !== 'finished' && !done && (
+            <AlarmAge print={item.print.id} />
+          )}
         </p>
         <p id={`${id}-state`} className="today-state">
           <Icon size={15} />

@@ -10,7 +10,7 @@ import {
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { DETECTOR_PATH } from '#shared/contract/detector.ts';
 import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
-import { connectPrinter, waitForPrinter } from '../support/connected-printers.ts';
+import { connectPrinter, uploadSample, waitForPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, submit } from '../support/pages.ts';
 
@@ -62,9 +62,45 @@ it('stops a print that has failed', async () => {
   const { printer, page, row } = await printing('B');
   printer.pause(SPAGHETTI);
   await row.getByRole('button', { name: 'The picture that raised the alarm' }).waitFor();
-  await button(row, 'Stop and reprint…').click();
+  await button(row, 'Stop…').click();
   await submit(page.getByRole('dialog'), 'Cancel print');
   await expectPrint('P-0002', { outcome: 'failed', alarm: { verdict: 'failed' } });
+});
+
+it("shows the alarm's picture on the tile that asks about it", async () => {
+  const { printer, page } = await printing('D');
+  printer.pause(SPAGHETTI);
+  await page.evaluate(() => (location.hash = '#/printers'));
+  const picture = page.getByRole('article').getByRole('button', { name: 'raised the alarm on D' });
+  expect(await picture.locator('img').getAttribute('src')).toContain('P-0003/photo?of=alarm');
+});
+
+it("answers a finished print's alarm in the dialog that counts its good parts", async () => {
+  const url = fixture().shop.url(1);
+  const server = await startSimulatedPrinter('creality', { printMs: HOUR_MS });
+  onTestFinished(() => server.close());
+  await seedAsOwner(url, [{ type: 'printer.create', id: 'E', maker: 'Test', model: 'MK4S' }]);
+  await connectPrinter(url, 'E', 'creality', server);
+  const fileId = await uploadSample(url, 'corner-bracket.gcode');
+  const filament = { product: { material: 'PETG', colour: 'Orange' } };
+  await seedAsOwner(url, [
+    { type: 'spool.create', id: 'E', filament, totalMg: 1_000_000, remainingMg: 1_000_000 },
+    { type: 'job.create', id: 'E', fileId, printer: 'E', partsPerPlate: 2 },
+    { type: 'job.start', id: 'E', spool: 'E', cleared: true, anyway: true },
+  ]);
+  await waitForPrinter(url, 'E', 'printing');
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/today'));
+  const row = page.getByRole('listitem', { name: /^E / });
+  server.printer.advance(HOUR_MS / 2);
+  server.printer.pause(SPAGHETTI);
+  await button(row, 'Stop and reprint…').waitFor();
+  server.printer.resume();
+  await row.getByText('< 1 min ago').waitFor();
+  server.printer.advance(HOUR_MS);
+  await button(row, 'Some are bad…').click();
+  await submit(page.getByRole('dialog'), 'Plate is clear');
+  await expectPrint('P-0004', { outcome: 'done', alarm: { verdict: 'fine' } });
 });
 
 it(

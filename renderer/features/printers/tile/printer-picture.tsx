@@ -6,7 +6,8 @@ import { colourOfStart } from '../../files/printed-colour.ts';
 import { PlateThumbnail } from '../../files/thumbnail.tsx';
 import { plateOf } from '#shared/domain/jobs/schema.ts';
 import { NEEDS_CLEARING } from '#shared/domain/machines/schema.ts';
-import { SlicerPicture } from '../../prints/print-photo.tsx';
+import { hasOpenAlarm } from '#shared/domain/prints/alarm-schema.ts';
+import { PrintPhoto, SlicerPicture } from '../../prints/print-photo.tsx';
 import { PrinterCamera } from '../camera/printer-camera.tsx';
 import { useNextJob } from '../use-condition.ts';
 import { Filaments, ProgressLine } from './tile-parts.tsx';
@@ -14,8 +15,8 @@ import { Filaments, ProgressLine } from './tile-parts.tsx';
 export type CameraPlace = ComponentProps<typeof PrinterCamera>['place'] | undefined;
 
 /**
- * The part on the plate, or else faintly the next one, with the loaded colours and the progress. With a `camera`, its
- * picture covers the part's once it has arrived.
+ * The part on the plate, or else faintly the next one, with the loaded colours and the progress. An unanswered alarm
+ * shows its photo instead. With a `camera`, its picture covers these once it has arrived.
  */
 export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; camera: CameraPlace }>) {
   const next = useNextJob(printer);
@@ -29,7 +30,12 @@ export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; 
   );
   return (
     <div className="printer-picture" data-empty={!print}>
-      {print && <SlicerPicture key={print.id} print={print} />}
+      {print &&
+        (hasOpenAlarm(print) ? (
+          <PrintPhoto print={print} of="alarm" />
+        ) : (
+          <SlicerPicture key={print.id} print={print} />
+        ))}
       {!print &&
         (next?.job.figures.fileId ? (
           <PlateThumbnail plate={plateOf(next.job)} colour={nextColour} />
