@@ -41,7 +41,7 @@ async function main(): Promise<void> {
     peerAddress,
     lanHttp,
     noAuth,
-    slicer: () => options.slicer,
+    slicers: () => options.slicer ?? [],
     openscad: options.openscad,
     startupMode,
   });

@@ -46,8 +46,8 @@ function main(onStarted: () => void): void {
     early: siblingPath('scheme.cjs'),
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
-    slicer: options.slicer,
-    start: async (onFatal, startOver, desktopWarnings, slicer, onUpgradeStep) => {
+    slicers: options.slicer ?? [],
+    start: async (onFatal, startOver, desktopWarnings, slicers, onUpgradeStep) => {
       const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--create` would create a second shop with the same name.
@@ -62,7 +62,7 @@ function main(onStarted: () => void): void {
         startupMode,
         startOver,
         noAuth: options.auth === false,
-        slicer,
+        slicers,
         openscad: options.openscad,
         httpOptional: true,
         keychain: systemKeychain,

@@ -68,7 +68,7 @@ async function runHeadless(options: Options): Promise<void> {
     peerAddress,
     lanHttp,
     noAuth,
-    slicer: () => options.slicer,
+    slicers: () => options.slicer ?? [],
     startupMode: await resolveStartupMode(options),
   });
   print(`PrintRaft is running. Open http://${formatAddress(running.http)} in a browser.`);

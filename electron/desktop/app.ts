@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, Menu, powerMonitor, powerSaveBlocker, session } from 'electron';
 import type { PageActionId } from '#shared/contract/actions.ts';
+import { slicerPathsIn } from '#shared/contract/desktop.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
@@ -70,20 +71,20 @@ export type DesktopOptions = Readonly<{
   icons: string;
   /** Starts with only the tray icon, as at login. */
   hidden: boolean;
-  /** The path of a slicer from `--slicer`, which wins over the one in the settings. */
-  slicer: string | undefined;
+  /** The paths from `--slicer`, which win over those in the settings. */
+  slicers: readonly string[];
   /**
    * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
    * @param startOver archive the existing data first and start without a shop
    * @param warnings returns what the app has to add to the workstation's health
-   * @param slicer returns the path of a slicer, if a person has chosen one
+   * @param slicers returns the paths of the slicers that a person has chosen
    * @param onUpgradeStep called while the data of an earlier release is converted
    */
   start: (
     onFatal: (cause: unknown) => void,
     startOver: boolean,
     warnings: () => readonly HealthWarning[],
-    slicer: () => string | undefined,
+    slicers: () => readonly string[],
     onUpgradeStep: (step: UpgradeStep) => void,
   ) => Promise<DesktopNode>;
   log: Logger;
@@ -145,14 +146,14 @@ export async function openApp(
       },
     },
   });
-  const chosenSlicer = () => options.slicer ?? settings.get().prusaSlicer;
+  const chosenSlicers = () => [...slicerPathsIn(settings.get()), ...options.slicers];
   const services = createDesktopServices({
     ...options,
     updates,
     settings,
     translatorStore,
     workstation: authorized,
-    chosenSlicer,
+    chosenSlicers,
     promptForProgram: () => choosePath({ kind: 'program' }),
   });
 
@@ -326,7 +327,7 @@ export async function openApp(
   const start = (startOver = false) => {
     startupError = null;
     const starting = stopNode().then(() =>
-      options.start(failWith, startOver, () => keepAwake.warnings, chosenSlicer, showUpgrade),
+      options.start(failWith, startOver, () => keepAwake.warnings, chosenSlicers, showUpgrade),
     );
     running = starting;
     indicators.starting();

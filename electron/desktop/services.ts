@@ -37,7 +37,7 @@ export type DesktopServicesOptions = Readonly<{
   workstation: () => AuthorizedWorkstation | null;
   log: Logger;
 }> &
-  Pick<SlicersOptions, 'chosenSlicer' | 'promptForProgram'>;
+  Pick<SlicersOptions, 'chosenSlicers' | 'promptForProgram'>;
 
 export type DesktopServices = Readonly<{
   /** Handles a request from the renderer. Never rejects. */

@@ -1,6 +1,7 @@
 import { mkdir, readdir, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { slicerPathsIn } from '#shared/contract/desktop.ts';
 import { nameKey, partName } from '#shared/domain/parts/name.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { openSettings } from './settings/settings.ts';
@@ -23,6 +24,31 @@ it('keeps the name of a copy within what a file system takes', () => {
   ]);
 });
 
+it('keeps a chosen program for each slicer, beside the one that an earlier release saved', async () => {
+  const directory = await createTempDir();
+  const [prusa = '', oldOrca = '', studio = '', orca = ''] = [
+    'slicer',
+    'OrcaSlicer-2.3',
+    'Bambu_Studio',
+    'OrcaSlicer-2.4',
+  ].map((name) => join(directory, name));
+  for (const path of [prusa, oldOrca, studio, orca]) await writeFile(path, '', { mode: 0o755 });
+  const file = join(directory, 'settings.json');
+  await writeFile(file, JSON.stringify({ prusaSlicer: prusa }));
+  const settings = await openSettings(file);
+  const answers = [oldOrca, studio, orca];
+  const slicers = new Slicers({
+    directory,
+    settings,
+    workstation: () => null,
+    chosenSlicers: () => slicerPathsIn(settings.get()),
+    promptForProgram: () => Promise.resolve(answers.shift() ?? null),
+  });
+  while (answers.length > 0) await slicers.choose();
+  expect(slicerPathsIn((await openSettings(file)).get())).toEqual([prusa, orca, studio]);
+  expect(await slicers.list()).toEqual(['PrusaSlicer', 'OrcaSlicer', 'BambuStudio']);
+});
+
 it('deletes old copies, but not what a person saved beside them', async () => {
   const directory = await createTempDir();
   for (const path of ['new/a.stl', 'old/a.step', 'saved/a.stl', 'saved/a.3mf']) {
@@ -36,7 +62,7 @@ it('deletes old copies, but not what a person saved beside them', async () => {
     directory,
     settings,
     workstation: () => null,
-    chosenSlicer: () => undefined,
+    chosenSlicers: () => [],
     promptForProgram,
   }).removeOldCopies();
   expect((await readdir(directory, { recursive: true })).sort()).toEqual([

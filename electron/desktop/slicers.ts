@@ -5,6 +5,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { SLICER_SETTINGS } from '#shared/contract/desktop.ts';
 import type { SlicerName } from '#shared/domain/files/profiles.ts';
 import { SLICER_NAMES } from '#shared/domain/files/schema.ts';
 import { isAsDrawn } from '#shared/domain/parts/schema.ts';
@@ -13,7 +14,7 @@ import { nameForSlicer } from '#shared/domain/parts/suggestions.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { type Library, LibraryError } from '../api/library-interface.ts';
 import { listDirectory } from '../platform/files.ts';
-import { findSlicer, isProgram, slicerAt } from '../platform/installed-slicers.ts';
+import { chosenPath, findSlicer, isProgram, slicerAt } from '../platform/installed-slicers.ts';
 import { portableName } from '../platform/paths.ts';
 import type { Settings } from './settings/settings.ts';
 
@@ -25,8 +26,8 @@ export type SlicersOptions = Readonly<{
   /** For the copies. It is not the system's temporary folder, which a slicer in a Flatpak cannot see. */
   directory: string;
   settings: Settings;
-  /** The path of a slicer, if a person has named one. */
-  chosenSlicer: () => string | undefined;
+  /** The paths of the slicers that a person has named. */
+  chosenSlicers: () => readonly string[];
   /** The workstation as the window's user may use it, if any. */
   workstation: () => Readonly<{ shop: State; library: Pick<Library, 'openGeometry'> }> | null;
   /** Shows the system's file dialog. Resolves with null if it is cancelled. */
@@ -82,7 +83,7 @@ export class Slicers {
       ? join(chosen, 'Contents/MacOS', slicerAt(chosen))
       : chosen;
     if (!(await isProgram(path))) throw new SlicerError('notProgram');
-    await this.#options.settings.update({ prusaSlicer: path });
+    await this.#options.settings.update({ [SLICER_SETTINGS[slicerAt(path)]]: path });
   }
 
   /** Deletes the copies of over a day ago, but nothing that a person has saved beside them. Never rejects. */
@@ -98,10 +99,8 @@ export class Slicers {
   }
 
   async #programOf(slicer: SlicerName): Promise<string | undefined> {
-    const chosen = this.#options.chosenSlicer();
-    return chosen !== undefined && slicerAt(chosen) === slicer && (await isProgram(chosen))
-      ? chosen
-      : (await findSlicer(slicer))[0];
+    const chosen = chosenPath(slicer, this.#options.chosenSlicers());
+    return chosen !== undefined && (await isProgram(chosen)) ? chosen : (await findSlicer(slicer))[0];
   }
 
   async #writeCopy(partId: string) {

@@ -92,8 +92,8 @@ export type NodeOptions = RequestedAddresses &
     keychain?: Keychain;
     /** What the desktop app has noticed about this computer. */
     desktopWarnings?: () => readonly HealthWarning[];
-    /** The path of a slicer, if a person has named one on this computer. */
-    slicer?: () => string | undefined;
+    /** The paths of the slicers that a person has named on this computer. */
+    slicers?: () => readonly string[];
     /** The same for OpenSCAD. */
     openscad?: string | undefined;
     /** Directory of the built web UI, or null to serve REST only. */

@@ -47,6 +47,10 @@ export function slicerAt(path: string): SlicerName {
   return /bambu/i.test(name) ? 'BambuStudio' : 'PrusaSlicer';
 }
 
+/** The path that a person has chosen for a slicer. Of several, the last counts. */
+export const chosenPath = (name: SlicerName, paths: readonly string[]): string | undefined =>
+  paths.findLast((path) => slicerAt(path) === name);
+
 type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home: string }>;
 
 /** The paths at which a slicer may be, those on the PATH first. */

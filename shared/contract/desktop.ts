@@ -16,6 +16,8 @@ export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** Invalid values in the settings file fall back to the default. */
 const enabled = z.boolean().catch(true);
+/** The path of a slicer's program, if a person has chosen one. Only `chooseSlicer` sets it. */
+const slicerPath = z.string().optional().catch(undefined);
 
 export const DesktopSettings = z.object({
   language: z.enum(LANGUAGE_CHOICES).catch('system'),
@@ -33,10 +35,21 @@ export const DesktopSettings = z.object({
     .catch({ finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true }),
   /** `signedAt` is that of the newest manifest seen in this feed, in epoch milliseconds. */
   updates: UpdateSettings.extend({ signedAt: z.number().optional() }).catch({ enabled: false, feed: '' }),
-  /** The path of a slicer, which need not be PrusaSlicer, if a person has chosen one. Only `chooseSlicer` sets it. */
-  prusaSlicer: z.string().optional().catch(undefined),
+  prusaSlicer: slicerPath,
+  orcaSlicer: slicerPath,
+  bambuStudio: slicerPath,
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
+
+export const SLICER_SETTINGS = {
+  PrusaSlicer: 'prusaSlicer',
+  OrcaSlicer: 'orcaSlicer',
+  BambuStudio: 'bambuStudio',
+} as const satisfies Record<(typeof SLICER_NAMES)[number], keyof DesktopSettings>;
+export type SlicerSetting = (typeof SLICER_SETTINGS)[keyof typeof SLICER_SETTINGS];
+
+export const slicerPathsIn = (settings: DesktopSettings): string[] =>
+  SLICER_NAMES.flatMap((name) => settings[SLICER_SETTINGS[name]] ?? []);
 
 export const DEFAULT_SETTINGS: DesktopSettings = DesktopSettings.parse({ notices: {} });
 
@@ -68,7 +81,7 @@ export const DesktopParams = z.discriminatedUnion('type', [
   z.object({ type: z.literal('openInSlicer'), part: z.string(), slicer: z.enum(SLICER_NAMES) }),
   /** Asks for a slicer's program in the system's file dialog, and answers once that closes. Needs `settings.manage`. */
   z.object({ type: z.literal('chooseSlicer') }),
-  z.object({ type: z.literal('forgetSlicer') }),
+  z.object({ type: z.literal('forgetSlicer'), slicer: z.enum(SLICER_NAMES) }),
 ]);
 export type DesktopParams = z.output<typeof DesktopParams>;
 

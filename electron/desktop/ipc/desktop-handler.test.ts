@@ -84,7 +84,7 @@ it('lets only an admin choose the slicer, and never lets the page name its path'
     problem: null,
   });
   await ask({ type: 'chooseSlicer' });
-  await ask({ type: 'forgetSlicer' });
+  await ask({ type: 'forgetSlicer', slicer: 'OrcaSlicer' });
   expect([open.mock.calls, choose.mock.calls, change.mock.calls]).toEqual([[['7', 'OrcaSlicer']], [], []]);
   for (const params of [
     { type: 'change', change: { prusaSlicer: '/bin/sh' } },

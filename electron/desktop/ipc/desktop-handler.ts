@@ -1,5 +1,5 @@
 /** Handles renderer requests for desktop settings, start at login, updates, slicers, logs and diagnostics. */
-import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
+import { type DesktopParams, type DesktopStatus, SLICER_SETTINGS } from '#shared/contract/desktop.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -95,7 +95,7 @@ export function createDesktopHandler(
       case 'chooseSlicer':
         return ['kept', () => slicers.choose()];
       case 'forgetSlicer':
-        return ['kept', () => settings.update({ prusaSlicer: undefined })];
+        return ['kept', () => settings.update({ [SLICER_SETTINGS[params.slicer]]: undefined })];
     }
   };
   const attempt = async (params: DesktopParams): Promise<string | null> => {

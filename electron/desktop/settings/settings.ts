@@ -1,10 +1,15 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
+import {
+  DesktopSettings,
+  type SettingsChange,
+  type SlicerSetting,
+  DEFAULT_SETTINGS,
+} from '#shared/contract/desktop.ts';
 import { readTextFile, writeAtomically } from '../../platform/files.ts';
 
-/** The page cannot change the update settings or the slicer directly. */
-type Change = SettingsChange | Pick<DesktopSettings, 'updates'> | Pick<DesktopSettings, 'prusaSlicer'>;
+/** The page cannot change the update settings or the slicers directly. */
+type Change = SettingsChange | Pick<DesktopSettings, 'updates'> | Pick<DesktopSettings, SlicerSetting>;
 
 export type Settings = Readonly<{
   get: () => DesktopSettings;

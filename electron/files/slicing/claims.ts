@@ -37,8 +37,8 @@ export type ClaimPorts = Readonly<{
   >;
   /** A folder for the program alone. */
   directory: string;
-  /** The path of the program, if a person has named one on this computer. */
-  chosen: () => string | undefined;
+  /** The paths of the programs that a person has named on this computer. */
+  chosen: () => readonly string[];
   /** A monotonic clock, in milliseconds. */
   now: () => number;
   limits?: Limits;
@@ -69,8 +69,8 @@ export type Trade<T, P extends ProgramName = ProgramName> = Readonly<{
   /** The tables from which its tasks follow. */
   reads: readonly TableName[];
   /** A shop that has no use for a program never starts it. It follows from the files and the parts. */
-  neededPrograms: (shop: State, chosen: string | undefined) => readonly P[];
-  locate: (name: P, chosen: string | undefined, signal: AbortSignal) => Promise<Installed | null>;
+  neededPrograms: (shop: State, chosen: readonly string[]) => readonly P[];
+  locate: (name: P, chosen: readonly string[], signal: AbortSignal) => Promise<Installed | null>;
   /** The command that tells the log which programs this workstation has. Null if it knows. */
   report: (shop: State, self: string, found: ReadonlyMap<P, Installed>) => InternalCommand | null;
   /** The tests that this workstation has yet to run. */
@@ -101,7 +101,7 @@ export class ClaimService<T, P extends ProgramName = ProgramName> {
   readonly #stopping = new AbortController();
   /** The last search for each program. */
   readonly #searches = new Map<P, Readonly<{ at: number; installed: Installed | null }>>();
-  #chosen: string | undefined;
+  #chosen: readonly string[] = [];
   /** When each claim was first seen, by the log index of its last renewal. */
   #seenAt = new Map<number, number>();
   /** These three are null if the shop has changed since they were worked out. */
@@ -223,7 +223,7 @@ export class ClaimService<T, P extends ProgramName = ProgramName> {
     const { self, shop, submit, now } = this.#ports;
     const { neededPrograms, programOf, locate, report } = this.#trade;
     const chosen = this.#ports.chosen();
-    if (chosen !== this.#chosen) {
+    if (!isSameValue(chosen, this.#chosen)) {
       this.#searches.clear();
       this.#needed = null;
       this.#chosen = chosen;

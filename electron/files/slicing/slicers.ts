@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { canUse, slicerOf, type SlicerName } from '#shared/domain/files/profiles.ts';
-import { slicerAt } from '../../platform/installed-slicers.ts';
+import { chosenPath } from '../../platform/installed-slicers.ts';
 import { BAMBU_STUDIO } from './bambu/bambu-studio.ts';
 import { ORCA_SLICER } from './bambu/orca-slicer.ts';
 import type { Workspace } from './claims.ts';
@@ -19,11 +19,10 @@ export const SLICERS: Record<SlicerName, Slicer> = {
 
 /**
  * Returns the newest copy of a slicer that can be used, or else any that answers, or null.
- * @param chosen the path of any one slicer, if a person has named it
+ * @param chosen the paths of any slicers that a person has named
  */
-export async function locateSlicer(name: SlicerName, chosen: string | undefined, signal: AbortSignal) {
-  const isChosen = chosen !== undefined && slicerAt(chosen) === name;
-  const found = await locate(SLICERS[name].search, isChosen ? chosen : undefined, signal);
+export async function locateSlicer(name: SlicerName, chosen: readonly string[], signal: AbortSignal) {
+  const found = await locate(SLICERS[name].search, chosenPath(name, chosen), signal);
   return found.find(({ version }) => canUse(name, version, null)) ?? found[0] ?? null;
 }
 

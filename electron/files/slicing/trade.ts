@@ -19,7 +19,7 @@ export const SLICING: Trade<Task, SlicerName> = {
     distinct([
       ...(shop.files.values().some(isModel) ? [slicerOf(null)] : []),
       ...profilesOf(shop).map(slicerOf),
-      ...(chosen === undefined ? [] : [slicerAt(chosen)]),
+      ...chosen.map(slicerAt),
     ]).sort(),
   locate: locateSlicer,
   report(shop, id, found) {

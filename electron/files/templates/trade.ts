@@ -65,8 +65,8 @@ async function carryOut(claimed: Claimed<Rendering>, shop: State): Promise<void>
 export const RENDERING: Trade<Rendering, 'OpenSCAD'> = {
   reads: ['parts', 'slicings', 'orders', 'products', 'filaments', 'settings'],
   neededPrograms: ({ parts }, chosen) =>
-    chosen !== undefined || parts.values().some(({ template }) => template !== null) ? ['OpenSCAD'] : [],
-  locate: async (_, chosen, signal) => (await locate(OPENSCAD, chosen, signal))[0] ?? null,
+    chosen.length > 0 || parts.values().some(({ template }) => template !== null) ? ['OpenSCAD'] : [],
+  locate: async (_, [chosen], signal) => (await locate(OPENSCAD, chosen, signal))[0] ?? null,
   report({ renderers }, id, found) {
     const version = found.get('OpenSCAD')?.version ?? null;
     return version === (renderers.get(id)?.version ?? null) ? null : { type: 'renderer.report', id, version };

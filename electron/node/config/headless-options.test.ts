@@ -27,6 +27,7 @@ describe('valid arguments', () => {
     ['--create Northside --name Office', { create: 'Northside', name: 'Office' }],
     ['--create=Northside', { create: 'Northside' }],
     ['--no-auth', { auth: false }],
+    ['--slicer /a/orca-slicer --slicer /b/bambu-studio', { slicer: ['/a/orca-slicer', '/b/bambu-studio'] }],
     ['--cluster shop.json --node a', { cluster: 'shop.json', node: 'a' }],
   ])('%s', (line, options) => {
     expect(parseOptions(line.split(' ').filter(Boolean))).toEqual({ auth: true, ...options });

@@ -16,8 +16,8 @@ export type Options = Readonly<{
   /** False with `--no-auth`. */
   auth?: boolean;
   name?: string;
-  /** The path of a slicer. */
-  slicer?: string;
+  /** The paths of slicers. */
+  slicer?: readonly string[];
   /** The path of OpenSCAD. */
   openscad?: string;
   /** The name of the shop to create. */
@@ -58,7 +58,8 @@ function workstationProgram(name: string): Command {
     )
     .option(
       '--slicer <path>',
-      'PrusaSlicer, OrcaSlicer or Bambu Studio (default: on the PATH, or where it is installed)',
+      'PrusaSlicer, OrcaSlicer or Bambu Studio; repeat it for each (default: on the PATH, or where it is installed)',
+      (path, earlier: readonly string[] = []) => [...earlier, path],
     )
     .option('--openscad <path>', 'OpenSCAD, for templates (default: on the PATH, or where it is installed)')
     .addOption(

@@ -108,9 +108,12 @@ export function addFeatures(
   );
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
   const claimPorts = { ...common, library, now };
-  const slicing = { directory: slicingDir(options.directory), chosen: () => options.slicer?.() };
+  const slicing = { directory: slicingDir(options.directory), chosen: () => options.slicers?.() ?? [] };
   services.add(new ClaimService(SLICING, { ...claimPorts, ...slicing }));
-  const rendering = { directory: renderingDir(options.directory), chosen: () => options.openscad };
+  const rendering = {
+    directory: renderingDir(options.directory),
+    chosen: () => (options.openscad === undefined ? [] : [options.openscad]),
+  };
   services.add(new ClaimService(RENDERING, { ...claimPorts, ...rendering }));
   const isLeader = () => replica.core.leader === self;
   const stores = services.add(new StoreService({ ...common, secrets, isLeader, now }));

@@ -42,8 +42,8 @@ export type MemberSettings = Readonly<{
   quotas: Quotas;
   /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
   noAuth?: boolean;
-  /** The path of a slicer, if a person has named one on this computer. */
-  slicer?: () => string | undefined;
+  /** The paths of the slicers that a person has named on this computer. */
+  slicers?: () => readonly string[];
   /** The same for OpenSCAD. */
   openscad?: string | undefined;
   /** Null if the node is restricted to this machine. */

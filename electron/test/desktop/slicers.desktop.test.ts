@@ -72,7 +72,9 @@ it.skipIf(process.platform === 'win32')(
       const copy = await readFile(`${program}.args`, 'utf8');
       expect([basename(copy), (await readFile(copy)).length]).toEqual(['clip $(id).stl', 84 + 50 * 12]);
     }
-    expect((await ask(page, { type: 'forgetSlicer' })).settings.prusaSlicer).toBeUndefined();
+    expect(
+      (await ask(page, { type: 'forgetSlicer', slicer: 'PrusaSlicer' })).settings.prusaSlicer,
+    ).toBeUndefined();
     expect(app.stderr).not.toContain('Policy violation');
   },
 );

@@ -14,7 +14,7 @@ it.runIf(isPosix)(
   async () => {
     const [studio, orca] = await Promise.all([installStandIn(STUDIO), installStandIn(ORCA)]);
     const { shop, send, execute, connect, expectRecord, expectStatus } = await openPrinterShop({
-      flags: (number) => ['--slicer', number === 3 ? studio.path : orca.path],
+      flags: (number) => [...(number === 3 ? ['--slicer', studio.path] : []), '--slicer', orca.path],
     });
     const simulated = await startSimulatedPrinter('bambu', { printMs: 600_000 });
     onTestFinished(() => simulated.close());

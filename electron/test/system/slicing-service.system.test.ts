@@ -151,11 +151,11 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     const { signal } = new AbortController();
     vi.stubEnv('PATH', [three, two].map((path) => dirname(path)).join(delimiter));
     onTestFinished(() => void vi.unstubAllEnvs());
-    expect(await locateSlicer('PrusaSlicer', undefined, signal)).toMatchObject({
+    expect(await locateSlicer('PrusaSlicer', [], signal)).toMatchObject({
       program: two,
       version: '2.9.2',
     });
-    expect(await locateSlicer('PrusaSlicer', three, signal)).toMatchObject({
+    expect(await locateSlicer('PrusaSlicer', [three], signal)).toMatchObject({
       program: three,
       version: '3.0.0',
     });

@@ -8,12 +8,13 @@ import {
   slicerOf,
   whyNotProfile,
 } from '#shared/domain/files/profiles.ts';
+import { SLICER_NAMES } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { Slicers } from '#shared/domain/slicing/schema.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import type { DesktopSettings } from '#shared/contract/desktop.ts';
+import { type DesktopSettings, SLICER_SETTINGS } from '#shared/contract/desktop.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -75,6 +76,36 @@ function formatPrograms({ t }: Translator, { programs, tests }: Slicers): string
       : `${slicer} ${shortVersion(version)}`;
   });
   return joinFacts(...texts);
+}
+
+function ChosenSlicers({ app, request }: Readonly<{ app: DesktopSettings; request: DesktopRequestFn }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <SettingsRow name={t('slicing.computers.program')} description={t('slicing.computers.usual')}>
+        <button type="button" className="button" onClick={() => void request({ type: 'chooseSlicer' })}>
+          {t('slicing.computers.choose')}
+        </button>
+      </SettingsRow>
+      {SLICER_NAMES.map((slicer) => {
+        const path = app[SLICER_SETTINGS[slicer]];
+        const { label } = SLICER_FACTS[slicer];
+        return (
+          path !== undefined && (
+            <SettingsRow key={slicer} name={label} description={path}>
+              <button
+                type="button"
+                className="button"
+                onClick={() => void request({ type: 'forgetSlicer', slicer })}
+              >
+                {t('slicing.computers.forget', { slicer: label })}
+              </button>
+            </SettingsRow>
+          )
+        );
+      })}
+    </>
+  );
 }
 
 /** @param app the desktop app's settings, if this person may change them */
@@ -142,20 +173,12 @@ export function SlicingSettings({
             />
           );
         })}
-        {app && (
-          <SettingsRow
-            name={t('slicing.computers.program')}
-            description={app.prusaSlicer ?? t('slicing.computers.usual')}
-          >
-            {app.prusaSlicer !== undefined && (
-              <button type="button" className="button" onClick={() => void request({ type: 'forgetSlicer' })}>
-                {t('slicing.computers.forget')}
-              </button>
-            )}
-            <button type="button" className="button" onClick={() => void request({ type: 'chooseSlicer' })}>
-              {t('slicing.computers.choose')}
-            </button>
-          </SettingsRow>
+        {app ? (
+          <ChosenSlicers app={app} request={request} />
+        ) : (
+          <div className="settings-row">
+            <p className="settings-text muted">{t('slicing.computers.elsewhere')}</p>
+          </div>
         )}
       </SettingsGroup>
       <SettingsGroup title="OpenSCAD" description={t('personalised.template.computers')}>

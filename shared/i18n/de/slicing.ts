@@ -96,10 +96,12 @@ export const slicing: Translation<typeof english> = {
   computers: {
     title: 'Slicer',
     description: 'Jeder Computer, der den Slicer eines Profils hat, kann damit slicen.',
-    program: 'Programm auf diesem Computer',
-    usual: 'Wird an den üblichen Orten gesucht',
+    program: 'Slicer auf diesem Computer',
+    usual: 'Werden an den üblichen Orten gesucht',
+    elsewhere:
+      'Wird ein installierter Slicer nicht gefunden, ihn an dieser Stelle in der Desktop-App jenes Computers wählen oder PrintRaft dort mit --slicer und seinem Pfad starten.',
     choose: 'Slicer wählen…',
-    forget: 'Vergessen',
+    forget: '{{slicer}} vergessen',
     none: 'Nicht gefunden',
     tooNew: '{{slicer}} {{version}}, den PrintRaft nicht nutzen kann. Zusätzlich {{newest}} installieren.',
     unknown: 'Wird gesucht, sobald es ein Profil gibt',

@@ -90,10 +90,12 @@ export const slicing = {
   computers: {
     title: 'Slicers',
     description: 'Any computer that has a profile’s slicer does its slicing.',
-    program: 'Program on this computer',
-    usual: 'Looked for where it is usually installed',
+    program: 'Slicers on this computer',
+    usual: 'Looked for where they are usually installed',
+    elsewhere:
+      'If a slicer is installed but not found, choose it here in that computer’s desktop app, or start PrintRaft there with --slicer and its path.',
     choose: 'Choose a slicer…',
-    forget: 'Forget',
+    forget: 'Forget {{slicer}}',
     none: 'Not found',
     tooNew: '{{slicer}} {{version}}, which PrintRaft cannot use. Install {{newest}} as well.',
     unknown: 'Looked for once there is a profile',

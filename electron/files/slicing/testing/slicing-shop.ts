@@ -54,7 +54,7 @@ export class SlicingShop extends TestShop {
       ...ports,
       library,
       directory,
-      chosen: () => program,
+      chosen: () => [program],
       now,
       limits,
       log,
