@@ -210,9 +210,7 @@ describe('a model that an order waits for', () => {
     expect(rows(shop)).toEqual([
       ['task', 'openPart', 'To slice', 'Slice it by hand, or add a profile for PLA in Settings. · Ada'],
     ]);
-    expect(rows(shop.addProfile('review'))).toEqual([
-      ['notice', 'openPart', 'To slice', 'Slicing, 0% · Ada'],
-    ]);
+    expect(rows(shop.addProfile('review'))).toEqual([['notice', 'openPart', 'To slice', 'Slicing… · Ada']]);
     shop.do(slicerReport(null));
     expect(rows(shop)).toEqual([
       ['task', 'openPart', 'To slice', expect.stringMatching(/has PrusaSlicer.+by hand/)],

@@ -1,5 +1,5 @@
 /** Says what a model waits for. */
-import { shortVersion, SLICER_FACTS, slicerOf } from '../domain/files/profiles.ts';
+import { neededVersion, shortVersion, SLICER_FACTS, slicerOf } from '../domain/files/profiles.ts';
 import type { LibraryFile } from '../domain/files/schema.ts';
 import type { SliceProblem, SlicingState } from '../domain/slicing/schema.ts';
 import type { Standing } from '../domain/slicing/workstations.ts';
@@ -17,7 +17,10 @@ export function formatSlicingState(
   const { t } = translator;
   switch (state.code) {
     case 'slicing':
-      return t('slicing.states.slicing', { percent: state.percent });
+      // Bambu Studio and OrcaSlicer report no progress.
+      return state.percent > 0
+        ? t('slicing.states.slicing', { percent: state.percent })
+        : t('slicing.states.started');
     case 'review':
       return t(state.doubt ? `slicing.warnings.${state.doubt}` : 'slicing.states.review');
     case 'failed':
@@ -30,9 +33,10 @@ export function formatSlicingState(
         ? t('slicing.states.noProfile')
         : t('slicing.states.noProfileFor', { material });
     case 'noSlicer': {
-      const { version, isTooNew } = state;
+      const { version, isTooNew, isStep } = state;
       const slicer = SLICER_FACTS[state.slicer].label;
       if (version === null) return t('slicing.states.noSlicer', { slicer });
+      if (isStep) return t('slicing.states.noConverter', { slicer, version });
       return t(isTooNew ? 'slicing.states.newSlicer' : 'slicing.states.oldSlicer', { slicer, version });
     }
   }
@@ -46,7 +50,8 @@ export function formatTest(translator: Translator, profile: LibraryFile, standin
     return t('slicing.profiles.passed', { slicer, version: shortVersion(standing.version) });
   if (standing.code === 'failed')
     return `${t('slicing.profiles.refused')} ${formatSliceProblem(translator, standing.problem)}`;
-  if (standing.code !== 'untested') return t('slicing.profiles.missing', { slicer });
+  if (standing.code !== 'untested')
+    return t('slicing.profiles.missing', { slicer, version: neededVersion(profile) });
   return standing.problem ? formatSliceProblem(translator, standing.problem) : t('slicing.profiles.testing');
 }
 

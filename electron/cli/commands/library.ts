@@ -4,6 +4,7 @@ import { basename, win32 } from 'node:path';
 import { Argument, type Command } from 'commander';
 import { z } from 'zod';
 import { LibraryFile } from '#shared/contract/v2.ts';
+import { isExperimental } from '#shared/domain/files/profiles.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand } from '../declare.ts';
@@ -121,7 +122,10 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
         } as const,
       ),
     },
-    message: ({ name }, _, { profile }) => `Models are ${profile ? '' : 'not '}sliced like ${name}.`,
+    message: (file, _, { profile }) =>
+      profile && isExperimental(file)
+        ? `Models are sliced like ${file.name} once a test part has come out right. If it does not, "today" says why.`
+        : `Models are ${profile ? '' : 'not '}sliced like ${file.name}.`,
   });
   action('file.delete', {
     description: 'Delete a file from every workstation, unless an open job needs it.',

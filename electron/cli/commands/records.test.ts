@@ -6,6 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { fileRecord } from '#shared/domain/testing/files.ts';
 import { box, textStlOf } from '../../files/models/testing/models.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
+import { imitatedProfile, STUDIO } from '../../files/slicing/testing/imitation.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { shareServer } from '../../test/support/shared-server.ts';
 import { listen, runCli } from '../testing/run-cli.ts';
@@ -226,6 +227,13 @@ describe('sliced files', () => {
     expect(await json('files list')).toMatchObject([{ profile: null }, { profile: null }]);
     await writeFile(model, textStlOf(box(3, 2, 2)));
     expect(await ok('parts revise PT-0001 --old-parts bad', model)).toMatch(/^clip has a new version/);
+  });
+
+  it('does not call a Bambu Studio profile ready before its test part', async () => {
+    const path = join(await createTempDir(), 'ring.gcode.3mf');
+    await writeFile(path, imitatedProfile(STUDIO).packaged);
+    await ok('files add', path);
+    expect(await ok('files profile ring.gcode.3mf review')).toContain('once a test part has come out right');
   });
 
   it('stores nothing after bad input', async () => {

@@ -56,7 +56,7 @@ const withPlates = (file: Finish['file'], plates: Plate[]) => ({
 const nameOf = (subject: string, quantity: number, profile: LibraryFile) =>
   fileName(
     [subject, `x${quantity}`, mainMaterial(setupOf(profile).filaments), profile.printerModel],
-    profile.format,
+    profile.format === '3mf' ? 'gcode.3mf' : profile.format,
   );
 
 const clearedRooms = ({ area }: Task): Room[] =>

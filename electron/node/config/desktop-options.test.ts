@@ -13,7 +13,7 @@ it('does not parse options after the -- that precedes a deep link', () => {
 
 it('ignores unknown switches, their values, deep links and --help', () => {
   const argv = ['-psn_0_1', '--lang', 'de', '--data-path=x', '--help', 'printraft://join/x', '--data', 'd'];
-  expect(parseDesktopArguments(argv)).toEqual({ auth: true, data: 'd', hidden: false });
+  expect(parseDesktopArguments(argv)).toEqual({ auth: true, slicer: [], data: 'd', hidden: false });
 });
 
 it('still validates its own options', () => {

@@ -30,7 +30,7 @@ describe('valid arguments', () => {
     ['--slicer /a/orca-slicer --slicer /b/bambu-studio', { slicer: ['/a/orca-slicer', '/b/bambu-studio'] }],
     ['--cluster shop.json --node a', { cluster: 'shop.json', node: 'a' }],
   ])('%s', (line, options) => {
-    expect(parseOptions(line.split(' ').filter(Boolean))).toEqual({ auth: true, ...options });
+    expect(parseOptions(line.split(' ').filter(Boolean))).toEqual({ auth: true, slicer: [], ...options });
   });
 
   it('trims names and allows any printable character', () => {

@@ -56,10 +56,10 @@ function workstationProgram(name: string): Command {
       'workstation name to use when creating or joining a shop (default: the computer name)',
       (text) => parseName('--name', text),
     )
-    .option(
-      '--slicer <path>',
-      'PrusaSlicer, OrcaSlicer or Bambu Studio; repeat it for each (default: on the PATH, or where it is installed)',
-      (path, earlier: readonly string[] = []) => [...earlier, path],
+    .addOption(
+      new Option('--slicer <path>', 'PrusaSlicer, OrcaSlicer or Bambu Studio; repeatable')
+        .default([], 'on the PATH, or where it is installed')
+        .argParser((path, earlier: readonly string[]) => [...earlier, path]),
     )
     .option('--openscad <path>', 'OpenSCAD, for templates (default: on the PATH, or where it is installed)')
     .addOption(

@@ -101,6 +101,7 @@ describe.skipIf(!isPosix)('a plate from Bambu Studio', () => {
     expect(plates).toMatchObject([
       { quantity: 45, slice: { isFull: true }, filaments: [{ defaultColour: true }] },
     ]);
+    expect(plates[0]?.file.name).toBe('clip_x45_PLA_Bambu Lab P1S.gcode.3mf');
     const entries = unzipSync(await buffer((await library.openContent(plates[0]?.fileId ?? '')).stream));
     expect(strFromU8(entries['Metadata/slice_info.config'] ?? new Uint8Array())).toContain(
       '"printer_model_id" value="C12"',

@@ -14,10 +14,8 @@ import { NotFoundDialog } from '../../components/define-dialog.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
-import { settingsHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
-import { closeDialog } from '../../store/ui-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { MadeFor } from '../personalised/made-for.tsx';
@@ -31,7 +29,7 @@ import {
   Warning,
 } from './model-facts.tsx';
 import { ModelView } from './model-view.tsx';
-import { SaveReport } from './profile-test.tsx';
+import { SaveReport, SetUpSlicing } from './profile-test.tsx';
 import { useScale } from './scale.tsx';
 import { SliceByHand } from './slice-actions.tsx';
 import { SliceSettingsFields, useSliceSettings } from './slice-settings.tsx';
@@ -149,13 +147,7 @@ export function ModelPanel({
           {state?.code === 'failed' && (
             <SaveReport profile={state.profile} problem={state.problem} scope={scope} />
           )}
-          {(state?.code === 'noProfile' || state?.code === 'noSlicer') && (
-            <Allowed needs="file.edit">
-              <a className="button" href={settingsHref('slicing')} onClick={closeDialog}>
-                {t('slicing.setUp')}
-              </a>
-            </Allowed>
-          )}
+          {(state?.code === 'noProfile' || state?.code === 'noSlicer') && <SetUpSlicing />}
         </div>
         <InlineNotice scope={scope} />
       </div>

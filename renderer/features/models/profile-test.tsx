@@ -8,12 +8,13 @@ import { bestStanding } from '#shared/domain/slicing/workstations.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
+import { settingsHref } from '../../shell/route.ts';
 import { useClients } from '../../store/clients.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
-import { showMessage } from '../../store/ui-store.ts';
+import { closeDialog, showMessage } from '../../store/ui-store.ts';
 
 type Scoped = Readonly<{ scope: string }>;
 
@@ -36,6 +37,17 @@ export function SaveReport({
       <button type="button" className="button" onClick={() => void save()}>
         {translator.t('slicing.saveReport')}
       </button>
+    </Allowed>
+  );
+}
+
+export function SetUpSlicing() {
+  const { t } = useTranslator();
+  return (
+    <Allowed needs="file.edit">
+      <a className="button" href={settingsHref('slicing')} onClick={closeDialog}>
+        {t('slicing.setUp')}
+      </a>
     </Allowed>
   );
 }
@@ -92,7 +104,7 @@ export function ProfileTest({ file, scope }: Scoped & Readonly<{ file: LibraryFi
 /** Says on a file's page that it is a profile. */
 export function ProfileInUse({ file }: Readonly<{ file: LibraryFile }>) {
   const { t } = useTranslator();
-  const isRefused = useStanding(file).code === 'failed';
+  const { code } = useStanding(file);
   const scope = `profile:${file.id}`;
   return (
     <>
@@ -100,10 +112,15 @@ export function ProfileInUse({ file }: Readonly<{ file: LibraryFile }>) {
         {joinFacts(
           isExperimental(file) &&
             t('slicing.profiles.experimental', { slicer: SLICER_FACTS[slicerOf(file)].label }),
-          !isRefused && t('slicing.profiles.inUse'),
+          (code === 'ready' || !isExperimental(file)) && t('slicing.profiles.inUse'),
         )}
         <ProfileTest file={file} scope={scope} />
       </p>
+      {isExperimental(file) && code === 'missing' && (
+        <div className="button-row">
+          <SetUpSlicing />
+        </div>
+      )}
       <InlineNotice scope={scope} />
     </>
   );

@@ -22,7 +22,7 @@ import { FixModel } from '../personalised/fill-actions.tsx';
 import { CommandButton } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 import { DownloadPlate } from '../mixed/download-plate.tsx';
-import { SaveReport } from './profile-test.tsx';
+import { SaveReport, SetUpSlicing } from './profile-test.tsx';
 
 /** A list of rows asks only once. */
 let finding: Promise<DesktopStatus | null> | undefined;
@@ -135,6 +135,7 @@ function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
       <>
         <DownloadPlate part={id} order={orders[0]?.id} scope="page" />
         <SliceByHand part={part} scope="page" />
+        {state.code === 'noSlicer' && <SetUpSlicing />}
       </>
     );
   // The slicer would refuse the same model again, so its refusals lead to the settings.

@@ -32,7 +32,7 @@ export const SLICER_FACTS: Record<SlicerName, SlicerFacts> = {
 export const slicerOf = (profile: Pick<LibraryFile, 'slicer'> | null): SlicerName =>
   SLICER_NAMES.find((name) => name === profile?.slicer) ?? 'PrusaSlicer';
 
-export const isExperimental = (profile: LibraryFile | null): boolean =>
+export const isExperimental = (profile: Pick<LibraryFile, 'slicer'> | null): boolean =>
   SLICER_FACTS[slicerOf(profile)].isExperimental;
 
 /** As people say it: `02.08.01.55` is 2.8.1. */

@@ -1,11 +1,11 @@
 /** Profiles from Bambu Studio and OrcaSlicer, which have to prove themselves. */
 import { describe, expect, it } from 'vitest';
 import type { FileMetadata } from '../files/schema.ts';
-import { file, fileId, model, plate, slicerReport } from '../testing/files.ts';
+import { file, fileId, model, NO_SLICER, plate, slicerReport } from '../testing/files.ts';
 import { order } from '../testing/orders.ts';
 import { CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
 import type { SliceProblem } from './schema.ts';
-import { profilesOf, slicesToReview, tasksOf } from './tasks.ts';
+import { demandsOf, profilesOf, slicesToReview, slicingState, tasksOf } from './tasks.ts';
 
 const V8 = '02.08.01.55';
 const V9 = '02.09.00.10';
@@ -83,9 +83,21 @@ describe('the test part', () => {
 
   it('needs the program that made the profile, which is named', () => {
     const shop = openShop().do(slicerReport('2.4.2', 'OrcaSlicer'));
-    expect(shop.stateOf()).toEqual({ code: 'noSlicer', slicer: 'BambuStudio', version: null });
+    expect(shop.stateOf()).toEqual({ code: 'noSlicer', slicer: 'BambuStudio', version: '2.8' });
   });
 });
+
+it.each([null, '3.0.0'])(
+  'says that a STEP file needs PrusaSlicer 2.9 only to be converted, with %s',
+  (version) => {
+    const step = file('bracket.step', { ...NO_SLICER, format: 'step' });
+    const shop = openShop().do(step, order('P', [{ fileId: step.id, quantity: 1 }]), slicerReport(version));
+    const demands = demandsOf(shop).filter(({ part }) => part.model.fileId === step.id);
+    expect(demands.map((demand) => slicingState(shop, demand, () => true))).toEqual([
+      { code: 'noSlicer', slicer: 'PrusaSlicer', version: '2.9', isStep: true },
+    ]);
+  },
+);
 
 describe("a profile's first plate", () => {
   const approve = { type: 'part.approve', id: CLIP_PART } as const;

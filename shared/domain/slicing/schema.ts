@@ -163,12 +163,13 @@ export const SlicingState = z.discriminatedUnion('code', [
     isTest: z.literal(true).optional(),
   }),
   z.object({ code: z.literal('noProfile'), colours: Count.optional() }),
-  /** `version` is the one that is needed, if a workstation has an older or a newer one. */
+  /** `version` is the one that is needed, if that is known to matter. `isStep` if it is needed to convert a STEP file. */
   z.object({
     code: z.literal('noSlicer'),
     slicer: z.enum(SLICER_NAMES),
     version: z.string().nullable(),
     isTooNew: z.literal(true).optional(),
+    isStep: z.literal(true).optional(),
   }),
 ]);
 export type SlicingState = Readonly<z.output<typeof SlicingState>>;

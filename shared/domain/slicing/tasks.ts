@@ -2,7 +2,7 @@
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { type BedArea, clearedArea } from '../ejection/reach.ts';
-import { isSlicerTooNew, neededVersion, SLICER_FACTS, slicerOf } from '../files/profiles.ts';
+import { isExperimental, isSlicerTooNew, neededVersion, SLICER_FACTS, slicerOf } from '../files/profiles.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { plateOf, waitingParts } from '../jobs/schema.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
@@ -341,7 +341,10 @@ function stateWithout(profile: LibraryFile | null, standing: Standing): SlicingS
   const slicer = slicerOf(profile);
   if ('problem' in standing && standing.problem && profile)
     return { code: 'failed', problem: standing.problem, profile: profile.id, isTest: true };
-  if (standing.code !== 'wrongVersion') return { code: 'noSlicer', slicer, version: null };
+  if (profile === null)
+    return { code: 'noSlicer', slicer, version: SLICER_FACTS[slicer].newest ?? null, isStep: true };
+  if (standing.code !== 'wrongVersion')
+    return { code: 'noSlicer', slicer, version: isExperimental(profile) ? neededVersion(profile) : null };
   return isSlicerTooNew(slicer, standing.version)
     ? { code: 'noSlicer', slicer, version: SLICER_FACTS[slicer].newest ?? null, isTooNew: true }
     : { code: 'noSlicer', slicer, version: neededVersion(profile) };

@@ -76,7 +76,7 @@ export const slicing: Translation<typeof english> = {
   profiles: {
     title: 'Profile',
     description: 'PrintRaft slict Modelle mit den Einstellungen von Dateien, die schon gut drucken.',
-    hint: 'Eine Datei aus PrusaSlicer 2 kann ein Profil sein, eine je Druckermodell und Material. Bambu Studio und OrcaSlicer sind experimentell.',
+    hint: 'Eine Datei aus Bambu Studio, OrcaSlicer oder PrusaSlicer 2 kann ein Profil sein, eine je Druckermodell und Material. Das Slicen mit den ersten beiden ist experimentell.',
     add: 'Profil hinzufügen',
     use: 'Neue Teile so slicen',
     stop: 'Nicht mehr so slicen',
@@ -91,7 +91,7 @@ export const slicing: Translation<typeof english> = {
     passed: 'Das Testteil ist mit {{slicer}} {{version}} gelungen.',
     failedTitle: 'Profil nicht verwendbar',
     refused: 'Dieses Profil lässt sich nicht verwenden.',
-    missing: 'Kein eingeschalteter Computer hat {{slicer}}.',
+    missing: 'Kein Computer, auf dem PrintRaft gerade läuft, hat {{slicer}} {{version}} oder neuer.',
   },
   computers: {
     title: 'Slicer',
@@ -107,16 +107,20 @@ export const slicing: Translation<typeof english> = {
     unknown: 'Wird gesucht, sobald es ein Profil gibt',
   },
   states: {
+    started: 'Wird geslict…',
     slicing: 'Wird geslict, {{percent}} %',
     review: 'Geslict. Gedruckt wird nach der Freigabe.',
     testFailed: 'Das Profil hat seinen Test nicht bestanden.',
     noProfile: 'Von Hand slicen oder in den Einstellungen ein Profil hinzufügen.',
     noProfileFor: 'Von Hand slicen oder in den Einstellungen ein Profil für {{material}} hinzufügen.',
-    noSlicer: 'Kein eingeschalteter Computer hat {{slicer}}. Installieren oder von Hand slicen.',
+    noSlicer:
+      'Kein Computer, auf dem PrintRaft gerade läuft, hat {{slicer}}. Dort installieren oder von Hand slicen.',
+    noConverter:
+      'PrintRaft braucht {{slicer}} {{version}}, um eine STEP-Datei umzuwandeln, und slict sie dann mit dem Profil. Auf einem Computer mit PrintRaft installieren oder von Hand slicen.',
     newSlicer:
       'Die gefundene Version von {{slicer}} ist für PrintRaft zu neu. Zusätzlich {{version}} installieren oder von Hand slicen.',
     oldSlicer:
-      'Kein eingeschalteter Computer hat {{slicer}} {{version}} oder neuer. Aktualisieren oder von Hand slicen.',
+      'Kein Computer, auf dem PrintRaft gerade läuft, hat {{slicer}} {{version}} oder neuer. Dort installieren oder von Hand slicen.',
   },
   problems: {
     template: 'Die Vorlage konnte es nicht erzeugen.',

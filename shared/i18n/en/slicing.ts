@@ -70,7 +70,7 @@ export const slicing = {
   profiles: {
     title: 'Profiles',
     description: 'PrintRaft slices models with the settings of files that already print well.',
-    hint: 'A file from PrusaSlicer 2 can be a profile, one for each printer model and material. Bambu Studio and OrcaSlicer are experimental.',
+    hint: 'A file from Bambu Studio, OrcaSlicer or PrusaSlicer 2 can be a profile, one for each printer model and material. Slicing with the first two is experimental.',
     add: 'Add a profile',
     use: 'Slice new parts like this',
     stop: 'Stop slicing like this',
@@ -85,7 +85,7 @@ export const slicing = {
     passed: 'The test part came out right with {{slicer}} {{version}}.',
     failedTitle: 'Profile cannot be used',
     refused: 'This profile cannot be used.',
-    missing: 'No computer that is on has {{slicer}}.',
+    missing: 'No computer that is running PrintRaft has {{slicer}} {{version}} or later.',
   },
   computers: {
     title: 'Slicers',
@@ -101,16 +101,20 @@ export const slicing = {
     unknown: 'Looked for once there is a profile',
   },
   states: {
+    started: 'Slicing…',
     slicing: 'Slicing, {{percent}}%',
     review: 'Sliced. It prints once you approve it.',
     testFailed: 'The profile failed its test.',
     noProfile: 'Slice it by hand, or add a profile in Settings.',
     noProfileFor: 'Slice it by hand, or add a profile for {{material}} in Settings.',
-    noSlicer: 'No computer that is on has {{slicer}}. Install it, or slice this by hand.',
+    noSlicer:
+      'No computer that is running PrintRaft has {{slicer}}. Install it on one, or slice this by hand.',
+    noConverter:
+      'PrintRaft needs {{slicer}} {{version}} to convert a STEP file, and your profile then slices it. Install that on a computer that runs PrintRaft, or slice this by hand.',
     newSlicer:
       'The {{slicer}} that was found is too new for PrintRaft. Install {{version}} as well, or slice this by hand.',
     oldSlicer:
-      'No computer that is on has {{slicer}} {{version}} or later. Update it, or slice this by hand.',
+      'No computer that is running PrintRaft has {{slicer}} {{version}} or later. Install that on one, or slice this by hand.',
   },
   problems: {
     template: 'The template could not make it.',
