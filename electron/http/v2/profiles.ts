@@ -33,7 +33,7 @@ const Profile = z.object({
     .nullable()
     .meta({
       description:
-        'Of the test part that a profile from Bambu Studio or OrcaSlicer has to pass. Null for others.',
+        'Of the test part that a profile from Bambu Studio or OrcaSlicer has to pass. Null for others. It is `noSlicer` until a workstation has found the program, which takes a few seconds at first.',
     }),
 });
 

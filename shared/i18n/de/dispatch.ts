@@ -40,7 +40,8 @@ export const dispatch: Translation<typeof english> = {
     identityInDoubt: 'Wartet, bis jemand seine Adresse bestätigt.',
     settling: 'Die Düsen oder Fächer des Druckers haben sich gerade geändert.',
     noJob: 'Kein wartender Auftrag kann auf diesem Drucker automatisch starten.',
-    slicing: 'Startet, sobald eine Platte mit der passenden Stückzahl geslict ist.',
+    slicing:
+      'Startet, sobald die Platte geslict ist, oder nach kurzem Warten auf weitere Bestellungen dafür.',
     spares: 'Ein anderer Drucker druckt die letzten Teile, mit weniger Überschuss.',
     needsSpool: 'Die wartenden Aufträge brauchen eine andere Spule.',
     unapproved: 'Wartet auf Freigabe.',

@@ -37,7 +37,7 @@ export const dispatch = {
     identityInDoubt: 'Waiting for someone to confirm its address.',
     settling: 'The printer’s nozzles or slots have just changed.',
     noJob: 'No waiting job can start automatically on this printer.',
-    slicing: 'Starts once a plate with the right number of parts has been sliced.',
+    slicing: 'Starts once its plate is sliced, or after a short wait for other orders to share it.',
     spares: 'Another printer will make the last parts, with fewer spares.',
     needsSpool: 'The waiting jobs need another spool.',
     unapproved: 'Waiting for approval.',
