@@ -32,6 +32,7 @@ const DIFFERENCES = [
   'otherFilament',
   'otherTemperature',
   'otherGcode',
+  'addedEjection',
   'otherSettings',
   'olderProfile',
   'otherTools',

@@ -152,6 +152,8 @@ export const slicing: Translation<typeof english> = {
     otherFilament: 'Der Slicer hat für ein anderes Filament geslict als das Profil:',
     otherTemperature: 'Der Slicer hat eine andere Temperatur eingestellt als das Profil:',
     otherGcode: 'Der Slicer hat den Start-, End- oder sonstigen eigenen G-Code des Profils geändert:',
+    addedEjection:
+      'Der Auswurf des Profils wurde erst nach dem Slicen eingefügt und würde neuen Platten fehlen. In den End-G-Code des Slicers übernehmen und die neue Datei wählen. Der erste fehlende Befehl:',
     otherSettings: 'Der Slicer hat eine Einstellung des Profils geändert:',
     olderProfile:
       'Das Profil stammt aus einer anderen Version des Slicers. Sein Teil erneut slicen und die neue Datei wählen, denn diese Version ändert eine Einstellung:',

@@ -143,6 +143,8 @@ export const slicing = {
     otherFilament: 'The slicer sliced for another filament than the profile’s:',
     otherTemperature: 'The slicer set another temperature than the profile does:',
     otherGcode: 'The slicer changed the profile’s start, end or other custom G-code:',
+    addedEjection:
+      'The profile’s ejection was added after slicing, so new plates would lack it. Put it in the slicer’s end G-code and choose the new file. The first missing command:',
     otherSettings: 'The slicer changed one of the profile’s settings:',
     olderProfile:
       'The profile is from another version of the slicer. Slice its part again and choose the new file, because this version changes a setting:',

@@ -27,6 +27,8 @@ const BOOKKEEPING = new Set([
   'wipe_tower_y',
   // It follows from the tower.
   'independent_support_layer_height',
+  // Bambu Studio notes whether any object has one, also by a setting of its own.
+  'has_scarf_joint_seam',
   // Bambu Studio turns it off in projects from before 2.7.
   'skirt_per_object',
 ]);

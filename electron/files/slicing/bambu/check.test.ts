@@ -49,7 +49,14 @@ async function check(original: Sample, { text, summary, object }: Sample, change
   const scanner = new Scanner();
   scanner.write(Buffer.from(text));
   const tools = original.summary.filaments.map(({ tool }) => tool);
-  const expected = { profile, settings: profile.settings, tools, objects: [object], ...changes };
+  const expected = {
+    profile,
+    settings: profile.settings,
+    tools,
+    objects: [object],
+    ejects: false,
+    ...changes,
+  };
   return differencesOf(expected, await readGcode([Buffer.from(text)]), withScan(summary, scanner.finish()));
 }
 
@@ -151,6 +158,40 @@ describe('the check', needsExternalFixtures('slicer'), () => {
     expect((await check(a1, a1, { objects }))[0]?.code).toBe('otherObjects');
   });
 
+  it.each([
+    ['x1', /^(?=M17 X0.8)/m, 'G1 X128 Y250 F6000\nG1 Y0 F300\n', 'G1'],
+    ['a1', /$/, '\nG0 X-10 F5000\nG0 Y186.5 F2000\n', 'G0'],
+    ['orca', /^(?=END_PRINT$)/m, 'PUSH_OFF\n', 'PUSH_OFF'],
+  ] as const)(
+    'refuses to slice without the ejection that a script added to %s',
+    async (name, at, gcode, detail) => {
+      const sliced = await sample(name);
+      const profile = { ...sliced, text: sliced.text.replace(at, gcode) };
+      expect(await check(profile, sliced, { ejects: true })).toEqual([{ code: 'addedEjection', detail }]);
+      expect(await check(profile, sliced)).toEqual([]);
+      expect(await check(sliced, sliced, { ejects: true })).toEqual([]);
+    },
+  );
+
+  it("passes an ejection that is in the end template, where a lower part skips the profile's highest push", async () => {
+    const orca = await sample('orca');
+    const template = String.raw`{if max_layer_z > 41}\nG1 Z{max_layer_z - 40}\nG1 Y0 F300\n{endif}\nG1 Z1\nG1 Y0 F600\nEND_PRINT`;
+    const pushing = (gcode: string) => ({
+      ...orca,
+      text: orca.text
+        .replace(...setting('machine_end_gcode', template))
+        .replace(/^(?=END_PRINT$)/m, `${gcode}G1 Z1\nG1 Y0 F600\n`),
+    });
+    expect(await check(pushing('G1 Z20\nG1 Y0 F300\n'), pushing(''), { ejects: true })).toEqual([]);
+  });
+
+  it('passes a slice without the scarf seam that one object of the profile had', async () => {
+    const x1 = await sample('x1');
+    const text = x1.text.replace(...setting('has_scarf_joint_seam', '1'));
+    expect(text === x1.text).toBe(false);
+    expect(await check({ ...x1, text }, x1)).toEqual([]);
+  });
+
   it("refuses objects that have each other's names", async () => {
     const a1 = await sample('a1');
     const profile = await readGcode([Buffer.from(a1.text)]);
@@ -161,7 +202,7 @@ describe('the check', needsExternalFixtures('slicer'), () => {
       scan: { heightMm: 10, repeats: 1, objects },
       labelled: objects.map(({ x, y }, position) => ({ x, y, name: names[position] ?? '' })),
     });
-    const expected = { profile, settings: profile.settings, tools: [0, 1, 2, 3], objects };
+    const expected = { profile, settings: profile.settings, tools: [0, 1, 2, 3], objects, ejects: false };
     expect(differencesOf(expected, profile, plateWith('copy1', 'copy2'))).toEqual([]);
     expect(differencesOf(expected, profile, plateWith('copy2', 'copy1'))).toHaveLength(2);
   });

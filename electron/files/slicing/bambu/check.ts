@@ -4,6 +4,7 @@
  */
 import type { Plate } from '#shared/domain/files/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { lostEjection } from './check-ejection.ts';
 import { misplacedObjects } from './check-objects.ts';
 import { changedSettings } from './check-settings.ts';
 import type { Difference, Expected } from './expected.ts';
@@ -135,6 +136,7 @@ export function differencesOf(expected: Expected, gcode: Gcode, plate: Plate): D
   if (!isReadable) return [{ code: 'badOutput', detail: '' }];
   return [
     ...changedSettings(expected, gcode),
+    ...lostEjection(expected, gcode),
     ...otherTools(expected, gcode, plate),
     ...otherHeating(expected, gcode),
     ...skippedCommands(expected, gcode),

@@ -12,4 +12,6 @@ export type Expected = Readonly<{
   settings: Settings;
   tools: readonly number[];
   objects: readonly PlacedObject[];
+  /** A person has marked the profile's file as ejecting its part. */
+  ejects: boolean;
 }>;

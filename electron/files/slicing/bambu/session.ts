@@ -58,7 +58,13 @@ async function open(member: Member, workspace: Workspace, request: SliceRequest)
     // The program has been updated since it was found, and has to slice the test part again.
     if (version !== '' && gcode.version !== '' && gcode.version !== version) throw sliceError('unavailable');
     const settings = new Map([...profile.settings, ...Object.entries(changes)]);
-    const expected = { profile, settings, tools: toolsOf(file), objects: project.objects };
+    const expected = {
+      profile,
+      settings,
+      tools: toolsOf(file),
+      objects: project.objects,
+      ejects: file.ejects,
+    };
     const scanned = await examine(workspace, file, path).catch((error: unknown) => {
       // Another filament is the better reason.
       if (error instanceof SliceError && gcode.settings.size > 0) refuseAny(changedSettings(expected, gcode));
