@@ -2,7 +2,7 @@
 import type { Plate } from '#shared/domain/files/schema.ts';
 import { arrangeModels, type Copy, type Size, TOWER_MM } from '#shared/domain/slicing/packing.ts';
 import type { ProjectOptions } from '../models/write-project.ts';
-import { reachOf, type Vector } from '../slicer/hull.ts';
+import { dot, reachOf, type Vector } from '../slicer/hull.ts';
 import { cornersOf, isWithin, rectangle, type Room } from './layout.ts';
 import { hasCode, sliceError } from './program.ts';
 import type { PlacedObject, Session } from './slicer.ts';
@@ -25,6 +25,8 @@ type Arrangement<T extends Wanted> = Readonly<{
 
 /** How far supports, or a brim that the slicer adds by itself, may spread. Each further slice leaves more room. */
 const SPREADS_MM = [0, 4, 10, 20];
+/** What each further slice adds to the tower's strip. A tower that is 60 mm wide needs 50 mm to purge 600 mm³ in a layer. */
+const TOWER_GROWTH_MM = 20;
 /** From the tower's corner to the edge of its strip, for its brim. */
 const TOWER_INSET_MM = 6;
 
@@ -69,10 +71,15 @@ export async function sliceArranged<T extends Wanted>(
   { settings, slice }: Session,
   { room, colours, wanted, write }: Arrangement<T>,
 ) {
-  const towerMm = settings.hasTower ? TOWER_MM : 0;
-  const { width, depth, middle } = rectangleIn(room);
+  // An object has to be in the room both in the project and in the G-code.
+  const shifted = room.map(({ normal, limit }) => ({
+    normal,
+    limit: limit + dot(normal, settings.nozzleOffset),
+  }));
+  const { width, depth, middle } = rectangleIn([...room, ...shifted]);
   const models = wanted.filter(({ sizeMm }) => (sizeMm[2] ?? 0) <= settings.maxHeightMm);
   for (const [attempt, spreadMm] of SPREADS_MM.slice(Number(settings.hasSupports)).entries()) {
+    const towerMm = settings.hasTower ? TOWER_MM + attempt * TOWER_GROWTH_MM : 0;
     const marginMm = settings.rimMm + spreadMm + 1;
     const copies = arrangeModels(
       models.map(({ names, sizeMm }) => ({ names, size: { width: sizeMm[0] ?? 0, depth: sizeMm[1] ?? 0 } })),

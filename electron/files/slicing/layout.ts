@@ -37,7 +37,7 @@ const INSETS = [0, 1 / 4, 1 / 2, 3 / 4];
 /** The rows that may lie beside one copy, if it is thin and slanted. */
 const NEAR_ROWS = [1, 2, 3, 4, 5, 6, 7, 8];
 
-const edgesOf = (polygon: Outline) =>
+export const edgesOf = (polygon: Outline) =>
   polygon.map((from, n) => [from, polygon[n + 1] ?? polygon[0] ?? from] as const);
 
 /** The inside of a polygon. Of a concave one, that is only the part from which every side can be seen. */
@@ -77,7 +77,7 @@ export function cornersOf(room: Room): Outline {
 const rangeOf = (points: Outline, [x, y]: Vector) =>
   [-reachOf(points, [-x, -y]), reachOf(points, [x, y])] as const;
 
-function middleOf(points: Outline): Vector {
+export function middleOf(points: Outline): Vector {
   const [left, right] = rangeOf(points, [1, 0]);
   const [front, back] = rangeOf(points, [0, 1]);
   return [(left + right) / 2, (front + back) / 2];

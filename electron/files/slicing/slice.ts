@@ -116,7 +116,7 @@ function sliceModels(
 }
 
 async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Result> {
-  const { part, copies, area } = work.task;
+  const { part, copies } = work.task;
   const session = await prepare(work, profile);
   const { settings, fitCopies } = session;
   const [, , heightMm = 0] = printedSize(mesh, part.model.settings);
@@ -133,18 +133,22 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
   /** A part that is larger than the cleared area stands alone, if possible on its middle. It may then need a person. */
   async function fit(count: number) {
     const rooms = clearedRooms(work.task);
-    for (const [n, room] of [
-      ...rooms,
-      ...rooms.map((sharedRoom) => around(sharedRoom, settings.bed)),
-    ].entries()) {
-      const plate = await fitIn([...bed, ...room], n === 0 ? count : 1).catch((error: unknown) => {
+    const choices = [
+      ...rooms.map((room) => [...bed, ...room]),
+      ...rooms.map((room) => [...bed, ...around(room, settings.bed)]),
+      bed,
+      ...settings.otherBeds.map(roomIn),
+    ];
+    let failure: unknown;
+    for (const [n, room] of choices.entries()) {
+      const plate = await fitIn(room, n === 0 ? count : 1).catch((error: unknown) => {
         if (!hasCode(error, 'tooLarge', 'offBed')) throw error;
+        // Another part of the bed may be too small for a model that fits the main one without its brim.
+        if (n <= choices.indexOf(bed)) failure = error;
       });
       if (plate) return plate;
     }
-    return fitIn(bed, area === null ? count : 1).catch((error: unknown) => {
-      throw mesh.objects && hasCode(error, 'tooLarge', 'offBed') ? sliceError('spreadOut') : error;
-    });
+    throw mesh.objects ? sliceError('spreadOut') : failure;
   }
   async function sliceCopies(count: number): Promise<Result> {
     const { path, warnings, plate, quantity } = await fit(count);

@@ -2,7 +2,7 @@
 import type { LibraryFile, Plate, PlateObject } from '#shared/domain/files/schema.ts';
 import type { SliceSettings } from '#shared/domain/parts/schema.ts';
 import type { ProjectOptions } from '../models/write-project.ts';
-import type { Outline } from '../slicer/hull.ts';
+import type { Outline, Vector } from '../slicer/hull.ts';
 import type { Outlines } from '../usage/outlines.ts';
 import type { Workspace } from './claims.ts';
 import type { Room } from './layout.ts';
@@ -12,6 +12,10 @@ import type { Search } from './program.ts';
 export type PlateSettings = Readonly<{
   /** The part of the bed that objects may take. */
   bed: Outline;
+  /** Smaller parts of other proportions, for a model that does not fit that one. */
+  otherBeds: readonly Outline[];
+  /** What the slicer subtracts from the project's coordinates. An X1 prints an object at Y 137 at Y 135. */
+  nozzleOffset: Vector;
   maxHeightMm: number;
   maxCopies: number;
   /** Between two copies. */

@@ -108,6 +108,12 @@ describe.skipIf(!isPosix)('a plate from Bambu Studio', () => {
     );
   });
 
+  it('stands behind the excluded corner if it is too wide to stand beside it', async () => {
+    const { shop, add } = await choose(STUDIO);
+    const { settled } = shop.orderModel(await add('tray.stl', binaryStlOf(box(252, 220, 1))), 1);
+    expect((await settled()).plates).toMatchObject([{ quantity: 1 }]);
+  });
+
   it('is checked although the test part has passed, and does not enter the library', async () => {
     const { shop, orderClips, behave } = await choose(STUDIO);
     await behave({ replaces: { nozzle_temperature: '260,260' } });

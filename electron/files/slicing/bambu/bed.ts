@@ -5,7 +5,7 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import { type Outline, reachOf, type Vector } from '../../slicer/hull.ts';
 import { Head, MAX_REACH_MM } from '../../usage/head.ts';
 import { parameters } from '../../usage/text.ts';
-import { cornersOf, type Room, roomIn } from '../layout.ts';
+import { cornersOf, edgesOf, isWithin, middleOf, type Room, roomIn } from '../layout.ts';
 import type { PlateSettings } from '../slicer.ts';
 import type { Member } from './call.ts';
 import type { Settings } from './gcode.ts';
@@ -20,6 +20,7 @@ const SIDES: readonly Vector[] = [
 /** A line that primes the nozzle further inside than this follows the objects, and keeps clear of them by itself. */
 const PRIMING_STRIP_MM = 20;
 const PRIMING_GAP_MM = 2;
+const MAX_BEDS = 4;
 
 export const pointsOf = (settings: Settings, key: string): Outline =>
   listOf(settings, key).flatMap((point): Vector[] => {
@@ -38,11 +39,34 @@ const areaOf = (corners: Outline) =>
     }),
   );
 
-/** Cuts off the strip with an obstacle, on the side where that loses least. An X1's 18 × 28 mm corner costs 18 mm on the left. */
-function without(room: Room, obstacle: Outline): Room {
-  if (obstacle.length < 3) return room;
-  const rooms = SIDES.map((normal) => [...room, { normal, limit: startOf(obstacle, normal) }]);
-  return rooms.reduce((best, other) => (areaOf(cornersOf(other)) > areaOf(cornersOf(best)) ? other : best));
+/** The largest few rooms, without any that lies in another. */
+function largestOf(rooms: readonly Room[]): Room[] {
+  const sorted = rooms.toSorted((a, b) => areaOf(cornersOf(b)) - areaOf(cornersOf(a)));
+  const isNew = (room: Room, rank: number) =>
+    !sorted.slice(0, rank).some((larger) => isWithin(cornersOf(room), larger));
+  return sorted.filter(isNew).slice(0, MAX_BEDS);
+}
+
+/**
+ * What is left around the middle once strips with the obstacles are cut off, the largest first. An X1's 18 × 28 mm corner
+ * costs 18 mm on the left, or 28 mm in front. Each edge is cut off by itself, because one outline may be a frame around the
+ * bed, or join several corners.
+ */
+function without(whole: Room, middle: Vector, obstacles: readonly Outline[]): Room[] {
+  const edges = obstacles.filter(({ length }) => length >= 3).flatMap(edgesOf);
+  return edges.reduce(
+    (rooms, edge) => {
+      const cuts = SIDES.map((normal) => ({ normal, limit: startOf(edge, normal) })).filter((cut) =>
+        isWithin([middle], [cut]),
+      );
+      const cutOff = (room: Room) =>
+        cuts.some((cut) => isWithin(cornersOf(room), [cut]))
+          ? [room]
+          : cuts.map((cut) => [...room.filter(({ normal }) => normal !== cut.normal), cut]);
+      return largestOf(rooms.flatMap(cutOff));
+    },
+    [whole],
+  );
 }
 
 /** Keeps objects off the lines that the start code draws along an edge, such as the front 12 mm of an X1's bed. */
@@ -58,7 +82,7 @@ function besidePriming(bed: Outline, start: readonly string[]): Room {
       [head.x, head.y],
     ];
     if (E <= 0 || !(Math.hypot(head.x - head.fromX, head.y - head.fromY) > 0)) return [];
-    const normal = SIDES.find((side) => reachOf(bed, side) - startOf(line, side) < PRIMING_STRIP_MM);
+    const normal = SIDES.find((side) => reachOf(bed, side) - startOf(line, side) <= PRIMING_STRIP_MM);
     return normal ? { normal, limit: startOf(line, normal) - PRIMING_GAP_MM } : [];
   });
 }
@@ -79,26 +103,30 @@ export function plateSettings(
     'bed_exclude_area',
     ...(number('enable_wrapping_detection') ? ['wrapping_exclude_area'] : []),
   ];
-  const room = obstacles
-    .map((key) => pointsOf(settings, key))
-    .reduce(without, [...roomIn(area), ...besidePriming(area, start)]);
+  const [bed, ...otherBeds] = without(
+    [...roomIn(area), ...besidePriming(area, start)],
+    middleOf(area),
+    obstacles.map((key) => pointsOf(settings, key)),
+  ).map(cornersOf);
+  if (bed === undefined) return null;
   const lineMm = 1.5 * number('nozzle_diameter');
   const skirtMm = number('skirt_loops') > 0 ? number('skirt_distance') + number('skirt_loops') * lineMm : 0;
   const hasBrim = settings.get('brim_type')?.startsWith('outer');
   const brimMm = hasBrim ? number('brim_width') + number('brim_object_gap') : 0;
-  // The G-code of an X1 is shifted by 2 mm against the project.
-  const [offset = [0, 0]] = pointsOf(settings, 'extruder_offset');
+  const [nozzleOffset = [0, 0]] = pointsOf(settings, 'extruder_offset');
   const isSequential = settings.get('print_sequence') === 'by object';
   const headMm = isSequential ? number(member.clearanceKey) + 2 * (skirtMm + brimMm) + 1 : 0;
   const distanceMm = Math.max(GAP_MM, headMm);
   return {
-    bed: cornersOf(room),
+    bed,
+    otherBeds,
+    nozzleOffset,
     maxHeightMm: number('printable_height') || Infinity,
     // A plate with more loses the labels by which objects are counted and skipped.
     maxCopies: MAX_MIXED_OBJECTS,
     distanceMm,
     leastDistanceMm: distanceMm,
-    rimMm: skirtMm + brimMm + Math.hypot(...offset),
+    rimMm: skirtMm + brimMm,
     hasSupports: number('enable_support') + number('raft_layers') > 0,
     standsAlone: isSequential || number('spiral_mode') === 1,
     hasTower: number('enable_prime_tower') === 1,

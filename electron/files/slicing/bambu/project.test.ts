@@ -108,6 +108,30 @@ describe('a project', needsExternalFixtures('slicer'), () => {
   });
 });
 
+it('offers the bed beside an excluded corner to a part that is too deep to stand behind it', () => {
+  const { bed = [], otherBeds = [] } = plateSettings(MEMBER, preset(), []) ?? {};
+  const frontLeftOf = (outline: typeof bed) => [-reachOf(outline, [-1, 0]), -reachOf(outline, [0, -1])];
+  expect([bed, ...otherBeds].map((outline) => frontLeftOf(outline).map((mm) => Math.round(mm) + 0))).toEqual([
+    [18, 0],
+    [0, 28],
+  ]);
+});
+
+it.each([
+  ['a frame', '0x0,256x0,256x256,0x256,0x0,3x3,3x253,253x253,253x3,3x3', [3, 3, 253, 253]],
+  ['two corners', '0x256,0x250,40x250,40x256,256x256,256x30,244x30,244x0,256x0,256x256', [0, 0, 244, 250]],
+  ['nothing', '0x0', [0, 0, 256, 256]],
+])('finds the bed if its excluded area is %s', (_, area, expected) => {
+  const { bed = [] } = plateSettings(MEMBER, preset({ bed_exclude_area: area }), []) ?? {};
+  const edges = [-reachOf(bed, [-1, 0]), -reachOf(bed, [0, -1]), reachOf(bed, [1, 0]), reachOf(bed, [0, 1])];
+  expect(edges.map((mm) => Math.round(mm) + 0)).toEqual(expected);
+});
+
+it('keeps off a priming line that is 20 mm from the edge', () => {
+  const start = ['G1 X20 Y40', 'G1 X20 Y170 E12'];
+  expect(-reachOf(plateSettings(MEMBER, preset(), start)?.bed ?? [], [-1, 0])).toBeCloseTo(22);
+});
+
 it("leaves out a profile's scripts, plugins and printer key", () => {
   const withheld = {
     post_process: ['/bin/script'],

@@ -30,6 +30,8 @@ export function readSettings(ini: string): PlateSettings | null {
   const needsDistance = hasBrim || hasSupports || isSequential || distanceMm > DEFAULT_DISTANCE_MM;
   return {
     bed,
+    otherBeds: [],
+    nozzleOffset: [0, 0],
     maxHeightMm: number('max_print_height') || Infinity,
     maxCopies: Infinity,
     distanceMm,
