@@ -57,6 +57,11 @@ describe.skipIf(!isPosix)('the test part', () => {
       { code: 'failed', detail: 'Slicing failed.' },
     ],
     ['it reports success without a file', { ...ORCA, system: 'macos', fault: 'noFile' }, { code: 'failed' }],
+    [
+      'only its result has the reason',
+      { ...ORCA, fault: 'emptyLayer' },
+      { code: 'failed', detail: 'A layer is empty. Object: test1' },
+    ],
     ['it moves the objects', { ...STUDIO, fault: 'rearrange' }, { code: 'otherObjects' }],
     [
       'it replaces the start G-code',

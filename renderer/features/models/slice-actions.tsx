@@ -153,8 +153,11 @@ function SlicingFix({ item: { subject, state, orders } }: ItemProps) {
       </>
     );
   return (
-    <DialogButton needs="part.approve" dialog={{ form: 'part.approve', id }}>
-      {t(state.code === 'review' ? 'slicing.check' : 'slicing.adjust')}
-    </DialogButton>
+    <>
+      <DialogButton needs="part.approve" dialog={{ form: 'part.approve', id }}>
+        {t(state.code === 'review' ? 'slicing.check' : 'slicing.adjust')}
+      </DialogButton>
+      {state.code === 'failed' && <SliceByHand part={part} scope="page" />}
+    </>
   );
 }

@@ -92,14 +92,14 @@ export async function callSlicer(member: Member, workspace: Workspace, isPackage
   const result = await readResult(folder);
   const returned = result?.return_code ?? signed(run.exitCode);
   const hasSucceeded = result ? returned === 0 : !member.needsResult && !run.hasFailed;
-  if (hasSucceeded && (await pathExists(path))) {
-    const warnings = result?.sliced_plates.map((plate) => withoutFolders(plate.warning_message, cwd)) ?? [];
-    return { path, warnings: distinct(warnings.filter(Boolean)).slice(0, MAX_SLICER_WARNINGS) };
-  }
-  // The reason is on standard error if that reaches us, or else last in the log. The result only has a text for each code.
+  const messages = result?.sliced_plates.map((plate) => withoutFolders(plate.warning_message, cwd)) ?? [];
+  const warnings = distinct(messages.filter(Boolean)).slice(0, MAX_SLICER_WARNINGS);
+  if (hasSucceeded && (await pathExists(path))) return { path, warnings };
+  // A grave warning, such as of an empty layer, ends the slice and is only in the result. Any other reason is on standard
+  // error if that reaches us, or else last in the log. The result's error is only a text for each code.
   const logged = (await readText(logPath)).trim().split('\n').at(-1) ?? '';
   const stated = returned === 0 ? '' : (result?.error_string ?? '');
-  const reason = withoutFolders(`${run.stderr} ${logged}`.trim() || stated, cwd);
+  const reason = withoutFolders([...warnings, run.stderr, logged].join(' ').trim() || stated, cwd);
   throw new SliceError({
     code: codeOf(returned, reason),
     detail: reason,

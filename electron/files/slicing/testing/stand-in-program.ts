@@ -19,6 +19,7 @@ export type Behaviour = Program &
       | 'hang'
       | 'rearrange'
       | 'invalidValues'
+      | 'emptyLayer'
       | 'crowded';
     /** Settings that it replaces without a word. */
     replaces?: Values;
@@ -49,8 +50,8 @@ const { values: options, positionals } = parseArgs({
 });
 const output = (file: string) => join(options.outputdir ?? '', file);
 
-function writeResult(code: number, message: string): void {
-  const result = { return_code: code, error_string: message, sliced_plates: [{ warning_message: '' }] };
+function writeResult(code: number, message: string, warning = ''): void {
+  const result = { return_code: code, error_string: message, sliced_plates: [{ warning_message: warning }] };
   if (name === 'BambuStudio' || system === 'linux')
     writeFileSync(output('result.json'), JSON.stringify(result));
 }
@@ -121,6 +122,10 @@ function slice(): void {
   if (settings['post_process']) fail(-19, 'Post-processing scripts are not supported.');
   if (fault === 'crash') process.kill(process.pid, 'SIGKILL');
   if (fault === 'invalidValues') fail(-18, 'Invalid values.');
+  if (fault === 'emptyLayer') {
+    writeResult(-100, 'Slicing failed.', 'A layer is empty.\nObject: test1');
+    process.exit(-100);
+  }
   if (fault === 'crowded' && first && second && second[0] - first[1] < 8) fail(-101, 'Paths cross.');
   const { gcode, packaged } = imitate(behaviour, settings, things);
   if (fault !== 'noFile') {
