@@ -59,6 +59,7 @@ function formatSetup({ t, modelName, millimetres }: Translator, file: LibraryFil
   return joinFacts(
     printerModel && modelName(printerModel),
     plates[0]?.filaments[0]?.material,
+    plates[0]?.filaments.length === 2 && t('slicing.profiles.twoColours'),
     nozzleUm !== null && millimetres(nozzleUm),
     isExperimental(file) &&
       t('slicing.profiles.experimental', { slicer: SLICER_FACTS[slicerOf(file)].label }),

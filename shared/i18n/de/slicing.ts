@@ -86,6 +86,7 @@ export const slicing: Translation<typeof english> = {
     automatic: 'Erstes Slicing wird ungeprüft gedruckt',
     inUse: 'Neue Teile werden so geslict.',
     experimental: '{{slicer}} (experimentell)',
+    twoColours: 'Zwei Farben',
     testAgain: 'Erneut testen',
     testing: 'Ein Testteil wird geslict…',
     passed: 'Das Testteil ist mit {{slicer}} {{version}} gelungen.',

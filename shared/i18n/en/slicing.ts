@@ -80,6 +80,7 @@ export const slicing = {
     automatic: 'First slices print unchecked',
     inUse: 'New parts are sliced like this.',
     experimental: '{{slicer}} (experimental)',
+    twoColours: 'Two colours',
     testAgain: 'Test again',
     testing: 'Slicing a test part…',
     passed: 'The test part came out right with {{slicer}} {{version}}.',
