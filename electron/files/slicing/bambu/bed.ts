@@ -8,7 +8,7 @@ import { parameters } from '../../usage/text.ts';
 import { cornersOf, edgesOf, isWithin, middleOf, type Room, roomIn } from '../layout.ts';
 import type { PlateSettings } from '../slicer.ts';
 import type { Member } from './call.ts';
-import type { Settings } from './gcode.ts';
+import type { Settings } from '../gcode.ts';
 import { listOf } from './settings.ts';
 
 const SIDES: readonly Vector[] = [

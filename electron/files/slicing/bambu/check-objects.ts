@@ -3,7 +3,7 @@ import type { Plate, PlateObject } from '#shared/domain/files/schema.ts';
 import type { PlacedObject } from '../slicer.ts';
 import { pointsOf } from './bed.ts';
 import type { Difference, Expected } from './expected.ts';
-import type { Settings } from './gcode.ts';
+import type { Settings } from '../gcode.ts';
 import { listOf } from './settings.ts';
 
 type Place = Pick<PlateObject, 'x' | 'y'>;

@@ -2,7 +2,7 @@
 import { isSameValue } from '#shared/domain/canonical.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { Difference, Expected } from './expected.ts';
-import type { Gcode } from './gcode.ts';
+import type { Gcode } from '../gcode.ts';
 import { DERIVED, isWithheld } from './settings.ts';
 
 /** What the program works out or notes for itself. None of it changes what one nozzle prints. */

@@ -11,8 +11,8 @@ import type { PlacedObject } from '../slicer.ts';
 import { imitatedProfile, ORCA } from '../testing/imitation.ts';
 import { differencesOf } from './check.ts';
 import type { Expected } from './expected.ts';
-import { readGcode } from './gcode.ts';
-import { executedIn, patternsOf } from './template.ts';
+import { readGcode } from '../gcode.ts';
+import { executedIn, patternsOf } from '../gcode-template.ts';
 
 type Sample = Readonly<{ text: string; summary: Plate; object: PlacedObject }>;
 

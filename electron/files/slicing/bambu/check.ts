@@ -4,13 +4,13 @@
  */
 import type { Plate } from '#shared/domain/files/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { lostEjection } from './check-ejection.ts';
+import { lostEjection } from '../lost-ejection.ts';
 import { misplacedObjects } from './check-objects.ts';
 import { changedSettings } from './check-settings.ts';
 import type { Difference, Expected } from './expected.ts';
-import { commandIn, type Gcode, type Heating, heatingIn } from './gcode.ts';
+import { commandIn, type Gcode, type Heating, heatingIn } from '../gcode.ts';
 import { listOf } from './settings.ts';
-import { executedIn, linesOf, patternsOf } from './template.ts';
+import { executedIn, linesOf, patternsOf } from '../gcode-template.ts';
 
 const BED_KEYS: Partial<Record<string, string>> = {
   'Cool Plate': 'cool_plate_temp',
@@ -134,9 +134,10 @@ function otherTools({ profile, tools }: Expected, gcode: Gcode, plate: Plate): D
 export function differencesOf(expected: Expected, gcode: Gcode, plate: Plate): Difference[] {
   const isReadable = gcode.version !== '' && gcode.settings.size > 0 && Boolean(plate.scan?.objects?.length);
   if (!isReadable) return [{ code: 'badOutput', detail: '' }];
+  const lostMove = expected.ejects ? lostEjection(expected.profile, gcode) : undefined;
   return [
     ...changedSettings(expected, gcode),
-    ...lostEjection(expected, gcode),
+    ...(lostMove === undefined ? [] : [{ code: 'addedEjection', detail: lostMove } as const]),
     ...otherTools(expected, gcode, plate),
     ...otherHeating(expected, gcode),
     ...skippedCommands(expected, gcode),

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { repack } from '../../slicer/add-text.ts';
 import { Archive } from '../../slicer/archive.ts';
 import { plateEntry, readJson } from '../../slicer/three-mf.ts';
-import { type Gcode, readGcode } from './gcode.ts';
+import { type Gcode, readGcode } from '../gcode.ts';
 
 const SUMMARY = 'metadata/slice_info.config';
 const MAX_SUMMARY_BYTES = 1024 * 1024;

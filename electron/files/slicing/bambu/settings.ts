@@ -2,7 +2,7 @@
 import type { SliceSettings } from '#shared/domain/parts/schema.ts';
 import type { Project } from '../slicer.ts';
 import type { Member } from './call.ts';
-import type { Settings } from './gcode.ts';
+import type { Settings } from '../gcode.ts';
 
 /** OrcaSlicer adds these to the block for printers that look for PrusaSlicer's names. They are no settings. */
 export const DERIVED = [

@@ -1,10 +1,13 @@
 /** PrusaSlicer 2. It loads a profile from the sliced file itself. */
+import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { toolsOf } from '#shared/domain/files/profiles.ts';
 import { pathExists, removeFile } from '../../../platform/files.ts';
 import type { Workspace } from '../claims.ts';
 import { blameSlicer, examine } from '../examine.ts';
+import { readGcode } from '../gcode.ts';
+import { lostEjection } from '../lost-ejection.ts';
 import type { Layout } from '../layout.ts';
 import { runProgram, SliceError, sliceError } from '../program.ts';
 import type { Session, Sliced, Slicer, SliceRequest } from '../slicer.ts';
@@ -42,6 +45,14 @@ async function produceWhole(workspace: Workspace, args: readonly string[], name:
   return { path, warnings };
 }
 
+/** Only plain G-code can have been edited. */
+async function requireEjection({ profile, profilePath }: SliceRequest, slicePath: string): Promise<void> {
+  if (!profile.ejects || profile.format !== 'gcode') return;
+  const read = (path: string) => readGcode(createReadStream(path)).catch(blameSlicer);
+  const lostMove = lostEjection(await read(profilePath), await read(slicePath));
+  if (lostMove !== undefined) throw new SliceError({ code: 'addedEjection', detail: lostMove });
+}
+
 async function open(workspace: Workspace, request: SliceRequest): Promise<Session> {
   const { cwd, version } = workspace;
   const { profile } = request;
@@ -56,6 +67,7 @@ async function open(workspace: Workspace, request: SliceRequest): Promise<Sessio
     const args = sliceArguments(request, objects);
     const { hasFailed, hasConflict, ...output } = await produce(workspace, args, FILES.plate);
     const scanned = await examine(workspace, profile, output.path);
+    await requireEjection(request, output.path);
     return { ...output, ...scanned, version, hasConflict: hasConflict || hasFailed };
   }
   /** The slicer leaves out a copy without a word, so only what our own scan reads counts. */

@@ -128,6 +128,27 @@ describe.skipIf(lacksSlicer)('a profile', () => {
     expect(await slice(binaryStlOf(CLIP), 3)).toMatchObject({ state: null, plates: [{ quantity }] });
   });
 
+  it.each([
+    [
+      'is in its end G-code gives a plate',
+      'G1 Z1\nG1 Y0 F600',
+      '',
+      { state: null, plates: [{ quantity: 2 }] },
+    ],
+    [
+      'was added by a script gives no plate without it',
+      '',
+      'G1 Z1\nG1 Y0 F600\n',
+      { state: { code: 'failed', problem: { code: 'addedEjection' } }, plates: [] },
+    ],
+  ])('whose ejection %s', async (_, inSettings, added, expected) => {
+    const sliced = await provenFile('Box', { 'end-gcode': `M104 S0\n${inSettings}\nM84` });
+    const { shop, slice } = await openShop(Buffer.from(String(sliced).replace(/^(?=M84$)/m, added)));
+    const [id = ''] = shop.files.keys();
+    shop.do({ type: 'file.edit', id, ejects: true });
+    expect(await slice(binaryStlOf(CLIP), 2)).toMatchObject(expected);
+  });
+
   it('from another computer is used as it is', async () => {
     const { slice } = await openShop(readFileSync(fixturePath('prusaslicer-klipper.gcode')));
     expect(await slice(binaryStlOf(CLIP), 2)).toMatchObject({ state: null, plates: [{ quantity: 2 }] });

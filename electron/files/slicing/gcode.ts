@@ -1,6 +1,6 @@
-/** Reads what the check needs from G-code of Bambu Studio or OrcaSlicer: its settings, and what it does besides printing. */
+/** Reads what the checks need from a slicer's G-code: its settings, and what it does besides printing. */
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
-import { SlicedFileError } from '../../slicer/errors.ts';
+import { SlicedFileError } from '../slicer/errors.ts';
 
 /** By name, as the settings block spells their values. */
 export type Settings = ReadonlyMap<string, string>;
@@ -24,6 +24,9 @@ export type Gcode = Readonly<{
 /** A start template has about 1,000 commands and 30 kB, and a settings block about 600 lines. */
 const MAX_ENTRIES = 20_000;
 const MAX_LINE_LENGTH = 1_000_000;
+
+const BLOCK_START = ['; CONFIG_BLOCK_START', '; prusaslicer_config = begin'];
+const BLOCK_END = ['; CONFIG_BLOCK_END', '; prusaslicer_config = end'];
 
 const HEATERS: Partial<Record<string, string>> = {
   M104: 'nozzle',
@@ -99,8 +102,8 @@ class Reader {
       const [, key, value = ''] = /^; (\w+) = ?(.*)/s.exec(line) ?? [];
       // OrcaSlicer writes the tower's place twice, and the plate's own comes first.
       if (key !== undefined && !this.#settings.has(key)) this.#settings.set(key, value);
-      if (line === '; CONFIG_BLOCK_END') this.#block = 'closed';
-    } else if (line === '; CONFIG_BLOCK_START' && this.#block === 'ahead') this.#block = 'open';
+      if (BLOCK_END.includes(line)) this.#block = 'closed';
+    } else if (BLOCK_START.includes(line) && this.#block === 'ahead') this.#block = 'open';
     else if (line === '; CHANGE_LAYER' || line === ';LAYER_CHANGE') {
       this.#hasLayer = true;
       this.#leaveCustom();
