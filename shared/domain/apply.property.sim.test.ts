@@ -22,7 +22,7 @@ import {
 } from './model.ts';
 import { entryOf, findPart, latestRevision, platesOf } from './parts/plates.ts';
 import { isUndoneStart } from './prints/lookup.ts';
-import { summarise, usageBySpool } from './prints/usage.ts';
+import { withMaterialTotals, usageBySpool } from './prints/usage.ts';
 import { jobViews } from './testing/records.ts';
 import { reservationsOf } from './prints/schema.ts';
 import { productKey } from './state/keys.ts';
@@ -138,7 +138,7 @@ describe('invariants after every command', () => {
       for (const { table, entity } of changes) {
         if (table === 'jobs' && entity)
           expect(viewJob(shop, entity)).toMatchObject(withMaterials(entity.materials));
-        if (table === 'prints' && entity) expect(entity).toMatchObject(summarise(entity.materials));
+        if (table === 'prints' && entity) expect(entity).toMatchObject(withMaterialTotals(entity.materials));
       }
     });
   });

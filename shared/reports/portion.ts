@@ -1,6 +1,6 @@
 /** Divides a mixed print between the jobs whose parts it made. */
 import { finishedOutcome, type Share } from '../domain/jobs/parts.ts';
-import { split } from '../domain/prints/usage.ts';
+import { splitMg } from '../domain/prints/usage.ts';
 import { sumBy } from '../lib/arrays.ts';
 import type { Measured } from './tally.ts';
 
@@ -21,8 +21,8 @@ export function portionOf(measured: Measured, shares: readonly Share[]): Measure
       ...print,
       ...counts,
       outcome: print.outcome === 'done' ? finishedOutcome(counts) : print.outcome,
-      usedMg: ownSum(split(print.usedMg, weights)),
-      usage: print.usage.map((figure) => ({ ...figure, usedMg: ownSum(split(figure.usedMg, weights)) })),
+      usedMg: ownSum(splitMg(print.usedMg, weights)),
+      usage: print.usage.map((figure) => ({ ...figure, usedMg: ownSum(splitMg(figure.usedMg, weights)) })),
     },
     ms: measured.ms * fraction,
     materials: measured.materials.map(ownCost),

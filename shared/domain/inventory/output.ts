@@ -18,7 +18,7 @@ import { madeOf, sameAs, suiting } from '../parts/stock.ts';
 import { viewIn } from '../jobs/figures.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { recountJobs } from '../prints/assignment.ts';
-import { isShipped, otherPartOf } from '../prints/substitutes.ts';
+import { isFullyShipped, otherPartOf } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -102,7 +102,7 @@ function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Pri
   const made = madeBy(draft, print, job, before.outcome === 'running');
   if (earlierMadeOf && sameAs(earlierMadeOf)(made)) return print;
   // A start that preflight passes is never a substitute, or automatic dispatch would repeat it for ever.
-  const canBeSubstitute = before === print ? print.substitute : !isShipped(draft, before);
+  const canBeSubstitute = before === print ? print.substitute : !isFullyShipped(draft, before);
   return { ...print, madeOf: made, substitute: canBeSubstitute && !isWanted(draft, job, made) };
 }
 

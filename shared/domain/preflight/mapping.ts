@@ -236,11 +236,12 @@ class Mapper {
     const best = this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
     const isOnlyAQuestion = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
     if (best?.blockers.every(isOnlyAQuestion) && !this.#isShared(best)) return best;
-    // A tool with a fixed slot prints whatever that slot holds, so only the queue suggests another spool.
+    // A tool with a fixed slot prints whatever that slot holds, so another spool is suggested only with the option
+    // `shelf`.
     if (best === undefined || !isFixed || shelf) {
       const other = this.#bestOf(need, shelf && hasStock ? misplaced.concat(this.#inShop(need)) : misplaced);
       if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best))))
-        // An unusable spool from the shelf only explains why there is none.
+        // An unusable spool from the shelf is not chosen. Only its blockers are kept, to explain why there is none.
         return isUsable(other) || other.slot ? this.#place(other) : { ...other, content: null, parts: [] };
     }
     if (best === undefined || (!isFixed && this.#slots.length > 1 && best.blockers.some(isHard)))

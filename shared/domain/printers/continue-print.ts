@@ -15,7 +15,7 @@ import { load, mount, slotOf, unload, withFilament } from '../slots/slots.ts';
 import { postPrints } from '../prints/posting.ts';
 import { ByPrint, runningPrint } from '../prints/handlers.ts';
 import { reservationsOf, type SpoolReservation } from '../prints/schema.ts';
-import { expectedUsageMg, summarise, countedMg } from '../prints/usage.ts';
+import { expectedUsageMg, withMaterialTotals, countedMg } from '../prints/usage.ts';
 import { Mg } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
 import { isSubstitute, SpoolFinder } from '../preflight/spool-finder.ts';
@@ -132,7 +132,7 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
   };
   reservePrint(draft, { materials: [changed] });
   const materials = print.materials.map((existing) => (existing.tool === old.tool ? changed : existing));
-  draft.put('prints', { ...print, ...summarise(materials) });
+  draft.put('prints', { ...print, ...withMaterialTotals(materials) });
   postPrints(draft);
   return { remainderMg, freeMg, shortMg };
 }

@@ -9,7 +9,7 @@ import type { Print, Printer, PrintMaterial } from '../model.ts';
 import { continueMaterial, MAX_SPOOL_CHANGES } from './continue-print.ts';
 import { AnyMaterial, checkMaterial, chooseFilament } from './print-filament.ts';
 import { spoolsInTurn } from '../prints/schema.ts';
-import { split } from '../prints/usage.ts';
+import { splitMg } from '../prints/usage.ts';
 import { recordWeighing } from '../prints/weighing.ts';
 import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
@@ -150,7 +150,7 @@ function continuePrint(
   { spool, slot, usedMg }: Change,
 ): void {
   const isMetered = usedMg === undefined && (print.attempt !== null || print.run !== null);
-  const shares = split(
+  const shares = splitMg(
     usedMg ?? 0,
     materials.map(({ weightMg }) => weightMg),
   );

@@ -17,7 +17,7 @@ function editMaterials(draft: Draft, printer: Id | null, change: (material: Prin
     setMaterials(draft, print, materials);
 }
 
-/** A material that has no spool takes the one that is now known to be in its slot. */
+/** Gives each material of the running print that has no spool the one that is now known to be in its slot. */
 export function adoptSpools(draft: Draft, printer: Id): void {
   for (const { tool, spool, slot, weightMg, byHand } of printOn(draft, printer)?.materials ?? []) {
     const state = spool === '' && !byHand ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;

@@ -8,7 +8,10 @@ import type { Id } from '../text.ts';
 import type { Figure, Source } from './usage-schema.ts';
 import { countedMg, mgOn, worstSource } from './usage.ts';
 
-/** Fills in the amounts of spool changes that nobody gave a figure for from the meter, if it saw each spool once. */
+/**
+ * Takes the amounts of spool changes that nobody gave a figure for from the meter, provided that it saw each spool
+ * exactly once.
+ */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
   const spools = [...material.earlier, material].map(({ spool }) => spool || null);
   const isSeen = (spool: Id | null) => metered.some((amount) => amount.spool === spool);
@@ -20,7 +23,7 @@ function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[])
 }
 
 /** Collects an ending print's figures. Add each material after its reservations have been released. */
-export class Allocation {
+export class UsageAllocation {
   readonly figures: Figure[] = [];
   readonly #draft: Draft;
   readonly #printer: Id;
@@ -57,7 +60,10 @@ export class Allocation {
     else this.figures.push(...metered);
   }
 
-  /** Takes `mg` from the current spool and, as each runs out, from the next. */
+  /**
+   * Takes `mg` from the current spool and, as each runs out, from the next: of 100 g, a spool with 30 g left gives 30 g
+   * and the next 70 g.
+   */
   #spread(material: PrintMaterial, mg: number, source: Source, mayOverdraw: boolean): void {
     const { tool, earlier, next } = material;
     for (const { spool, usedMg } of earlier)
@@ -67,10 +73,10 @@ export class Allocation {
     for (const [n, { spool, plannedMg }] of [current, ...next].entries()) {
       if (n > 0 && leftMg === 0) break;
       const { remainingMg = Infinity, printingMg = 0 } = this.#draft.get('spools', spool) ?? {};
-      const heldMg = Math.max(0, remainingMg - (this.#takenMg.get(spool) ?? 0));
+      const onSpoolMg = Math.max(0, remainingMg - (this.#takenMg.get(spool) ?? 0));
       // Leave the share of any other material that is printing from this spool.
-      const shareMg = Math.min(heldMg, Math.max(plannedMg, heldMg - printingMg));
-      const takenMg = Math.min(leftMg, n < next.length ? shareMg : mayOverdraw ? leftMg : heldMg);
+      const shareMg = Math.min(onSpoolMg, Math.max(plannedMg, onSpoolMg - printingMg));
+      const takenMg = Math.min(leftMg, n < next.length ? shareMg : mayOverdraw ? leftMg : onSpoolMg);
       leftMg -= takenMg;
       addTo(this.#takenMg, spool, takenMg);
       const slot = n === 0 ? material.slot : slotOf(this.#draft, spool, this.#printer);

@@ -37,7 +37,7 @@ export const assignPrint = command(
   },
 );
 
-/** Parts, good or bad, are counted for a job, so they do not follow the print to another. */
+/** The print with another job, or none. Its rejects were counted for the old job, so they are dropped. */
 export function withJob(draft: Draft, print: Print, job: Job | null): Print {
   const jobPlate = job && jobPlateWithFile(libraryOf(draft), job, print);
   return {

@@ -43,7 +43,7 @@ import {
   editAttempt,
   endPrint,
   finishCopy,
-  oweFile,
+  scheduleFileDeletion,
   requeueCopy,
   runningPrint,
 } from './handlers.ts';
@@ -64,7 +64,7 @@ export function attemptOn(draft: Draft, printer: Printer): AttemptedPrint | unde
 }
 
 /** Returns the records that a report is about, or undefined if it is out of date. */
-function subjectOf(draft: Draft, report: z.output<typeof Report>) {
+function recordsFor(draft: Draft, report: z.output<typeof Report>) {
   const print = draft.get('prints', report.print);
   if (!hasLiveAttempt(print)) return undefined;
   const printer = printerAt(draft, print.printer, report.generation);
@@ -91,7 +91,7 @@ export const advanceAttempt = command(
     replacedMap: ReplacedMap.optional(),
   }),
   (draft, { from, to, runId, reason = null, replacedMap, ...report }, { at }) => {
-    const subject = subjectOf(draft, report);
+    const subject = recordsFor(draft, report);
     if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
     const { print, printer, job } = subject;
     if (to === 'starting') {
@@ -156,7 +156,10 @@ export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
   requeueCopy(draft, job, print, draft.at);
 }
 
-/** Calls off the plates that are still being sent to a printer, if `needed` more parts do not call for them. */
+/**
+ * Calls off the uploads that `needed` more parts do not call for, newest first. If 4 are needed and two plates of 4 are
+ * still being sent, the second is called off.
+ */
 export function withdrawUploads(draft: Draft, jobs: readonly Job[], needed: number): void {
   const running = jobs
     .flatMap((job) => runningPrints(draft, job))
@@ -170,7 +173,7 @@ export function withdrawUploads(draft: Draft, jobs: readonly Job[], needed: numb
 }
 
 /** The reasons for a release that do not count as the printer's failure. */
-const WITHDRAWN: readonly AttemptReason['code'][] = [
+const NOT_A_FAILURE: readonly AttemptReason['code'][] = [
   'controlOff',
   'dispatchStopped',
   'unobserved',
@@ -182,7 +185,7 @@ const WITHDRAWN: readonly AttemptReason['code'][] = [
 ];
 
 /** The reasons that say nothing about the job, although a network outage gives them on many printers at once. */
-const UNAVAILABLE: readonly AttemptReason['code'][] = [
+const NOT_THE_JOBS_FAULT: readonly AttemptReason['code'][] = [
   'unreachable',
   'timeout',
   'busy',
@@ -198,8 +201,8 @@ function mayTryAgain(
   { code }: AttemptReason,
 ): boolean {
   if (attempt.cancelRequested || code === 'declined' || code === 'plateOccupied') return false;
-  // The hold after repeated failures ends the retries. A shop without that limit gets one.
-  return WITHDRAWN.includes(code) || settings.failureLimit > 0 || connection.failures === 0;
+  // The hold after repeated failures ends the retries. A shop without a failure limit gets one retry.
+  return NOT_A_FAILURE.includes(code) || settings.failureLimit > 0 || connection.failures === 0;
 }
 
 /** Releases an attempt that certainly did not start. Nothing is deducted, and the reason stays on the printer. */
@@ -207,21 +210,23 @@ export const releaseAttempt = command(
   { permission: null },
   Report.extend({ from: State, reason: AttemptReason }),
   (draft, { from, reason, ...report }, meta) => {
-    const subject = subjectOf(draft, report);
+    const subject = recordsFor(draft, report);
     if (subject?.print.attempt.state !== from || (from !== 'uploading' && from !== 'starting'))
       return STALE_REPORT;
     const { print, printer, job } = subject;
     if (!print.attempt.cancelRequested)
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
     if (mayTryAgain(draft, printer, print, reason)) returnConfirmation(draft, print);
-    const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
+    const isWithdrawn = print.attempt.cancelRequested || NOT_A_FAILURE.includes(reason.code);
     draft.event = { action: 'print.release', printer: printer.id, note: viewIn(draft, job).name };
     const result = release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
     if (print.decision === null || isWithdrawn) return result;
-    // Further copies of a job that is at fault may have been under way. Their printers are not to blame.
+    // Once the job itself is known to be at fault, its other copies that were under way do not count against their
+    // printers.
     if (!keepsFailing(job, draft.settings))
       editConnection(draft, printer.id, { failures: printer.connection.failures + 1 });
-    if (!UNAVAILABLE.includes(reason.code)) addJobFailure(draft, job.id, { ...reason, printer: printer.id });
+    if (!NOT_THE_JOBS_FAULT.includes(reason.code))
+      addJobFailure(draft, job.id, { ...reason, printer: printer.id });
     return result;
   },
 );
@@ -247,7 +252,7 @@ export const endAttempt = command(
     shown: RunIdentity.nullish(),
   }),
   (draft, ending, meta) => {
-    const subject = subjectOf(draft, ending);
+    const subject = recordsFor(draft, ending);
     if (subject === undefined || subject.print.attempt.state === 'uploading') return STALE_REPORT;
     const { printer, job } = subject;
     const reading = ending.reading ?? subject.print.reading;
@@ -307,7 +312,7 @@ export function renameUpload(draft: Draft, printer: Printer, { at, index }: Meta
   const { fileName } = print.attempt;
   const suffix = Math.floor(at).toString(36) + (index % 36).toString(36);
   editAttempt(draft, print, { fileName: fileName.replace(/[0-9a-z]+(?=\.\w+$)/, suffix) });
-  oweFile(draft, printer.id, fileName);
+  scheduleFileDeletion(draft, printer.id, fileName);
 }
 
 /** Gives up the attempt of a printer that is being disconnected. A person must settle a print that may have started. */

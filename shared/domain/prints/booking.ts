@@ -10,7 +10,7 @@ import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
 import { postPrints } from './posting.ts';
 import { type BookedFigure, type Figure, type Reading, type Source } from './usage-schema.ts';
-import { isBetter, split, summarise, worstSource } from './usage.ts';
+import { isBetter, splitMg, withMaterialTotals, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
 import { withReportedSpool } from './reports.ts';
 
@@ -19,7 +19,7 @@ import { withReportedSpool } from './reports.ts';
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
  */
-export function book(
+export function bookUsage(
   draft: Draft,
   before: Print | undefined,
   next: Print,
@@ -30,7 +30,13 @@ export function book(
   );
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), draft.settings);
   const timeZone = next.timeZone ?? draft.settings.timeZone;
-  const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
+  const print = {
+    ...next,
+    ...withMaterialTotals(materialsFrom(next.materials, usage)),
+    usage,
+    rates,
+    timeZone,
+  };
   updatePrintTime(draft, before, print);
   skipLaterIntervals(draft, before, print);
   // The handler that ends one of our own prints counts its copy.
@@ -42,7 +48,7 @@ export function book(
   return isRecounted ? recountJobs(draft, before, print) : print;
 }
 
-/** Adds a price and material to a figure. A spool keeps those with which the print first charged it. */
+/** Adds a price and a material to a figure. If the print has charged this spool before, they stay as they were then. */
 function priced(draft: Draft, print: Print, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool);
   const filament = draft.get('filaments', spool?.filament);
@@ -90,8 +96,8 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 }
 
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
-export function improve(draft: Draft, stored: Print, reading: Reading): void {
-  // An estimate that was only waiting for its file gives way to it.
+export function improveUsage(draft: Draft, stored: Print, reading: Reading): void {
+  // An estimate that was made without the file gives way to one that was made with it.
   const offeredSource = worstSource(reading.usage);
   const isSuperseded = ({ source }: Figure) =>
     stored.reading?.provisional === true &&
@@ -110,11 +116,11 @@ export function improve(draft: Draft, stored: Print, reading: Reading): void {
     // A person's grams may already include a tool that the print does not list.
     if (old.length === 0)
       return !print.usage.some(isStated) && isBetter(source, worstSource(print.usage)) ? offered : [];
-    return isBetter(source, worstSource(old)) ? improveTool(old, offered, source) : old;
+    return isBetter(source, worstSource(old)) ? improvedFiguresOfTool(old, offered, source) : old;
   });
   const isBetterTimed =
     reading.duration && isBetter(reading.duration.source, print.duration?.source ?? 'unknown');
-  book(
+  bookUsage(
     draft,
     stored,
     { ...stored, reading, duration: isBetterTimed ? reading.duration : print.duration },
@@ -122,7 +128,9 @@ export function improve(draft: Draft, stored: Print, reading: Reading): void {
   );
 }
 
-/** Until its file is read, all of a run's figures have one tool. Their slots show which is which. */
+/**
+ * Moves a figure to the tool that fed from its slot. Until a run's file is read, all its figures have the same tool.
+ */
 function inToolOf({ usage }: Reading, figure: BookedFigure): BookedFigure {
   const tools = usage.flatMap(({ slot, tool }) => (slot !== null && slot === figure.slot ? tool : []));
   return tools.includes(figure.tool) ? figure : { ...figure, tool: tools[0] ?? figure.tool };
@@ -131,7 +139,7 @@ function inToolOf({ usage }: Reading, figure: BookedFigure): BookedFigure {
 const isStated = ({ source }: Figure) => isBetter(source, 'measured');
 
 /** Takes the printer's figures for one tool, but keeps the grams and the spools that came from a person. */
-function improveTool(
+function improvedFiguresOfTool(
   old: readonly BookedFigure[],
   offered: readonly Figure[],
   source: Source,
@@ -156,7 +164,7 @@ export function shareOut(
   source: Source,
 ): readonly Figure[] {
   const taking = figures.filter(takes);
-  const shares = split(
+  const shares = splitMg(
     mg,
     taking.map(({ usedMg }) => usedMg),
   );

@@ -3,7 +3,10 @@ import type { Print } from '../model.ts';
 import type { Reading } from './usage-schema.ts';
 import { isUncertain, worstSource } from './usage.ts';
 
-/** A finished print has used the whole file. A job without a file has a plan, which is better than an estimate. */
+/**
+ * A finished print has used the whole file. For a job without a file, an uncertain reading is dropped, since the job's
+ * planned weight is better.
+ */
 export function readingWhenEnded({ reading, recordOnly }: Print, isDone: boolean): Reading | null {
   if (reading === null || !isDone) return reading;
   const whole = { ...reading, ...reading.ifDone };

@@ -17,7 +17,7 @@ const awaitsClearing = (printer: Printer | undefined) =>
 
 const inStartOrder = (a: Print, b: Print) => a.startedAt - b.startedAt || byId(a.id, b.id);
 
-/** Of any job: the print that each printer waits to have cleared. */
+/** The print that each printer waits to have cleared, whether or not it is for an order. */
 export function printsOnPlates({ printers, prints }: Pick<Shop, 'printers' | 'prints'>): Print[] {
   const last = new Map<Id, Print>();
   for (const print of prints.values()) {
@@ -65,9 +65,9 @@ export function collectPrints(draft: Draft, isUndo: boolean): void {
     const print = draft.getLiveOrArchived('prints', id);
     const job = draft.getLiveOrArchived('jobs', print?.job);
     if (print === undefined) continue;
-    const isDue = print.outcome !== 'running' && job !== undefined && isOwned(job);
+    const isCollectable = print.outcome !== 'running' && job !== undefined && isOwned(job);
     const collectedAt =
-      isDue && !awaitsVerdict(draft.get('prints', id))
+      isCollectable && !awaitsVerdict(draft.get('prints', id))
         ? (print.collectedAt ?? (isOnPlate(draft, print) ? null : draft.at))
         : null;
     if (collectedAt !== print.collectedAt) storePrint(draft, { ...print, collectedAt });

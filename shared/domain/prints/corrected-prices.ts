@@ -1,10 +1,13 @@
-/** Prints and shipments keep the prices that they were charged, and most are archived. A correction applies as they are read. */
+/**
+ * Applies corrections of mistyped prices. Prints and shipments keep the prices that they were charged, and most are
+ * archived, so a correction is applied whenever they are read.
+ */
 import type { Shop } from '../model.ts';
 import type { PriceCorrection } from './schema.ts';
 
 type Corrections = Readonly<{ priceCorrections: Pick<Shop['priceCorrections'], 'get'> }>;
 
-/** A price per kg has been through a division. */
+/** Prices are compared with this tolerance, since a price per kg comes from a division. */
 const TOLERANCE = 1e-6;
 
 type Charge = Readonly<{

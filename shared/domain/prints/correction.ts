@@ -13,7 +13,7 @@ import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { withdrawUploads } from './attempts.ts';
-import { book, shareOut } from './booking.ts';
+import { bookUsage, shareOut } from './booking.ts';
 import { BookedFigure, type Figure, MAX_FIGURES } from './usage-schema.ts';
 import { changedOutcomes } from './lookup.ts';
 import { replaceArchivedParts } from './rejects.ts';
@@ -88,11 +88,11 @@ function wholeFigures({ materials }: Print, figures: readonly Figure[]): readonl
   let whole = figures;
   for (const { tool, slot, spool, weightMg } of materials) {
     const ofTool = (figure: Figure) => figure.tool === tool;
-    const isOpen = (figure: Figure) => ofTool(figure) && isBetter('measured', figure.source);
+    const mayRaise = (figure: Figure) => ofTool(figure) && isBetter('measured', figure.source);
     const missingMg = weightMg - totalMg(whole.filter(ofTool));
     if (missingMg <= 0) continue;
     whole = whole.some(ofTool)
-      ? shareOut(whole, isOpen, totalMg(whole.filter(isOpen)) + missingMg, 'computed')
+      ? shareOut(whole, mayRaise, totalMg(whole.filter(mayRaise)) + missingMg, 'computed')
       : [...whole, { tool, slot, spool: spool || null, usedMg: weightMg, source: 'computed' }];
   }
   return whole;
@@ -107,7 +107,7 @@ export function rebook(
   meta: Meta,
 ): CommandResult | null {
   const archived = draft.get('jobs', print.job) ? undefined : draft.getArchived('jobs', print.job);
-  const lostParts = goodPartsOn(print) - goodPartsOn(book(draft, print, next, figures));
+  const lostParts = goodPartsOn(print) - goodPartsOn(bookUsage(draft, print, next, figures));
   const result = archived && replaceArchivedParts(draft, archived, lostParts, meta);
   return result?.ok === false ? result : null;
 }
@@ -127,7 +127,10 @@ export function withdrawSpareUploads(draft: Draft): void {
 
 const NOTHING: Figure = { tool: 0, slot: null, spool: null, usedMg: 0, source: 'entered' };
 
-/** Whether a figure only records that a person removed its tool's, so that the printer cannot bring them back. */
+/**
+ * Whether a figure is only a marker that a person removed its tool's figures, so that the printer's report cannot bring
+ * them back.
+ */
 export const isRemoved = ({ spool, usedMg, source }: Figure): boolean =>
   spool === null && usedMg === 0 && source === 'entered';
 

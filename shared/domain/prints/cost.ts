@@ -18,7 +18,10 @@ export function printingSpan(print: Print, job: Job | undefined, now: number): S
   return { start, end: start + ms };
 }
 
-/** In fractional cents. A null price is missing, but zero of anything is free, unless the zero is a guess. */
+/**
+ * An amount times its price, in fractional cents. It is complete if the price is 0, or if the amount is no guess and
+ * either has a price or is 0.
+ */
 function costOf(amount: number, isGuess: boolean, price: number | null) {
   const complete = price === 0 || (!isGuess && (price !== null || amount === 0));
   return { cents: amount * (price ?? 0), complete };

@@ -4,6 +4,10 @@ import type { Duration } from './usage-schema.ts';
 import { isSamePlate } from '../parts/schema.ts';
 import { plateOf } from '../jobs/schema.ts';
 
+/**
+ * A time from a printer's reports is plausible up to 1.5 times the estimate plus 30 minutes: 3.5 hours for a print of
+ * 2.
+ */
 const MAX_OVERRUN = 1.5;
 const WARM_UP_SECONDS = 1_800;
 

@@ -65,7 +65,10 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     if (before === null && value !== null && !lookUp(id)) draft.put('firstPrices', { id, value, perMg });
     else if (isUndo && value === null && lookUp(id)?.value === before) draft.remove('firstPrices', id);
   };
-  /** A shipment takes today's price while no first one is noted, so an older shop's is noted before it changes. */
+  /**
+   * Like `track`, for a shipment's prices. Until a first price is noted, shipments take today's, so a price from an
+   * earlier release is noted before it changes.
+   */
   const trackShipped = (id: string, before: number | null, value: number | null) => {
     if (!isUndo && before !== value) track(id, null, before);
     track(id, before, value);

@@ -52,13 +52,16 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
   }
 }
 
-/** A part may have lost the job's plate, or the job its part. The job then has the figures that it had before the command. */
+/** The job's view. If the command has taken away its plate or its part, it has the figures from before the command. */
 function lastView(draft: Draft, job: Job, before: Library, formerPart: Id | null): JobView {
   if (entryOf(getPart(draft, job.part), plateOf(job))) return viewIn(draft, job);
   return { ...viewJob(before, { ...job, part: formerPart }), part: job.part };
 }
 
-/** Whoever queues one plate may get any other of its part, or a slice of its model, so a submitter's choice of those waits for approval too. */
+/**
+ * Marks the parts whose plates a submitter has changed as unreviewed. A job for one plate may be printed with any other
+ * of its part, or with a slice of its model, so those need approval too.
+ */
 function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
   const parts = [...ids].flatMap((id) => draft.get('parts', id) ?? []);
   const isUnreviewed = needsApproval(draft, meta) || parts.some(({ unreviewed }) => unreviewed);

@@ -17,10 +17,10 @@ import { Mg } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, notFound, refuse } from '../handler.ts';
 import { markUsed } from '../slots/slots.ts';
 import { Id } from '../text.ts';
-import { countedMg, expectedUsageMg, split, summarise } from './usage.ts';
-import { Allocation } from './allocation.ts';
+import { countedMg, expectedUsageMg, splitMg, withMaterialTotals } from './usage.ts';
+import { UsageAllocation } from './allocation.ts';
 import { recountJobs, withJob } from './assignment.ts';
-import { book } from './booking.ts';
+import { bookUsage } from './booking.ts';
 import { readingWhenEnded } from './checkpoint.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
@@ -76,7 +76,7 @@ function usageByTool(
     return refuse({ code: 'materialsConflict', params: { field: 'usedMg' } });
   const expected = others.map(expectedUsageMg);
   const unstated = outcome === 'done' ? expected : others.map(countedMg);
-  const shares = usedMg === undefined ? unstated : split(restMg, expected);
+  const shares = usedMg === undefined ? unstated : splitMg(restMg, expected);
   others.forEach(({ tool }, position) => usage.set(tool, shares[position] ?? 0));
   return usage;
 }
@@ -102,7 +102,7 @@ export function endPrint(
   // Nobody has watched a print that its printer lost track of, and its file may have been printed in part.
   const isUnwatched = Boolean(print.attempt?.reason) && !print.recordOnly;
   const planned = outcome !== 'done' ? 'unknown' : isUnwatched ? 'estimated' : 'computed';
-  const allocation = new Allocation(draft, print);
+  const allocation = new UsageAllocation(draft, print);
   for (const material of materials) {
     const { tool } = material;
     releasePrint(draft, { materials: [material] });
@@ -120,7 +120,10 @@ export function endPrint(
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job), at);
   occupyPlate(draft, printer, print.id);
   if (print.attempt === null || print.attempt.ejection?.source) takePlateFromStack(draft, printer);
-  closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
+  closePrint(
+    draft,
+    bookUsage(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures),
+  );
   return null;
 }
 
@@ -143,7 +146,7 @@ export function discardPrint(draft: Draft, print: Print): void {
   }));
   closePrint(draft, {
     ...print,
-    ...summarise(unused),
+    ...withMaterialTotals(unused),
     endedAt: print.startedAt,
     outcome: 'cancelled',
   });
@@ -160,11 +163,11 @@ function closePrint(draft: Draft, print: Print): void {
   const emptied = attempt?.ejection && { ejection: withoutUpload(attempt.ejection) };
   draft.put('prints', { ...print, attempt: attempt && { ...attempt, ...emptied, state: 'ended' } });
   postPrints(draft);
-  if (attempt !== null) oweFile(draft, printer, attempt.fileName);
+  if (attempt !== null) scheduleFileDeletion(draft, printer, attempt.fileName);
 }
 
 /** Has the printer's owner delete an upload. */
-export function oweFile(draft: Draft, printer: Id, name: string): void {
+export function scheduleFileDeletion(draft: Draft, printer: Id, name: string): void {
   const owed = draft.get('printers', printer)?.connection?.owedFiles ?? [];
   editConnection(draft, printer, { owedFiles: [...owed, name].slice(-MAX_OWED_FILES) });
 }
@@ -185,7 +188,7 @@ function updateJobStatus(draft: Draft, job: Job, at: number): void {
   else draft.put('jobs', { ...job, status: job.running > 0 ? 'Running' : 'Queued' });
 }
 
-/** A number does not say whose parts are bad, unless they all are. */
+/** Counts the bad parts of a mixed print. A number does not say whose parts are bad, so it must be none or all. */
 function finishMixed(
   draft: Draft,
   job: Job,
@@ -298,7 +301,7 @@ export const failJob = command(
       closeJob(draft, after, 'Cancelled', meta.at);
       return accept(job.id);
     }
-    // Only its order or its minimum stock says how many parts it makes, so it waits for a person instead.
+    // Only its order or its minimum stock can lower how many parts the job makes, so it is put on hold instead.
     if (isOwned(job)) return requeueCopy(draft, { ...job, failed: after.failed, held: true }, print, meta.at);
     const next = { ...after, copies: job.copies - 1 };
     releaseWaiting(draft, job);

@@ -27,8 +27,9 @@ function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['hist
 const MAX_SKIPPED = 20;
 
 /**
- * New entries are recorded from the oldest on, and imported ones from the newest on.
- * `skipped` are the keys of earlier entries that have to wait, because they may be a live attempt's
+ * Notes that an entry of the printer's history has been recorded. New entries are recorded from the oldest on, and
+ * imported ones from the newest on. `skipped` has the keys of earlier entries that must wait, because they may be a
+ * live attempt's.
  */
 export function advanceHistory(
   draft: Draft,
@@ -55,8 +56,9 @@ export function countFile(draft: Draft, printer: Id, count: FileCount): void {
 }
 
 /**
- * The owner has seen what the history held before the printer was connected (`baseline` and `counts`), has finished an import
- * (`importedSince`), or has recorded every run that ended before a position of the journal (`readUpTo`).
+ * Records that the owner has seen what the history held before the printer was connected (`baseline` and `counts`), has
+ * finished an import (`importedSince`), or has recorded every run that ended before a position of the journal
+ * (`readUpTo`).
  */
 export const markHistory = command(
   { permission: null },

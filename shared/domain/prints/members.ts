@@ -35,11 +35,13 @@ const objectsOn = ({ members }: Pick<Print, 'members'>) => members.flatMap(({ ob
 export const goodObjectsOn = (print: Print): string[] =>
   objectsOn(print).filter((name) => !print.rejects.some(({ object }) => object === name));
 
-/** Those of them that are for the print's own job. */
+/** The good objects that are for the print's own job. */
 export const ownGoodObjectsOn = (print: Print): string[] =>
   goodObjectsOn(print).filter((name) => print.members[ownShare(print).member ?? -1]?.objects.includes(name));
 
-/** If the printer has left out an object that cannot be told, any of them may be missing. */
+/**
+ * The objects that the printer left out. If one of them cannot be identified, any may be missing, so all are returned.
+ */
 export function skippedObjectsOn(draft: Draft, print: Print): string[] {
   const labels = print.reading?.track?.skipped ?? print.reading?.skipped ?? [];
   const file = draft.get('files', print.fileId);
@@ -47,8 +49,9 @@ export function skippedObjectsOn(draft: Draft, print: Print): string[] {
   const names = labels.map(
     (skipped) => objectNameIn(skipped) ?? labelled.find(({ label }) => label === upperCase(skipped))?.name,
   );
-  const isUntold = names.includes(undefined) || (labels.length === 0 && Boolean(print.reading?.skippedParts));
-  return objectsOn(print).filter((name) => isUntold || names.includes(name));
+  const isUnidentified =
+    names.includes(undefined) || (labels.length === 0 && Boolean(print.reading?.skippedParts));
+  return objectsOn(print).filter((name) => isUnidentified || names.includes(name));
 }
 
 /** A finished print fails only once all its objects are bad. */

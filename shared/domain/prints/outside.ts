@@ -14,9 +14,9 @@ import { Count } from '../quantities.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { book, improve } from './booking.ts';
+import { bookUsage, improveUsage } from './booking.ts';
 import { type Figure, Reading } from './usage-schema.ts';
-import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
+import { isBetter, isUncertain, withMaterialTotals, worstSource } from './usage.ts';
 import { advanceHistory, countFile } from './history.ts';
 import { runsOf } from './lookup.ts';
 import { placeRun } from './posting.ts';
@@ -27,7 +27,7 @@ import { FileDetails, Sighting } from './sighting-schema.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
-/** The most prints of one printer that stay live beyond those, until its history lists them. */
+/** Beyond those, this many prints of each printer stay live while its history has yet to list them. */
 const MAX_UNLISTED_PRINTS = 50;
 /** Two sightings of one run may differ by this much about when it ended. */
 const SAME_TIME_MS = 60_000;
@@ -66,26 +66,26 @@ export const recordPastRun = command(
     skipped: z.array(reportedText(2_000)).optional(),
     successes: Count.optional(),
   }),
-  (draft, { printer: id, imported = false, skipped = [], successes, ...told }, { at, index }) => {
+  (draft, { printer: id, imported = false, skipped = [], successes, ...reported }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
     const runs = runsOf(draft, id);
-    const { print: known, next } = align(runs, told, at);
-    const { historyKey: key, endedAt = at } = told;
+    const { print: known, next } = align(runs, reported, at);
+    const { historyKey: key, endedAt = at } = reported;
     if (key) advanceHistory(draft, id, { key, endedAt, skipped }, imported);
     // An upload is deleted after its print.
     if (successes !== undefined && !known?.attempt)
-      countFile(draft, id, { file: told.file ?? '', successes });
-    if (known && (imported || isSplit(runs, known, told))) return accept(id);
+      countFile(draft, id, { file: reported.file ?? '', successes });
+    if (known && (imported || isSplit(runs, known, reported))) return accept(id);
     const last = runBefore(runs, next);
-    const isMisdated = endsBefore(last, told, at);
-    const sighting = known || imported || !isMisdated ? told : asResult(last, told, at);
+    const isMisdated = endsBefore(last, reported, at);
+    const sighting = known || imported || !isMisdated ? reported : asResult(last, reported, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
     const isLast = known ? known.run?.seen === 'result' && !printer.connection?.external : !next && !imported;
     // The printer may still show this result, which a later owner must not take for another run.
-    if (isLast && !told.historyKey) editConnection(draft, id, { shown: toShown(told) });
+    if (isLast && !reported.historyKey) editConnection(draft, id, { shown: toShown(reported) });
     if (isLast && known === undefined) occupyPlate(draft, id, `run-${index}`);
     return accept(id);
   },
@@ -95,7 +95,7 @@ export const recordPastRun = command(
 const endsBefore = (last: Print | undefined, { endedAt }: Sighting, at: number) =>
   last?.endedAt ? (endedAt ?? at) <= last.startedAt && last.endedAt < at : false;
 
-/** All that is known of a run whose clock was wrong. */
+/** A sighting whose clock was wrong, reduced to a result that was found now. Only its length is kept. */
 function asResult(last: Print | undefined, sighting: Sighting, at: number): Sighting {
   const { endedAt = at, startedAt = endedAt } = sighting;
   return {
@@ -124,11 +124,11 @@ function checkedReading(
   { print, historyKey, reading, order, next, startedAt = 0, endedAt = 0 }: Sighting,
 ): Reading | null {
   if (print || historyKey || !reading) return reading ?? null;
-  // Nor did it know that the printer's file has a snippet, so its positions in that file are wrong.
+  // That workstation did not know that the printer's file has a snippet either, so its positions in the file are wrong.
   if (known.attempt?.ejection?.addedBytes) return null;
   const loaded = draft.get('printers', known.printer)?.loaded ?? [];
   const { rows } = journalOf(draft, known.printer);
-  // One that was asleep reads its reports all at once, and may name a spool that was loaded only afterwards.
+  // A workstation that was asleep reads its reports all at once, and may name a spool that was loaded only afterwards.
   const wasAsleep = Boolean(next) && endedAt - startedAt < SECOND_MS;
   const since = wasAsleep ? rows.slice(rows.findIndex(({ id }) => id === order?.after) + 1) : [];
   const isStale = ({ spool, slot }: Figure) =>
@@ -235,14 +235,15 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
   if (isExternal || isRunning)
     draft.event = { action: 'printer.runEnd', printer: print.printer, note: print.run?.file ?? '' };
   const endedAt = Math.round(Math.min(at, sighting.endedAt ?? at));
-  const isUndecided =
+  const isOutcomeOpen =
     before.outside !== null && (isRunning || (before.outcome === 'unknown' && !before.reviewed));
-  const isElsewhen =
+  const hasOtherTime =
     before.run?.seen === 'result' || Math.abs(endedAt - (before.endedAt ?? at)) > SAME_TIME_MS;
   // A workstation that did not know the print may have read the printer's reports late.
-  const isDated = Boolean(sighting.historyKey ?? sighting.print) || before.run?.seen === 'result';
-  const isRetimed = !isRunning && before.run?.seen !== 'end' && seen === 'end' && isElsewhen && isDated;
-  if ((isUndecided && (isRunning || outcome !== null)) || isRetimed) {
+  const hasReliableTime = Boolean(sighting.historyKey ?? sighting.print) || before.run?.seen === 'result';
+  const isRetimed =
+    !isRunning && before.run?.seen !== 'end' && seen === 'end' && hasOtherTime && hasReliableTime;
+  if ((isOutcomeOpen && (isRunning || outcome !== null)) || isRetimed) {
     const seconds = reading?.duration?.seconds ?? 0;
     const startedAt =
       before.outside && (before.run?.seen ?? seen) === 'result'
@@ -255,23 +256,23 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
     if (isRunning || endedAt > startedAt)
       print = { ...print, startedAt, endedAt: Math.max(startedAt + 1, endedAt) };
   }
-  if (isUndecided)
+  if (isOutcomeOpen)
     print = { ...print, outcome: outcome ?? 'unknown', failureReason: outcome === 'failed' ? fault : '' };
-  if (isUndecided && outcome !== 'done' && reading?.isWhole) print = asWhole(print);
+  if (isOutcomeOpen && outcome !== 'done' && reading?.isWhole) print = asDone(print);
   if (isRunning && before.outside !== null) {
     const last = reading ?? print.reading;
     const duration = last?.duration ?? { seconds: 0, source: 'unknown' };
-    book(draft, before, { ...print, duration, reading: last }, last?.usage ?? []);
+    bookUsage(draft, before, { ...print, duration, reading: last }, last?.usage ?? []);
     archiveOldPrints(draft);
   } else {
     if (print.outcome === before.outcome) draft.put('prints', print);
-    else print = book(draft, before, print, print.usage);
+    else print = bookUsage(draft, before, print, print.usage);
     if (reading) recordReading(draft, print, reading);
   }
 }
 
-/** The parts of a run that stopped after its last layer are made, unless a person has said otherwise. */
-const asWhole = (print: Print): Print =>
+/** Counts a run that stopped after its last layer as done, unless a person has said otherwise. */
+const asDone = (print: Print): Print =>
   print.reviewed || print.resolution?.outcome === 'failed'
     ? print
     : { ...print, outcome: 'done', stoppedAtEnd: true };
@@ -292,7 +293,7 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
   });
   return {
     ...print,
-    ...summarise(materials),
+    ...withMaterialTotals(materials),
     estimateSeconds,
     // The parts must not change once a job has counted them.
     parts: print.job === null ? parts : print.parts,
@@ -344,13 +345,13 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   }
   // The file or the history may show only now that the last layer was finished.
   if (reading.isWhole && !last?.isWhole && isUnresolved(print) && !print.reviewed)
-    return recordReading(draft, book(draft, print, asWhole(print), print.usage), reading);
+    return recordReading(draft, bookUsage(draft, print, asDone(print), print.usage), reading);
   // The file, once it is read, may show that a counter was wrong.
   const isRevised = last?.provisional === true && !reading.provisional;
   const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
   const isOutdated =
     reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
-  // Its witness lost sight of the run, which another one went on watching.
+  // This reading's witness lost sight of the run, while another went on watching it.
   const isBehind = reading.track?.hasGap && reading.track.checkpoints < (last?.track?.checkpoints ?? 0);
   if (isCheckpoint || isBehind) return;
   if (isOutdated || (isWorse && !isRevised)) {
@@ -361,9 +362,9 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
     return;
   }
   if (!isBookedProvisionally(print) || sumBy(reading.usage, 'usedMg') === 0)
-    return improve(draft, print, reading);
+    return improveUsage(draft, print, reading);
   const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');
-  book(
+  bookUsage(
     draft,
     print,
     { ...print, reading, duration: isTimed ? print.duration : reading.duration },

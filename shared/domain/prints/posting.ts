@@ -78,7 +78,10 @@ export function placeRun(draft: Draft, print: Print, next?: Print): void {
   putRow(draft, { kind: 'run', id, position, start, from, at, printer, spool: null, mg: 0, isRunning });
 }
 
-/** A `start` between that of a run and that of the one before. Runs with the same start are in the order of their ids. */
+/**
+ * A `start` that sorts just before a run's, and after that of the run before. Runs with the same `start` are in the
+ * order of their ids.
+ */
 function startBefore(draft: Draft, { id, printer }: Print): number | undefined {
   const { rows } = journalOf(draft, printer);
   const following = runIn(rows, id)?.start;
@@ -89,21 +92,29 @@ function startBefore(draft: Draft, { id, printer }: Print): number | undefined {
   return middle < following ? middle : previous;
 }
 
-/** An upload that the printer now reports has followed every run that was recorded since its start was sent. */
+/**
+ * Moves a print to the end of its printer's runs. An upload that the printer reports only now has followed every run
+ * that was recorded since its start was sent.
+ */
 function putLast(draft: Draft, { id, printer }: Print): void {
   const row = runIn(journalOf(draft, printer).rows, id);
   if (row) putRow(draft, { ...row, start: nextPosition(draft) });
 }
 
-/** Gives a print what a correction needs once its row has left the journal, and the meter that it ran under. */
+/**
+ * Copies a print's place in the journal to the print, since a correction needs it after the row has been dropped. It
+ * also notes whether Spoolman reports are charged instead of the print.
+ */
 function storePlace(draft: Draft, before: Print | undefined, print: Print): Print {
   const row = runIn(journalOf(draft, print.printer).rows, print.id);
   if (row === undefined || draft.get('prints', print.id) === undefined) return print;
   const present = spoolsBetween(draft, print.printer, row.from, row.isRunning ? Infinity : row.position);
   const spools = distinct([...(before?.span?.spools ?? []), ...(print.span?.spools ?? []), ...present]);
   const { connection, usageFrom } = draft.get('printers', print.printer) ?? {};
-  const isOpen = (before?.endedAt ?? null) === null && print.attempt === null && print.outside === null;
-  const chargedByReports = print.chargedByReports || (isOpen && !connection && usageFrom === 'reports');
+  const isRunningByHand =
+    (before?.endedAt ?? null) === null && print.attempt === null && print.outside === null;
+  const chargedByReports =
+    print.chargedByReports || (isRunningByHand && !connection && usageFrom === 'reports');
   const span = { from: row.from, to: row.position, spools };
   if (chargedByReports === print.chargedByReports && isSameValue(span, print.span)) return print;
   const placed = { ...print, span, chargedByReports };

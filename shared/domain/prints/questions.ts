@@ -4,10 +4,7 @@ import { isBetter, worstSource } from './usage.ts';
 import { disputedSpools } from './reports.ts';
 import type { UsageQuestion } from './usage-schema.ts';
 
-/**
- * Lists what a person should check. A print that was recorded by hand is questioned only if a Spoolman client disputes
- * it.
- */
+/** A print that was recorded by hand raises a question only if a Spoolman client disputes it. */
 export function usageQuestions(print: Print): UsageQuestion[] {
   const { outcome, usage, attempt, outside, reviewed, withoutSpool } = print;
   const hasRun = outside !== null || (attempt !== null && usage.length > 0);

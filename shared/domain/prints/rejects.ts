@@ -75,7 +75,10 @@ function othersPrintFor(draft: Draft, job: Job, chosen: Id | undefined): Print |
   );
 }
 
-/** The job that started the print may have been cancelled, while the other members' parts still count. */
+/**
+ * Rejects objects of a mixed print by name. The job that started it may have been cancelled, while the other members'
+ * parts still count.
+ */
 function rejectObjects(
   draft: Draft,
   job: Job,
@@ -207,7 +210,10 @@ export function replan(draft: Draft, job: Job, changed: Job, at: number): Comman
   return accept(job.id);
 }
 
-/** Bad parts must always be recordable, so the job gives up any printer or spool that it cannot have. */
+/**
+ * The job without any printer or spool that it can no longer have. Otherwise, reopening it for bad parts could be
+ * refused.
+ */
 function withoutUnavailable(draft: Draft, job: JobView): JobView {
   const printer = draft.get('printers', job.printer);
   return {

@@ -6,17 +6,20 @@ import type { BookedFigure, Figure } from './usage-schema.ts';
 
 type MaybeBooked = Figure & Pick<BookedFigure, 'spoolChosen'>;
 
-/** Gives the reported spool to the one slot that fed without a record. */
+/**
+ * If exactly one slot fed without a recorded spool, and the reports name exactly one spool that could be in it, that
+ * spool is charged.
+ */
 export function withReportedSpool(
   { reportedSpools }: Print,
   figures: readonly MaybeBooked[],
 ): readonly Figure[] {
-  const isOpen = ({ spool, usedMg, spoolChosen }: MaybeBooked) =>
+  const lacksSpool = ({ spool, usedMg, spoolChosen }: MaybeBooked) =>
     spool === null && usedMg > 0 && !spoolChosen;
   const [only, another] = reportedSpools.filter(({ mayFill }) => mayFill);
-  const slots = distinct(figures.filter(isOpen).map(({ slot, tool }) => slot ?? -tool));
+  const slots = distinct(figures.filter(lacksSpool).map(({ slot, tool }) => slot ?? -tool));
   if (only === undefined || another !== undefined || slots.length !== 1) return figures;
-  return figures.map((figure) => (isOpen(figure) ? { ...figure, spool: only.spool } : figure));
+  return figures.map((figure) => (lacksSpool(figure) ? { ...figure, spool: only.spool } : figure));
 }
 
 /** The reported spools that an ended print was not charged to. There are none once a person has chosen its spools. */

@@ -44,8 +44,9 @@ function resolveAs(outcome: Resolution['outcome'], summary: string) {
       return refuse({ code: 'manualPrint', params: { job: job ?? '' } });
     if (print.outcome === 'done') return refuse({ code: 'printFinished', params: NO_PARAMS });
     const isRunning = print.outcome === 'running';
-    const isOpen = isRunning || print.outcome === 'unknown' || isUndoneStart(print) || isUnresolved(print);
-    if (!isOpen || print.resolution !== null) return refuse({ code: 'alreadyDone', params: NO_PARAMS });
+    const isAnswerable =
+      isRunning || print.outcome === 'unknown' || isUndoneStart(print) || isUnresolved(print);
+    if (!isAnswerable || print.resolution !== null) return refuse({ code: 'alreadyDone', params: NO_PARAMS });
     if (isRunning && job !== null && attempt !== null) {
       const stopped = stopPrint.handle(draft, { id: job, print: id }, meta);
       if (!stopped.ok) return stopped;

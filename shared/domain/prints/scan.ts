@@ -23,7 +23,10 @@ import type { Id } from '../text.ts';
 import { runningPrints } from './lookup.ts';
 import { changePlate } from './follow-plates.ts';
 
-/** The first scan of a plate stands, and so do its first objects and picture, so every workstation that has the file may send one. */
+/**
+ * Records a file's scan. Only the first scan, objects and picture of each plate are kept, so every workstation that has
+ * the file may send them.
+ */
 export const scanFile = command(
   { permission: null },
   FileMetadata.pick({ plates: true, mesh: true }).extend({ id: Sha256, thumbnails: Thumbnails.optional() }),
@@ -55,7 +58,10 @@ export const scanFile = command(
   },
 );
 
-/** Takes only where each filament is printed, since a scan may have corrected the other figures. */
+/**
+ * Copies each filament's nozzle, side and hotend from a fresh reading. The other figures stay, since a scan may have
+ * corrected them.
+ */
 function withHotends({ hotendsUnread, ...plate }: Plate, read: Plate): Plate {
   const filaments = plate.filaments.map((filament) => {
     const { nozzleUm, side, hotend } = read.filaments.find(({ tool }) => tool === filament.tool) ?? {};
@@ -64,7 +70,10 @@ function withHotends({ hotendsUnread, ...plate }: Plate, read: Plate): Plate {
   return { ...plate, filaments };
 }
 
-/** Nobody has been told what an unread project loses, so its automatic slices wait for a person again. */
+/**
+ * Stores the mesh of a project that an earlier release did not read. If slicing loses something of it, nobody has been
+ * told yet, so its slices wait for a person again.
+ */
 function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
   const file = draft.get('files', id);
   if (file === undefined || !isUnread(file)) return;
@@ -78,7 +87,10 @@ function recordMesh(draft: Draft, id: Id, mesh: Mesh): void {
     });
 }
 
-/** A figure that differs from the summary's was typed by a person, and stays. */
+/**
+ * The scanned figure in place of the summary's. A figure that differs from the summary's was typed by a person, and
+ * stays.
+ */
 const follow = <T>(value: T, summary: T | null, scanned: T | null): T =>
   value === summary ? (scanned ?? value) : value;
 
@@ -109,7 +121,7 @@ function followScan(draft: Draft, fileId: Id, summary: Plate, scanned: Plate): v
   }
 }
 
-/** A person may start a print before its file has been scanned. */
+/** Gives a running print the scanned figures, since a person may start a print before its file has been scanned. */
 function updatePrint(draft: Draft, print: Print, job: Job, summary: Plate, scanned: Plate): void {
   const materials = print.materials.map((entry) => {
     const { material } =

@@ -1,4 +1,4 @@
-/** What is told of a run. Reports, outboxes and the printer's history may each tell of the same run. */
+/** What is reported about a run. Live reports, outboxes and the printer's history may each report the same run. */
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { reportedText } from '../machines/schema.ts';
@@ -34,7 +34,10 @@ export const Sighting = z.object({
    * ended. A witness that was cut off or asleep may be wrong about the time, but not about this.
    */
   order: z.object({ after: z.string(), index: Count }).optional(),
-  /** The print of the run that the witness saw before this one, and the run that it saw next, or lists next of those on record. */
+  /**
+   * `previous` is the print of the run that the witness saw before this one. `next` is the run that it saw next, or for
+   * a history, the next one that is on record.
+   */
   previous: Id.nullish(),
   next: RunIdentity.nullish(),
   /** Whether the history lists no later run. */

@@ -28,7 +28,7 @@ import { ById, command, isResult, notFound, refuse, retired } from '../handler.t
 import { load, mount, slotOf, unload } from '../slots/slots.ts';
 import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
-import { summarise } from './usage.ts';
+import { withMaterialTotals } from './usage.ts';
 import { countingPartsFor } from '../jobs/files.ts';
 import type { JobPlate } from '../jobs/plates.ts';
 import { awaitsSlicing, libraryOf } from '../parts/plates.ts';
@@ -248,7 +248,10 @@ function mountSpools(
   );
 }
 
-/** Only the owner sees the sensors, so `anyway` includes them unless `seen` leaves them out. */
+/**
+ * Only the printer's owner sees the filament sensors, so `anyway` also accepts an empty one, unless `seen` leaves that
+ * out.
+ */
 const EMPTY_SENSOR: Blocker = { code: 'noFilament' };
 
 function createPrint(
@@ -295,7 +298,7 @@ function createPrint(
       id,
       job: job.id,
       printer: printer.id,
-      ...summarise(materials),
+      ...withMaterialTotals(materials),
       fileId: jobPlate.fileId,
       plateIndex: jobPlate.plateIndex,
       parts: jobPlate.partsPerPlate,

@@ -15,8 +15,8 @@ export const isSubstitute = (job: Job, blockers: readonly Blocker[]): boolean =>
   isOwned(job) && blockers.some(({ code }) => code === 'colour' || code === 'material');
 
 /**
- * The part that a print has made instead of its job's, if any. An outside print whose file reached the library only later
- * is what the person who assigned it took it for.
+ * The part that a print has made instead of its job's, if any. If an outside print's file reached the library only
+ * later, the person who assigned the print is trusted.
  */
 export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefined {
   const part = partOf(draft, print, job.part);
@@ -29,7 +29,7 @@ export const partMadeBy = (draft: Draft, print: Print, job: Job): Id | null =>
   ((print.substitute ? otherPartOf(draft, print, job) : undefined) ?? getPart(draft, job.part))?.id ?? null;
 
 /** Whether the print has counted for an order item that the customer has all of. It can no longer become a substitute. */
-export function isShipped(draft: Draft, { job, outcome, substitute }: Print): boolean {
+export function isFullyShipped(draft: Draft, { job, outcome, substitute }: Print): boolean {
   const order = draft.get('orders', draft.getLiveOrArchived('jobs', job)?.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job ?? ''));
   const hasLeft =

@@ -64,7 +64,10 @@ function reviewJob(draft: Draft, before: Print, print: Print): void {
 const isReported = ({ attempt, outside, rejects }: Print) =>
   (attempt ?? outside) !== null && rejects.length === 0;
 
-/** The count also includes failed starts, and a person can reset it, so it gets only the difference. */
+/**
+ * Updates a printer's count of failures in a row. That also includes failed starts, and a person can reset it, so it is
+ * changed by the difference instead of being recounted.
+ */
 function reviewPrinter(draft: Draft, before: Print, print: Print): void {
   const printer = draft.get('printers', print.printer);
   if (!isConnected(printer)) return;

@@ -10,7 +10,7 @@ export const mgOn = (amounts: readonly Amount[], spool: string | null): number =
   totalMg(amounts.filter((amount) => amount.spool === spool));
 
 /** Returns a print's materials with the fields that summarise them. */
-export const summarise = (materials: readonly PrintMaterial[]) => ({
+export const withMaterialTotals = (materials: readonly PrintMaterial[]) => ({
   materials,
   spool: materials[0]?.spool ?? '',
   earlier: materials[0]?.earlier ?? [],
@@ -37,7 +37,7 @@ export const usageBySpool = ({ materials }: Pick<Print, 'materials'>): readonly 
   ]);
 
 /** Splits exactly `mg` into whole shares in proportion to `weights`. If all are zero, the first gets it all. */
-export function split(mg: number, weights: readonly number[]): number[] {
+export function splitMg(mg: number, weights: readonly number[]): number[] {
   let leftMg = mg;
   let total = sum(weights);
   return weights.map((weight) => {

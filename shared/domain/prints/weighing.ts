@@ -14,11 +14,11 @@ import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { postPrints } from './posting.ts';
 import { reservationsOf } from './schema.ts';
-import { countedMg, mgOn, split, summarise, usageBySpool } from './usage.ts';
+import { countedMg, mgOn, splitMg, withMaterialTotals, usageBySpool } from './usage.ts';
 
 /** The share of a print by which a checkpoint may be behind, beyond what its age suggests. */
 const CHECKPOINT_LAG = 0.1;
-/** The share of a print that has stopped feeding from a spool, whatever its figure turns out to be. */
+/** Stands for all that a print takes from a spool that has stopped feeding it, whatever that turns out to be. */
 const WHOLE_MG = MAX_MG;
 
 /**
@@ -63,7 +63,10 @@ function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
     .sort(inIdOrder);
 }
 
-/** @param lostMg how much lighter the spool is than its ledger said */
+/**
+ * How much of a running print a weighing includes.
+ * @param lostMg how much lighter the spool is than its ledger said
+ */
 function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Share {
   const { id } = spool;
   const isLoaded = spool.printer === print.printer;
@@ -86,7 +89,10 @@ function fedByMeter(draft: Draft, { reading }: Print, spool: Id, foundMg: number
   return clamp(foundMg, seenMg, Math.min(wholeMg, seenMg + Math.round(wholeMg * (unseen + CHECKPOINT_LAG))));
 }
 
-/** The same by the print's time. A loss that is far from that shows that the spool's record was wrong. */
+/**
+ * Like `fedByMeter`, going by the print's elapsed time. If 40 g are due by now, a loss of 20 g to 40 g is believed. Any
+ * other loss shows that the spool's record was wrong, and 40 g count.
+ */
 function fedByPlan(draft: Draft, print: Print, spool: Id, foundMg: number): number {
   const progress = progressOf(draft, print);
   const dueMg = sum(
@@ -110,7 +116,7 @@ function progressOf(draft: Draft, print: Print): number | null {
   return seconds === null ? null : estimatedProgress(draft.at, print.startedAt, seconds);
 }
 
-/** Returns the print with a planned run-out, if it should by now have moved on to `spool` and no printer tells. */
+/** The print after its planned change to `spool`, if that should have happened by now and no printer reports it. */
 function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
   const progress = print.reading === null ? progressOf(draft, print) : null;
   const materials = print.materials.map((material) => {
@@ -140,7 +146,7 @@ export function countFed(draft: Draft, print: Print, spool: Id | null, mg: numbe
     material.spool === spool ? countedMg(material) + material.plannedMg : 0,
   );
   const earlierMg = sum(planned.map(({ earlier }) => mgOn(earlier, spool)));
-  const shares = split(clamp(mg - earlierMg, 0, sum(wholes)), wholes);
+  const shares = splitMg(clamp(mg - earlierMg, 0, sum(wholes)), wholes);
   const materials = planned.map((material, n) => {
     const addedMg = material.spool === spool ? (shares[n] ?? 0) - countedMg(material) : 0;
     return { ...material, usedMg: material.usedMg + addedMg, plannedMg: material.plannedMg - addedMg };
@@ -161,6 +167,6 @@ export function countCheckpoint(draft: Draft, id: Id): void {
 export function setMaterials(draft: Draft, print: Print, materials: readonly PrintMaterial[]): void {
   releasePrint(draft, print);
   reservePrint(draft, { materials });
-  draft.put('prints', { ...print, ...summarise(materials) });
+  draft.put('prints', { ...print, ...withMaterialTotals(materials) });
   postPrints(draft);
 }

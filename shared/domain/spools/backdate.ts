@@ -3,7 +3,7 @@ import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { currentActivity, journalOf, putRow, runIn } from '../journal/rows.ts';
 import type { MoveRow, Row } from '../journal/schema.ts';
 import { isTakenBack } from '../journal/statement.ts';
-import { book } from '../prints/booking.ts';
+import { bookUsage } from '../prints/booking.ts';
 import type { Figure } from '../prints/usage-schema.ts';
 import { Id } from '../text.ts';
 
@@ -46,7 +46,7 @@ export const backdateLoad = command(
       const figures = print.usage.map((figure) =>
         isMoved(figure) ? { ...figure, spool: id, spoolChosen: true } : figure,
       );
-      book(draft, print, print, figures);
+      bookUsage(draft, print, print, figures);
     }
     for (const row of rows)
       if (row.kind === 'gap' && row.position > start && row.position < load.position)

@@ -10,7 +10,7 @@ import { rebook } from '../prints/correction.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { viewIn } from '../jobs/figures.ts';
 import { replan } from '../prints/rejects.ts';
-import { isShipped } from '../prints/substitutes.ts';
+import { isFullyShipped } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { isUnchanged } from '../activity/activity.ts';
@@ -30,7 +30,7 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   const wasRejected = isRecounted && print.rejects.length > 0 && change.after?.rejects === undefined;
   const isRebooked = !isMoved && !isSameValue(restored, { ...print, substitute: restored.substitute });
   const isRunningAgain = print.outcome === 'running' && isRebooked;
-  const isTooLate = restored.substitute && isShipped(draft, print);
+  const isTooLate = restored.substitute && isFullyShipped(draft, print);
   if (!isUnchanged(change, print) || wasRejected || isRunningAgain || isTooLate)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: print.id } });
   const jobs = changes.filter(

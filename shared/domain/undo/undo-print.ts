@@ -19,7 +19,7 @@ import { updatePrintTime } from '../maintenance/print-time.ts';
 import { edit, refuse } from '../handler.ts';
 import { placeSpool } from '../spools/handlers.ts';
 import type { Id } from '../text.ts';
-import { summarise } from '../prints/usage.ts';
+import { withMaterialTotals } from '../prints/usage.ts';
 import { restoreColours } from '../jobs/colours.ts';
 import { checkFilesExist } from '../jobs/files.ts';
 import { countParts, finishedOutcome } from '../jobs/parts.ts';
@@ -185,7 +185,7 @@ function restoreRecord(draft: Draft, { table, id, before }: ActivityChange): voi
     ...(before ?? { outcome: 'cancelled', endedAt: print.startedAt, materials: unused }),
   };
   updatePrintTime(draft, print, restored);
-  draft.put('prints', { ...restored, ...summarise(restored.materials) });
+  draft.put('prints', { ...restored, ...withMaterialTotals(restored.materials) });
 }
 
 /**
