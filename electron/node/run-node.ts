@@ -7,29 +7,17 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HealthWarning } from '#shared/contract/health.ts';
-import { Welcome } from '../cluster/service/admission.ts';
-import { computerName } from '../platform/computer-name.ts';
-import type { Keychain } from '../platform/keychain.ts';
 import { createDiscovery } from '../cluster/discovery/discovery.ts';
+import { type MembershipRecord, readShopFile, ShopFileError, writeShopFile } from './data-dir/shop-file.ts';
 import {
-  type MembershipRecord,
-  ShopFileError,
-  createSingleNodeShop,
-  readShopFile,
-  writeShopFile,
-} from './data-dir/shop-file.ts';
-import { saveIdentity } from '../cluster/service/bootstrap.ts';
-import {
-  withStorageErrors,
   pidFilePath,
   recordsDir,
   restrictDataDir,
   retryWithReserve,
+  withStorageErrors,
 } from './data-dir/access.ts';
 import type { Logger } from '../platform/logging/logger.ts';
-import { startMember } from './start-member.ts';
 import { resolveMembership, type StartupMode } from './config/startup-mode.ts';
-import type { LanAddress } from './config/lan-address.ts';
 import { createHttpServers } from './http-servers.ts';
 import { probeLanOverride, serverOffWarning } from './lan-http.ts';
 import type { Address } from '../cluster/transport/types.ts';
@@ -37,20 +25,15 @@ import { Metrics } from './metrics/metrics.ts';
 import { createKeyStore } from '../cluster/membership/identity/key-store.ts';
 import { isLoopback } from '../platform/own-addresses.ts';
 import {
-  type RequestedAddresses,
-  DEFAULT_HTTP,
-  probeHttpAddress,
   findPeerAddress,
   ListenAddressError,
+  probeHttpAddress,
   resolveListenAddresses,
 } from './config/listen-addresses.ts';
-import { saveGrant } from '../cluster/service/pending-identity.ts';
-import { resumeArchive, archiveMemberData } from './data-dir/archive.ts';
-import { type Quotas, resolveQuotas } from './config/quotas.ts';
-import { commitEpoch, resumeEpoch } from './data-dir/new-epoch.ts';
-import { archiveForRejoin } from './recovery/rejoin.ts';
-import { prepareResync } from './data-dir/resync.ts';
-import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
+import { archiveMemberData, resumeArchive } from './data-dir/archive.ts';
+import { resolveQuotas } from './config/quotas.ts';
+import { resumeEpoch } from './data-dir/new-epoch.ts';
+import { NodeLifecycle } from './lifecycle.ts';
 import { discardFile, listDirectory, pathExists } from '../platform/files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { lockDirectory } from '../cluster/storage/lock.ts';
@@ -64,45 +47,13 @@ import { loadOwnerToken } from '../http/auth/owner-token.ts';
 import { openSessionStore } from '../http/auth/session-store.ts';
 import { NetworkWatch } from './network-watch.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
-import {
-  assertOpenable,
-  finishUpgrade,
-  upgradeFolder,
-  type UpgradeOptions,
-} from './upgrade/upgrade-folder.ts';
+import { assertOpenable, finishUpgrade, upgradeFolder } from './upgrade/upgrade-folder.ts';
 import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
 import { type BackupService, createBackupService } from './backup/service.ts';
 import { longWaits, retryWhileLocked } from '../platform/retry-locked-file.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
-
-export type NodeOptions = RequestedAddresses &
-  Pick<UpgradeOptions, 'onUpgradeStep'> &
-  Readonly<{
-    directory: string;
-    startupMode: StartupMode;
-    /** Archive the directory's existing member data first. */
-    startOver?: boolean;
-    /** LAN HTTPS address. Overrides the saved setting. */
-    lanHttp?: LanAddress | null;
-    /** Treat every loopback client as the owner. */
-    noAuth?: boolean;
-    /** Continue if HTTP or HTTPS cannot start. Set by the desktop app, which has a window. */
-    httpOptional?: boolean;
-    /** Protects the shop key at rest. Only the desktop app has one. */
-    keychain?: Keychain;
-    /** What the desktop app has noticed about this computer. */
-    desktopWarnings?: () => readonly HealthWarning[];
-    /** The paths of the slicers that a person has named on this computer. */
-    slicers?: () => readonly string[];
-    /** The same for OpenSCAD. */
-    openscad?: string | undefined;
-    /** Directory of the built web UI, or null to serve REST only. */
-    uiDirectory: string | null;
-    build: string;
-    log: Logger;
-    /** Called after an unrecoverable error has stopped the node. The process should exit. */
-    onFatal: (cause: unknown) => void;
-  }>;
+import { bootstrapIfRequested, defaultName, lifecyclePorts, movedMessage } from './lifecycle-ports.ts';
+import type { NodeOptions } from './node-options.ts';
 
 type StartedNode = Readonly<{
   workstation: Workstation;
@@ -339,25 +290,6 @@ async function assertNoOrphanedRecords(directory: string): Promise<void> {
   throw new ShopFileError(errorDetail('shopFileMissing', { directory }));
 }
 
-/** Bootstraps a shop and saves this node's secrets. The shop exists once `shop.json` is written. */
-async function bootstrapIfRequested(
-  directory: string,
-  startupMode: StartupMode,
-  http: Address,
-  peerAddress: () => Promise<Address>,
-): Promise<MembershipRecord | null> {
-  if (startupMode.kind !== 'create') return null;
-  const { shop, name } = startupMode;
-  const { membership, bootstrapped } = await createSingleNodeShop(shop, {
-    name,
-    http,
-    peerAddress: await peerAddress(),
-  });
-  for (const identity of bootstrapped.identities)
-    await withStorageErrors(directory, () => saveIdentity(directory, identity, bootstrapped.authority));
-  return membership;
-}
-
 /** The node must not start with a missing or foreign key. */
 async function assertIdentity(directory: string, { node }: MembershipRecord): Promise<void> {
   const identity = await createKeyStore(directory).readNode();
@@ -368,61 +300,6 @@ async function assertIdentity(directory: string, { node }: MembershipRecord): Pr
       ? errorDetail('identityMissing', { path })
       : errorDetail('identityMismatch', { path, theirs: identity.node, own: node }),
   );
-}
-
-type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
-  http: Address | null;
-  warnings: () => readonly HealthWarning[];
-  quotas: Quotas;
-  metrics: Metrics;
-  network: NetworkWatch;
-  /** Null if the peer address is loopback. */
-  discovery: Discovery | null;
-};
-
-function lifecyclePorts(options: MemberContext, peerAddress: () => Promise<Address>): LifecyclePorts {
-  const { directory, startupMode, warnings, discovery, network, log, onFatal } = options;
-  return {
-    name: defaultName(startupMode),
-    warnings,
-    discovery,
-    peerAddress,
-    network,
-    startMember: (membership, bound, on) =>
-      startMember({ ...options, ...on, peerAddress: bound }, membership),
-    prepareResync: (membership, forked) => prepareResync(directory, membership, forked),
-    markClone: (membership) =>
-      withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),
-    createShop: async (shop, name, bound) => {
-      const bootstrap = { kind: 'create', shop, name } as const;
-      const http = options.http ?? DEFAULT_HTTP;
-      const membership = await bootstrapIfRequested(directory, bootstrap, http, () => Promise.resolve(bound));
-      if (membership === null) throw new ShopFileError(errorDetail('shopNotCreated'));
-      await withStorageErrors(directory, () => writeShopFile(directory, membership));
-      return membership;
-    },
-    saveGrant: async (identity, grant) => {
-      const { bootstrap, roster } = Welcome.parse(grant.bootstrap);
-      const membership = { node: identity.node, bootstrap, joined: roster, started: false };
-      await withStorageErrors(directory, () => saveGrant(createKeyStore(directory), identity, grant));
-      await withStorageErrors(directory, () => writeShopFile(directory, membership));
-      return membership;
-    },
-    commitEpoch: async () => {
-      const archive = await commitEpoch(directory);
-      if (archive !== null) log.info(`Recovered the shop. The previous records are in ${archive}.`);
-    },
-    archiveForRejoin: async () => {
-      const archive = await archiveForRejoin(directory, log);
-      log.info(movedMessage(archive));
-      return archive;
-    },
-    archive: async () => {
-      log.info(movedMessage(await withStorageErrors(directory, () => archiveMemberData(directory))));
-    },
-    log,
-    onFatal,
-  };
 }
 
 /** Joins with an invitation or key file from the command line or an installer, if there is one. */
@@ -436,10 +313,6 @@ async function joinUnattended(
   else if (startupMode.kind === 'key') lifecycle.startJoin({ kind: 'keyFile', path: startupMode.path });
   else if (await pathExists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
 }
-
-const defaultName = (mode: StartupMode) => (mode.kind === 'member' ? undefined : mode.name) ?? computerName();
-
-const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
 
 function once<T>(work: () => Promise<T>): () => Promise<T> {
   let done: Promise<T> | null = null;

@@ -5,7 +5,8 @@ import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pend
 import { isWaitingForFile } from '../platform/retry-locked-file.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { createLogger, writeToStderr } from '../platform/logging/logger.ts';
-import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
+import type { NodeOptions } from './node-options.ts';
+import { type RunningNode, runNode } from './run-node.ts';
 import { die, printError, webUiDirectory } from './process.ts';
 
 /** Long enough to hand over. */
