@@ -6,7 +6,7 @@ import { neededParts } from '../domain/orders/schema.ts';
 import { findPart, isInMaterial, platesOf } from '../domain/parts/plates.ts';
 import type { Part } from '../domain/parts/schema.ts';
 import { type Demand, demandsOf, profilesOf, slicesToReview, slicingState } from '../domain/slicing/tasks.ts';
-import { bestStanding } from '../domain/slicing/workstations.ts';
+import { bestReadiness } from '../domain/slicing/workstations.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
 import { itemBase, type AttentionItem, type ItemOf, SHOP, type Subject } from './item.ts';
 import { isWaiting, suggestionItems } from './same-part.ts';
@@ -71,9 +71,9 @@ function profileItems(
   if (!shop.slicers.values().some(({ tests }) => tests.some(({ problem }) => problem))) return [];
   return profilesOf(shop).flatMap((file) => {
     const { id, name } = file;
-    const standing = bestStanding(shop, file, onlineIn(health));
+    const readiness = bestReadiness(shop, file, onlineIn(health));
     if (
-      standing.code !== 'failed' ||
+      readiness.code !== 'failed' ||
       toSlice.some(({ state }) => state.code === 'failed' && state.profile === id)
     )
       return [];
@@ -82,7 +82,7 @@ function profileItems(
       id: `failedProfile/${id}`,
       action: 'testProfile',
       profile: { id, name },
-      problem: standing.problem,
+      problem: readiness.problem,
     };
   });
 }

@@ -2,7 +2,7 @@
 import { neededVersion, shortVersion, SLICER_FACTS, slicerOf } from '../domain/files/profiles.ts';
 import type { LibraryFile } from '../domain/files/schema.ts';
 import type { SliceProblem, SlicingState } from '../domain/slicing/schema.ts';
-import type { Standing } from '../domain/slicing/workstations.ts';
+import type { SlicerReadiness } from '../domain/slicing/workstations.ts';
 import type { Translator } from '../i18n/translator.ts';
 
 export const formatSliceProblem = ({ t, isolate }: Translator, { code, detail }: SliceProblem): string =>
@@ -43,16 +43,18 @@ export function formatSlicingState(
 }
 
 /** Says what has come of an experimental profile's test part. */
-export function formatTest(translator: Translator, profile: LibraryFile, standing: Standing): string {
+export function formatTest(translator: Translator, profile: LibraryFile, readiness: SlicerReadiness): string {
   const { t } = translator;
   const slicer = SLICER_FACTS[slicerOf(profile)].label;
-  if (standing.code === 'ready')
-    return t('slicing.profiles.passed', { slicer, version: shortVersion(standing.version) });
-  if (standing.code === 'failed')
-    return `${t('slicing.profiles.refused')} ${formatSliceProblem(translator, standing.problem)}`;
-  if (standing.code !== 'untested')
+  if (readiness.code === 'ready')
+    return t('slicing.profiles.passed', { slicer, version: shortVersion(readiness.version) });
+  if (readiness.code === 'failed')
+    return `${t('slicing.profiles.refused')} ${formatSliceProblem(translator, readiness.problem)}`;
+  if (readiness.code !== 'untested')
     return t('slicing.profiles.missing', { slicer, version: neededVersion(profile) });
-  return standing.problem ? formatSliceProblem(translator, standing.problem) : t('slicing.profiles.testing');
+  return readiness.problem
+    ? formatSliceProblem(translator, readiness.problem)
+    : t('slicing.profiles.testing');
 }
 
 export const SLICING_REPORT_NAME = 'slicing-report.txt';

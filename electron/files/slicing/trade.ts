@@ -4,7 +4,7 @@ import { slicerOf, type SlicerName } from '#shared/domain/files/profiles.ts';
 import { isModel } from '#shared/domain/files/schema.ts';
 import { meshOf } from '#shared/domain/slicing/models.ts';
 import { keyOf, profilesOf, type Task, tasksOf } from '#shared/domain/slicing/tasks.ts';
-import { canSlice, standingOf } from '#shared/domain/slicing/workstations.ts';
+import { canSlice, slicerReadiness } from '#shared/domain/slicing/workstations.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { slicerAt } from '../../platform/installed-slicers.ts';
 import type { Trade } from './claims.ts';
@@ -38,15 +38,15 @@ export const SLICING: Trade<Task, SlicerName> = {
   canDo: (shop, self, { profile }) => canSlice(shop.slicers.get(self), profile),
   testsOf: (shop, id) =>
     profilesOf(shop)
-      .filter((profile) => standingOf(shop.slicers.get(id), profile).code === 'untested')
+      .filter((profile) => slicerReadiness(shop.slicers.get(id), profile).code === 'untested')
       .map((profile) => ({
         program: slicerOf(profile),
         run: (workspace) => sliceTestPart(workspace, profile),
         report: (outcome) => ({ type: 'slicer.test', id, profile: profile.id, ...outcome }),
       })),
   async carryOut(claimed, shop) {
-    const standing = standingOf(shop.slicers.get(claimed.claim.holder), claimed.task.profile);
-    if (standing.code !== 'ready') throw sliceError('unavailable');
-    return carryOut({ ...claimed, version: standing.version, meshOf: (part) => meshOf(shop, part) });
+    const readiness = slicerReadiness(shop.slicers.get(claimed.claim.holder), claimed.task.profile);
+    if (readiness.code !== 'ready') throw sliceError('unavailable');
+    return carryOut({ ...claimed, version: readiness.version, meshOf: (part) => meshOf(shop, part) });
   },
 };

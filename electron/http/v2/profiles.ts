@@ -6,7 +6,7 @@ import type { LibraryFile } from '#shared/domain/model.ts';
 import { materialOf } from '#shared/domain/parts/plates.ts';
 import { SliceProblem } from '#shared/domain/slicing/schema.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
-import { bestStanding } from '#shared/domain/slicing/workstations.ts';
+import { bestReadiness } from '#shared/domain/slicing/workstations.ts';
 import { Id } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -47,8 +47,11 @@ const TEST_STATES = {
 
 function testOf(shop: Workstation['shop'], file: LibraryFile): z.output<typeof Profile>['test'] {
   if (!isExperimental(file)) return null;
-  const standing = bestStanding(shop, file, () => true);
-  return { state: TEST_STATES[standing.code], problem: ('problem' in standing && standing.problem) || null };
+  const readiness = bestReadiness(shop, file, () => true);
+  return {
+    state: TEST_STATES[readiness.code],
+    problem: ('problem' in readiness && readiness.problem) || null,
+  };
 }
 
 function listProfiles({ shop }: Workstation): z.output<typeof Profile>[] {

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { slicingReport } from '#shared/contract/slicing-messages.ts';
-import { bestStanding } from '#shared/domain/slicing/workstations.ts';
+import { bestReadiness } from '#shared/domain/slicing/workstations.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 import { binaryStlOf, box } from '../../files/models/testing/models.ts';
 import { imitatedProfile, ORCA, STUDIO, type Values } from '../../files/slicing/testing/imitation.ts';
@@ -28,11 +28,11 @@ async function choose(behaviour: Behaviour, settings: Values = {}, tools?: numbe
   shop.do({ type: 'file.edit', id, profile: 'automatic' });
   const profile = shop.files.get(id);
   if (profile === undefined) throw new Error('the profile is missing');
-  const standing = () => bestStanding(shop, profile, () => true);
-  await until('the test part is sliced', () => ['ready', 'failed'].includes(standing().code));
+  const readiness = () => bestReadiness(shop, profile, () => true);
+  await until('the test part is sliced', () => ['ready', 'failed'].includes(readiness().code));
   const orderClips = async (quantity: number) =>
     shop.orderModel(await workstation.add('clip.stl', binaryStlOf(box(20, 40, 1))), quantity);
-  return { shop, profile, standing, orderClips, ...standIn, ...workstation };
+  return { shop, profile, readiness, orderClips, ...standIn, ...workstation };
 }
 
 describe.skipIf(!isPosix)('the test part', () => {
@@ -44,8 +44,8 @@ describe.skipIf(!isPosix)('the test part', () => {
     ['the profile has two colours and a tower', STUDIO, {}, [0, 1]],
     ['paths cross until the objects get more room', { ...ORCA, system: 'macos', fault: 'crowded' }],
   ])('passes if %s', async (_, behaviour, settings, tools) => {
-    const { standing } = await choose(behaviour, settings, tools);
-    expect(standing()).toEqual({ code: 'ready', version: behaviour.version });
+    const { readiness } = await choose(behaviour, settings, tools);
+    expect(readiness()).toEqual({ code: 'ready', version: behaviour.version });
   });
 
   it.each<[string, Behaviour, object, Values?]>([
@@ -82,16 +82,16 @@ describe.skipIf(!isPosix)('the test part', () => {
     ['the printer has two nozzles', ORCA, { code: 'twoNozzles' }, { nozzle_diameter: '0.4,0.4' }],
     ['the profile has no bed', ORCA, { code: 'noSettings' }, { printable_area: '' }],
   ])('fails if %s', async (_, behaviour, problem, settings) => {
-    expect((await choose(behaviour, settings)).standing()).toMatchObject({ code: 'failed', problem });
+    expect((await choose(behaviour, settings)).readiness()).toMatchObject({ code: 'failed', problem });
   });
 
   it("has a report with the log's reason, but no folder, file name or text", async () => {
-    const { standing, profile, directory } = await choose({
+    const { readiness, profile, directory } = await choose({
       ...ORCA,
       system: 'windows',
       fault: 'invalidValues',
     });
-    const found = standing();
+    const found = readiness();
     const report = found.code === 'failed' ? slicingReport(profile, found.problem) : '';
     expect(report).toMatch(/^problem: failed Invalid values\. in …\/project\.3mf\n.*exit code: 238/s);
     for (const secret of ['Emma', directory, homedir()]) expect(report).not.toContain(secret);
@@ -133,10 +133,10 @@ describe.skipIf(!isPosix)('a plate from Bambu Studio', () => {
   });
 
   it('waits for a new test part if the program has been updated meanwhile', async () => {
-    const { shop, orderClips, update, standing } = await choose({ ...STUDIO, system: 'windows' });
+    const { shop, orderClips, update, readiness } = await choose({ ...STUDIO, system: 'windows' });
     await update({ version: '02.09.00.10' });
     const { settled, state } = await orderClips(1);
-    await expect.poll(standing, { timeout: 20_000 }).toEqual({ code: 'ready', version: '02.09.00.10' });
+    await expect.poll(readiness, { timeout: 20_000 }).toEqual({ code: 'ready', version: '02.09.00.10' });
     expect(state()).toMatchObject({ problem: { code: 'unavailable' } });
     const skipping = setInterval(() => (shop.skippedMs += 5_000), 50);
     const { plates } = await settled().finally(() => clearInterval(skipping));

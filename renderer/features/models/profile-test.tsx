@@ -4,7 +4,7 @@ import { formatTest, slicingReport } from '#shared/contract/slicing-messages.ts'
 import { isExperimental, SLICER_FACTS, slicerOf } from '#shared/domain/files/profiles.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
-import { bestStanding } from '#shared/domain/slicing/workstations.ts';
+import { bestReadiness } from '#shared/domain/slicing/workstations.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -79,7 +79,7 @@ export function FailedTestActions({
 
 function useStanding(file: LibraryFile) {
   const health = useReplica((replica) => replica.health);
-  return bestStanding({ slicers: useTable('slicers') }, file, onlineIn(health));
+  return bestReadiness({ slicers: useTable('slicers') }, file, onlineIn(health));
 }
 
 /** It stands inside a paragraph. */

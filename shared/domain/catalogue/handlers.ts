@@ -121,8 +121,8 @@ function checkSkus(draft: Draft, product: Product): CommandResult | null {
 const MAX_PRODUCT_BYTES = 500 * 1024;
 
 /**
- * Refuses a product that is too large. Answers keep adding to a product, so the commands' schemas alone cannot limit
- * it.
+ * Refuses a product that is too large. The commands' schemas cannot limit it alone, because answering questions about
+ * order lines adds to a product over time.
  */
 function checkSize(product: Product): CommandResult | null {
   const { name, parts, options, variants } = product;

@@ -89,7 +89,10 @@ export const observePrinters = command(
   },
 );
 
-/** Records that a printer has restarted. That stays true when the owner changes, so the command names no generation. */
+/**
+ * Records that a printer has restarted. The report stays valid if another workstation takes the printer over, so it
+ * carries no connection generation.
+ */
 export const recordRestart = command(
   { permission: null },
   z.object({ printer: Id }),
@@ -126,7 +129,8 @@ export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserve
   doubtIdentity(draft, id);
   if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
     editConfirmation(draft, id, { voided: reason });
-  // A print that is to eject its part recovers from a gap, but not from a restart in it.
+  // A self-ejecting print renews a confirmation that was voided as `unobserved`. A restart during the gap must prevent
+  // that, so it overwrites the reason.
   else if (reason === 'restarted' && willEject(draft.get('prints', draft.get('printers', id)?.print)))
     editConfirmation(draft, id, { voided: reason });
 }

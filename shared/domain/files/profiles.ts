@@ -6,7 +6,7 @@ export type SlicerName = (typeof SLICER_NAMES)[number];
 
 type SlicerFacts = Readonly<{
   label: string;
-  /** Those that hold its settings. */
+  /** The file formats that include this slicer's settings. */
   formats: readonly LibraryFile['format'][];
   /** The first and the last release that PrintRaft can run. A profile may be older. */
   oldest: string;
@@ -44,7 +44,10 @@ export function isSlicerTooNew(name: SlicerName, version: string | null): boolea
   return newest !== undefined && Number.parseInt(version ?? '') > Number.parseInt(newest);
 }
 
-/** A slicer ignores the settings of later releases, or fails on them. */
+/**
+ * The oldest slicer version that can use a profile: the release that made it, because a slicer ignores or fails on the
+ * settings of later releases. Never below the oldest that PrintRaft can run.
+ */
 export function neededVersion(profile: LibraryFile | null, name = slicerOf(profile)): string {
   const { oldest } = SLICER_FACTS[name];
   const release = shortVersion(profile?.slicerVersion ?? null, 2);

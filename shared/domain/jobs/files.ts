@@ -154,10 +154,11 @@ function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: JobView): B
       code: 'fileIncomplete',
       params: { file: plate.file.name, missing: missingFrom(materials, plate) },
     };
-  // Once `material` has filled the gaps or chosen the plate, it need not agree with the first material too.
-  const isUsed =
+  // If the command's `material` served to choose the plate or to name a filament that the file does not, it is dropped
+  // here, so that it is not also checked against the first material.
+  const hasServedPurpose =
     plate.filaments.some(({ material }) => material === null) || isInMaterial(plate, body.material ?? null);
-  return { ...filled, materials, material: isUsed ? undefined : body.material };
+  return { ...filled, materials, material: hasServedPurpose ? undefined : body.material };
 }
 
 function materialOn(draft: Draft, spool?: string | null): string | null {
@@ -249,15 +250,16 @@ export const withCurrentPlate = (draft: Draft, job: JobView): JobView =>
 
 function onCurrentPlate(draft: Draft, given: JobView): JobView {
   const library = libraryOf(draft);
-  // An order's job goes where its item goes.
+  // An order's job stays with its item's part, even if the plate that it named has moved to another part.
   const named = given.order === null ? given.namedPlate : null;
   const jobPart = (named && partOf(draft, named, given.part)) ?? findPart(library, given.part);
   const hasNoPlateLeft = given.order === null && !hasMaterialOf(library, jobPart, given);
   const found = (hasNoPlateLeft ? partOf(draft, given, given.part) : undefined) ?? jobPart;
-  // What a job has printed for an order or for stock stays with its version.
+  // A job for an order or for stock stays with its version of the part. Any other job moves to the latest version.
   const part = isOwned(given) ? found : latestVersion(library, found?.id);
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
-  // A merge makes the job name its plate, so that it returns if the parts are separated again.
+  // When its part is merged, the job remembers its plate, so that it follows that plate if the parts are separated
+  // again.
   const isMerged = given.namedPlate === null && part.id !== given.part;
   const entry = entryOf(part, given);
   const origin = entry ?? entryOf(library.parts.get(given.part), given);

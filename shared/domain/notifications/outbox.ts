@@ -32,7 +32,10 @@ export function trimBacklog(draft: Draft, channel: Channel, position: number): C
 const BULK_TYPES: readonly EventType[] = ['job.created', 'job.pending', 'order.ready', 'maintenance.due'];
 const MAX_SEPARATE_EVENTS = 5;
 
-/** Replaces many events of one type with the first. An import would use up a chat's rate limit, and delay its alerts. */
+/**
+ * Replaces more than five events of one type with the first, which counts the rest: 40 imported jobs give one event
+ * with `more: 39`. They would otherwise use up a chat's rate limit, and delay its alerts.
+ */
 function condense(events: readonly ShopEvent[]): readonly ShopEvent[] {
   return BULK_TYPES.reduce((kept, bulkType) => {
     const [first, ...rest] = kept.filter(({ type }) => type === bulkType);
@@ -47,7 +50,10 @@ function condense(events: readonly ShopEvent[]): readonly ShopEvent[] {
 /** After this long without a late print, the next one is announced again. */
 const LATE_PAUSE_MS = 10 * 60_000;
 
-/** Keeps the first few events about late prints. After an outage, every printer's history arrives in many log entries. */
+/**
+ * Keeps only the first five events in a row about prints that had already ended when they were first seen. The count is
+ * stored with the channel, because after an outage the printers' histories arrive in many log entries.
+ */
 function limitLatePrints(channel: Channel, events: readonly ShopEvent[], at: number) {
   let { latePrints } = channel;
   const kept = events.flatMap((event): ShopEvent[] => {
@@ -106,8 +112,8 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
 function finishedOn(draft: Draft, job: string | undefined, prints: readonly NewEvent[]) {
   const awaited = draft.get('prints', draft.original('jobs', job)?.coveredBy.at(-1));
   const printer = draft.get('printers', awaited?.printer);
-  const own = prints.find(({ data }) => data.job?.id === job);
-  return own?.data.printer ?? (printer && { id: printer.id, name: printer.name });
+  const printEvent = prints.find(({ data }) => data.job?.id === job);
+  return printEvent?.data.printer ?? (printer && { id: printer.id, name: printer.name });
 }
 
 export const summariseJob = ({ id, name, file, customer, copies, done }: JobView) => ({

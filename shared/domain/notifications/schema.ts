@@ -98,7 +98,7 @@ export const DeliveryProblem = z.object({
 });
 export type DeliveryProblem = z.output<typeof DeliveryProblem>;
 
-/** The message has reached its other recipients, so it is not sent again. */
+/** Whether only some recipients were refused. The others have the message, so it is not sent again. */
 export const isPartlyDelivered = ({ code }: DeliveryProblem): boolean => code === 'someRecipients';
 
 export const ChannelId = z

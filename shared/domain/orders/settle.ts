@@ -122,7 +122,7 @@ const ordersToFollow = (draft: Draft, parts: ReadonlySet<Id>): Order[] =>
     .flatMap((id) => [byPart(id), byQuotedPart(id)].flatMap((key) => draft.find('orders', key)))
     .sort(byUrgency);
 
-/** Returns the parts that an order no longer wants to stock, and replaces those that it has lost. */
+/** Moves an order's surplus parts to stock, and queues replacements for parts that it has lost. */
 function balanceOrder(draft: Draft, id: Id, before: Order | undefined, meta: Meta, isUndo: boolean): void {
   const stored = draft.get('orders', id) as Order;
   const order = withLatestVersions(draft, reopenedIfOwed(stored), meta);

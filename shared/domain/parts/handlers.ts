@@ -98,7 +98,7 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   edit(draft, 'parts', source.id, { stock: [], mergedInto: target.id });
 }
 
-/** Makes a merged part one of its own again. The caller returns its plates and stock. */
+/** Makes a merged part separate again. The caller must give it back its plates and stock. */
 export const unmerge = (draft: Draft, id: Id) => edit(draft, 'parts', id, { mergedInto: null });
 
 /**

@@ -1,4 +1,4 @@
-/** Which profile stands for a printer model, nozzle and material. */
+/** Decides which file is the profile for a printer model, nozzle and material. */
 import { isExperimental } from '../files/profiles.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
@@ -32,7 +32,7 @@ export function replaceProfiles(draft: Draft, file: LibraryFile): void {
       edit(draft, 'files', other.id, { profile: null });
 }
 
-/** Has the test part sliced again where it failed: with one profile, or with any. */
+/** Forgets failed tests, so that the test part is sliced again: those of one profile, or else of all. */
 export function retryTests(draft: Draft, profile?: Id): void {
   for (const slicers of [...draft.all('slicers')]) {
     const tests = slicers.tests.filter(

@@ -43,7 +43,7 @@ export function compatibilityBlockers(
     ...ejectionBlockers(requirements, printer),
   ];
   const { member } = requirements.jobPlate;
-  // The job's own hold has a blocker of its own.
+  // If the plate waits because this job is on hold, the hold is reported separately.
   if (member && !mayStartMixedPlate(member, job) && member.heldBy !== job.id)
     blockers.push({ code: 'mixedPlate', job: member.heldBy });
   if (requirements.isSent && machine.unknownPart)
@@ -147,7 +147,8 @@ function nozzleBlockers(requirements: Requirements, printer: Printer, machine: M
 function reportedNozzles({ isFixed }: Requirements, need: ToolNeed, printer: Printer, machine: Machine) {
   const { tool } = need.entry;
   let indexes = isFixed ? (machine.trays.find(({ slot }) => slot === tool + 1)?.nozzles ?? null) : null;
-  // A tool changer may report only its first nozzle. Its record then knows more.
+  // A tool changer may report only its first nozzle. The result for its other tools is then null, so the printer's
+  // record is used.
   if (isFixed && indexes === null && (machine.nozzles.length > 1 || printer.nozzlesUm.length > 1))
     indexes = [tool];
   const sizes = reachableNozzles(machine, need, indexes).map(({ diameterUm }) => diameterUm);
@@ -179,7 +180,7 @@ function volumeBlockers({ plate, jobPlate }: Requirements, job: Job, printer: Pr
     const required = plate?.requiredVolume?.[name];
     if (hasMm === null) return [];
     const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE_RATIO;
-    // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.
+    // A file that was sliced for this printer model fits its bed, even if the record gives a slightly smaller size.
     const isPlaced = isSameSize && axis !== 'height' && matchModel(jobPlate.printerModel, printer) === 'same';
     const stated = isPlaced ? 0 : (required ?? (isSameSize ? 0 : (slicedFor ?? 0)));
     const wantsMm = Math.max(job.figures[name] ?? 0, Math.round(stated));

@@ -9,7 +9,7 @@ export const PrintAlarm = z.strictObject({
   seenBy: SeenBy,
   finding: CameraFinding.nullable().meta({ description: 'What the printer saw. Null for the detector.' }),
   photoAt: z.number().nullable().meta({ description: 'When its picture was taken. Null without one.' }),
-  /** Nothing leads back to `due`, so whoever resumes the print is not overruled. */
+  /** Only a new alarm is `due`, so a print that a person resumes is not paused again. */
   pause: z.enum(['due', 'done', 'failed']).nullable().meta({
     description: 'Null unless PrintRaft pauses the print. `failed` means that the printer would not pause.',
   }),

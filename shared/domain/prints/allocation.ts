@@ -9,8 +9,8 @@ import type { Figure, Source } from './usage-schema.ts';
 import { countedMg, mgOn, worstSource } from './usage.ts';
 
 /**
- * Takes the amounts of spool changes that nobody gave a figure for from the meter, provided that it saw each spool
- * exactly once.
+ * If a spool was changed in mid-print and nobody said how much the old one had used, takes that amount from the meter.
+ * The meter must have a figure for each spool, and no spool may have been loaded twice.
  */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
   const spools = [...material.earlier, material].map(({ spool }) => spool || null);

@@ -36,8 +36,8 @@ function isOnPlate(draft: Draft, print: Print): boolean {
 }
 
 /**
- * Parts that may be spaghetti do not count before a person has looked, even if they have left the plate, or an answer
- * was undone. Pass only a live print, since Today cannot ask about an archived one.
+ * A finished print with an unanswered alarm may have failed, so its parts do not count until a person has looked, even
+ * if they have left the plate. Pass only a live print, since Today cannot ask about an archived one.
  */
 const awaitsVerdict = (print: Print | undefined) => print?.outcome === 'done' && hasOpenAlarm(print);
 

@@ -120,7 +120,7 @@ export function withdrawSpareUploads(draft: Draft): void {
   for (const { before, print } of changedOutcomes(draft)) {
     if (before.outcome === 'running' || print.outcome !== 'done') continue;
     const job = draft.get('jobs', print.job);
-    // An order's plate may be wanted by another, which `settle` knows.
+    // A job for an order or for stock is left to `settle`, since another order may need the parts of its plate.
     if (job?.parts && !isOwned(job)) withdrawUploads(draft, [job], job.parts - job.goodParts);
   }
 }

@@ -11,8 +11,9 @@ import { filamentKey } from '../jobs/mixing.ts';
 import { upperCase } from '../letter-case.ts';
 
 /**
- * The fields that a print gets from its plate, or undefined unless that is mixed and makes the job's part. A personalised
- * part's line bears its cost even if it has been cancelled.
+ * The members and the number of parts for a print of a mixed plate. Undefined if the plate is not mixed, or does not
+ * make the starting job's part. A personalised part is charged to its last job even if that was cancelled, so that its
+ * order line bears the cost.
  */
 export function mixedContents(
   draft: Draft,

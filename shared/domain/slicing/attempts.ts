@@ -1,4 +1,6 @@
-/** Keeps a part's slicing record, which exists only while it has requests or attempts. */
+/**
+ * Reads and saves a part's slicing record, which exists only while it has requests, attempts or a mixed plate to slice.
+ */
 import { sumBy } from '../../lib/arrays.ts';
 import { newRecord } from '../fields.ts';
 import { accept } from '../handler.ts';
@@ -32,7 +34,10 @@ function wantsMore(draft: Draft, { table, id, before }: Touched, part: Id): bool
   return table === 'products' && stockedIn(draft.get(table, id), part) > stockedIn(before, part);
 }
 
-/** Has slicing that was cancelled or hit a limit tried again, if the command asks for more of the part. */
+/**
+ * Retries slicing that was cancelled, timed out or ran out of memory, if the current command orders more of the part or
+ * raises its minimum stock.
+ */
 export function resumeSlicing(draft: Draft): void {
   for (const { id, attempts } of [...draft.all('slicings')]) {
     const kept = attempts.filter(({ problem }) => !isCircumstantial(problem));

@@ -1,4 +1,7 @@
-/** The models that a person slices on one plate. A download stores nothing, since the names of its objects say all. */
+/**
+ * Arranges waiting models on one plate, for a person to download and slice. Nothing is stored: when the sliced file
+ * comes back, the names of its objects identify the parts.
+ */
 import { isSameValue } from '../canonical.ts';
 import type { Mesh } from '../files/schema.ts';
 import { byUrgency } from '../inventory/booking.ts';
@@ -24,7 +27,10 @@ export type WaitingModel = Readonly<{
   quantity: number;
 }>;
 
-/** A project that is more than its shapes has to be sliced from the original, and a doubtful model looked at first. */
+/**
+ * Whether a model can go into a download. It cannot while it waits for a person's review, or if it is a project with
+ * details that its mesh loses, which has to be sliced from the original file.
+ */
 function isReady(shop: Records, part: ModelPart, mesh: Mesh): boolean {
   const { doubts, reviewed } = part.model;
   const awaitsPerson = slicesToReview(shop, part).length > 0 || (doubts !== undefined && !reviewed);
@@ -58,7 +64,7 @@ const needsOf = ({ order, item, part: { model }, mesh }: WaitingModel) => [
   [model.settings.supports, model.settings.infillPercent, mesh.bodies?.length ?? 1],
 ];
 
-/** The plate must suit whichever printer it is sliced for. */
+/** The smallest bed of the active printers, because it is not known which printer the person will slice for. */
 function smallestBed({ printers }: Records): Size {
   const beds = [...printers.values()].flatMap(({ retired, widthMm: width, depthMm: depth }) =>
     !retired && width && depth ? { width, depth } : [],

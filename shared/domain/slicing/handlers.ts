@@ -43,7 +43,7 @@ import { type Attempt, hasFailed, SliceProblem } from './schema.ts';
 import { hasModel, keepsTo, type ModelPart, platesLike, slicesToReview } from './tasks.ts';
 import { canSlice } from './workstations.ts';
 
-/** One for each material of an order's lines is plenty. */
+/** A part keeps one request for each material, and an order rarely asks for more materials than this. */
 const MAX_REQUESTS = 5;
 const MAX_APPROVED_ORDERS = 100;
 /** Older requests are dropped, so that a new profile does not slice every model that was ever quoted. */
@@ -149,7 +149,10 @@ export const approveSlice = command(
   },
 );
 
-/** A person has approved a profile's first plate from this version, so its others wait only as any slice does. */
+/**
+ * Records that a person has approved the first plate that this slicer version made with a profile. The profile's other
+ * plates from that version stop being unproven.
+ */
 function proveProfile(draft: Draft, id: Id, version: string): void {
   const profile = draft.get('files', id);
   if (profile && isUnproven(profile, version))
@@ -211,7 +214,10 @@ type OfTask = z.output<typeof OfTask>;
 
 export const STALE = refuse({ code: 'staleReport', params: NO_PARAMS });
 
-/** Returns the part with the task's attempt and its other current ones, unless the task is for a model or settings of the past. */
+/**
+ * Returns a task's part, its attempt, and the attempts with other profiles. Undefined if the part is deleted, or its
+ * model or settings have changed since the task began.
+ */
 function findTask(draft: Draft, { part: id, profile, source }: OfTask) {
   const part = draft.get('parts', id);
   if (
@@ -248,7 +254,10 @@ export const claimSlice = command(
   },
 );
 
-/** If not even one copy stays on the bed, neither does a plate from before slices were checked. It counts as outdated. */
+/**
+ * Marks a part's plates from this profile as outdated if they were never checked against the bed. Call it when a single
+ * copy has turned out not to fit, since those plates cannot fit either.
+ */
 function withdrawUnchecked(draft: Draft, { id, plates }: Part, profile: Id | null): void {
   const withdraw = ({ slice, ...entry }: PartPlate): PartPlate =>
     slice?.profile === profile && slice.area === undefined
@@ -264,7 +273,7 @@ export const failSlice = command(
     const found = findClaim(draft, body);
     if (found === undefined) return STALE;
     const { mix } = slicingOf(draft, body.part);
-    // Its members have plates of their own.
+    // A mixed plate that fails is no problem of its parts: each is printed on its own plate instead.
     if (body.isMix && body.problem.code !== 'unavailable')
       return saveSlicing(draft, body.part, {
         attempts: found.others,

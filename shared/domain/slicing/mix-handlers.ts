@@ -30,20 +30,20 @@ export const requestMix = command(
     const jobs = request.members.map(({ job }) => job);
     const part = draft.get('jobs', jobs[0])?.part;
     if (!part || !draft.get('files', request.profile)?.profile) return STALE;
-    // Dispatch and the plan ahead may both ask, and the wait counts from the first.
+    // Dispatch and the plan may both ask for the same plate. The second request must not restart the wait for it.
     if (isSameValue(slicingOf(draft, part).mix?.members, request.members) && isPending(draft, part, at))
       return STALE;
     draft.event = 'unlogged';
     for (const { id, mix } of [...draft.all('slicings')]) {
-      const isOver = draft.get('jobs', mix?.members[0]?.job)?.completedAt !== null;
-      if (mix && (isOver || mix.members.some(({ job }) => jobs.includes(job))))
+      const hasLeadEnded = draft.get('jobs', mix?.members[0]?.job)?.completedAt !== null;
+      if (mix && (hasLeadEnded || mix.members.some(({ job }) => jobs.includes(job))))
         saveSlicing(draft, id, { mix: null });
     }
     return saveSlicing(draft, part, { mix: { ...request, at, hasFailed: false } });
   },
 );
 
-/** Removes an automatic plate that is over, unless a print of it has yet to be cleared. */
+/** Removes an automatic mixed plate that has been withdrawn, unless a print of it is still on a printer. */
 function dropMixedPlate(draft: Draft, plate: FilePlate): void {
   if (draft.find('prints', ON_PRINTERS).some(({ fileId }) => fileId === plate.fileId)) return;
   for (const { part, entry } of membersOf(draft, plate))
@@ -119,15 +119,17 @@ export const mixFile = command(
       const amount = sumBy(rows, 'quantity');
       contents.push({ part, amount, objects: objectNamesOf(part.id, part.model, amount) });
     }
-    for (const own of partsWith(draft, ref).filter(({ submittedBy }) => submittedBy === null)) {
-      const others = own.plates.filter((entry) => !isSamePlate(entry, ref));
+    for (const shopPart of partsWith(draft, ref).filter(({ submittedBy }) => submittedBy === null)) {
+      const others = shopPart.plates.filter((entry) => !isSamePlate(entry, ref));
       const isUsed =
-        isUsedByOthers(draft, own, null) || draft.find('jobs', byPart(own.id)).length > 0 || own.hasHistory;
-      if (entryOf(own, ref)?.member) edit(draft, 'parts', own.id, { plates: others });
-      else if (isUsed || own.model || others.length > 0)
-        return refuse({ code: 'otherPart', params: { name: own.name } });
+        isUsedByOthers(draft, shopPart, null) ||
+        draft.find('jobs', byPart(shopPart.id)).length > 0 ||
+        shopPart.hasHistory;
+      if (entryOf(shopPart, ref)?.member) edit(draft, 'parts', shopPart.id, { plates: others });
+      else if (isUsed || shopPart.model || others.length > 0)
+        return refuse({ code: 'otherPart', params: { name: shopPart.name } });
       // The upload has made a part of the plate, which nobody has used.
-      else draft.remove('parts', own.id);
+      else draft.remove('parts', shopPart.id);
     }
     markQueued(draft, ref);
     addMembers(draft, ref, contents);

@@ -9,7 +9,7 @@ import type { Id } from '../text.ts';
 import { footprintOf, meshOf } from './models.ts';
 import { GAP_MM, Packing, roomOn, type Size, SMALL_BED } from './packing.ts';
 
-/** PrusaSlicer needs about a gigabyte for this many, and each copy counts. */
+/** PrusaSlicer needs about a gigabyte of memory for this many triangles. Those of each copy count. */
 export const MAX_MIXED_TRIANGLES = 3_000_000;
 
 /** The parts of a job that could go on a mixed plate. */
@@ -19,7 +19,7 @@ export type Mixable = Readonly<{
   quantity: number;
   size: Size;
   triangles: number;
-  /** What they take on a plate of their own. */
+  /** The time and filament that these parts take on a plate of their own. */
   ms: number;
   mg: number;
 }>;
@@ -28,7 +28,7 @@ export type Mixable = Readonly<{
 const hasMixedPlate = ({ plates }: Part, job: Job) =>
   plates.some(({ member }) => member?.state === 'open' && member.jobs.includes(job.id));
 
-/** Full plates are printed as they are: of 30 clips at 12 a plate, 6 mix. */
+/** How many of the waiting parts are left over after full plates, and so can be mixed: of 30 clips at 12 a plate, 6. */
 function restOf(slices: readonly LibraryPlate[], waiting: number): number {
   const full = slices.find(({ slice }) => slice?.isFull);
   return full ? waiting % full.quantity : waiting;
@@ -49,7 +49,8 @@ export function mixableOf(library: Library, job: Job, waiting: number, profile: 
   const [alone] = slices;
   const quantity = restOf(slices, waiting);
   if (alone === undefined || quantity === 0 || slices.some(({ slice }) => slice?.standsAlone)) return null;
-  // An order in any colour gets all its parts in one.
+  // An order that accepts any colour must get all its parts in the same colour, so its leftover parts stay off a mixed
+  // plate.
   if (quantity < waiting && job.materials.some(({ colourRequired }) => !colourRequired)) return null;
   const share = quantity / alone.quantity;
   return {
@@ -111,7 +112,7 @@ export function fillPlate(lead: Mixable, queue: Iterable<Mixable>, limits: Limit
     total.mg += mg;
     total.objects += quantity;
     total.triangles += triangles;
-    // A job that is late in any case holds up nobody.
+    // The due date of a job that is late in any case does not limit the plate.
     if (job.dueAt !== null && readyAt(startAt + total.ms) <= job.dueAt) dueAt = Math.min(dueAt, job.dueAt);
   }
   add(lead);

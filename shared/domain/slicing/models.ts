@@ -24,8 +24,9 @@ export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSetti
   AXES[down].map((axis) => ((sizeMm[axis] ?? 0) * scalePercent) / 100);
 
 /**
- * STL and OBJ name no unit. Returns the likely one of a model that is small for millimetres, unless it is scaled. In inches,
- * anything below 10 fits a common printer. Up to 14 fits a large one, and is doubted only if it is slight as well.
+ * STL and OBJ files name no unit, so this guesses the unit of an unscaled model that is too small for millimetres. A
+ * model whose longest side is below 0.3 is taken to be in metres, and below 10, in inches. From 10 to 14, which in
+ * inches fits only a large printer, its box must also have a volume below 200.
  */
 export function likelyUnit(
   { sizeMm }: Mesh,

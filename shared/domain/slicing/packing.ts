@@ -87,7 +87,7 @@ export type PlacedModel = Readonly<{
   tools: readonly number[];
   copies: readonly Copy[];
 }>;
-/** The same, with the id of the library file that has its triangles. */
+/** A placed model, with the id of the library file that has its triangles. */
 export type PlacedFile = PlacedModel & Readonly<{ id: string }>;
 
 /**

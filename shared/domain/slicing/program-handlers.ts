@@ -29,7 +29,10 @@ export const reportSlicers = command(
   },
 );
 
-/** Records what came of a test part. A profile that passes for the first time takes the place of the one before it. */
+/**
+ * Records the result of slicing the test part. A profile that passes for the first time replaces the earlier profile
+ * for its setup.
+ */
 export const reportTest = command({ permission: null }, ProfileTest.extend({ id: Holder }), (draft, body) => {
   const { id, profile, build, version, problem } = body;
   const slicers = draft.get('slicers', id);

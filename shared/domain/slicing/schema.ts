@@ -11,7 +11,7 @@ export const rendererFields = {
   version: managed(z.string(), { description: 'Such as 2021.01.' }),
 };
 
-/** What only a template can run into. */
+/** The problems that only a template can have. */
 const TEMPLATE_PROBLEMS = [
   'template',
   'ignored',
@@ -26,7 +26,7 @@ const TEMPLATE_PROBLEMS = [
   'direction',
 ] as const;
 
-/** A slice that is not what was asked for. */
+/** The ways in which a slice can differ from what was asked for. */
 const DIFFERENCES = [
   'otherPrinter',
   'otherFilament',
@@ -74,7 +74,7 @@ export const InstalledSlicer = z.strictObject({
   build: line(40).meta({ description: 'Changes whenever the program does.' }),
 });
 
-/** What came of the test part that one build of a slicer sliced with a profile. */
+/** The result of slicing the test part with one profile and one build of a slicer. */
 export const ProfileTest = z.strictObject({
   profile: Sha256,
   ...InstalledSlicer.pick({ build: true, version: true }).shape,
@@ -106,7 +106,10 @@ export type Attempt = Readonly<z.output<typeof Attempt>>;
 export const isCircumstantial = (problem: SliceProblem | null): boolean =>
   ['cancelled', 'timeout', 'outOfMemory'].includes(problem?.code ?? '');
 
-/** Whether the task rests until something has it tried again. `unavailable` is not the model's fault, and may pass. */
+/**
+ * Whether a task has failed, and is not tried again by itself. `unavailable` does not count: it is not the model's
+ * fault, and may pass.
+ */
 export const hasFailed = (attempt: Attempt | undefined): boolean =>
   (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
 
@@ -137,7 +140,7 @@ export const slicingFields = {
 };
 export type Slicing = RecordOf<typeof slicingFields>;
 
-/** How the log knows a task. */
+/** What identifies a task in a command. */
 export type TaskKey = Pick<Attempt, 'profile' | 'source'> & Readonly<{ part: string; isMix?: true }>;
 
 /** The claim or the failure of a task, if it has one. */
@@ -149,7 +152,7 @@ export const attemptFor = (
     .get(part)
     ?.attempts.find((attempt) => attempt.profile === profile && attempt.source === source);
 
-/** What stands between a model and a plate that can be printed. */
+/** Why a model has no printable plate yet. */
 export const SlicingState = z.discriminatedUnion('code', [
   z.object({ code: z.literal('slicing'), percent: Count }),
   z.object({

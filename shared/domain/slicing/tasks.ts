@@ -1,4 +1,7 @@
-/** What has to be sliced follows from what is wanted, so nothing is queued and nothing can be left behind in a queue. */
+/**
+ * Works out what has to be sliced from the requests, orders, jobs and minimum stock. No queue of tasks is stored, so
+ * none can go stale.
+ */
 import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { type BedArea, clearedArea } from '../ejection/reach.ts';
@@ -37,7 +40,7 @@ import { type Id, inIdOrder } from '../text.ts';
 import { doubtAbout, meshOf } from './models.ts';
 import { attemptFor, hasFailed, type MixRequest, type SlicingState, type TaskKey } from './schema.ts';
 import { canMix, type Mixable, mixableOf } from './mixing.ts';
-import { bestStanding, hasSlicer, type IsOnline, type Standing } from './workstations.ts';
+import { bestReadiness, hasSlicer, type IsOnline, type SlicerReadiness } from './workstations.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
@@ -57,7 +60,10 @@ export type Demand = Readonly<{
 /** A job that counts the copies of a plate keeps that plate. */
 const takesAnyPlate = (job: Job) => job.parts !== null || plateOf(job).fileId === null;
 
-/** Someone is waiting at the screen for a request, so those come first. */
+/**
+ * Everything that is wanted of the shop's models. Requests come first, because someone is waiting at the screen for
+ * them.
+ */
 export function demandsOf(shop: Shop): Demand[] {
   if (![...shop.parts.values()].some(hasModel)) return [];
   const demands: Demand[] = [];
@@ -156,7 +162,7 @@ export type Task = Readonly<{
   members?: readonly Mixable[];
 }>;
 
-/** Printers that clear places far apart have none in common, and the first then stands. */
+/** The area that two printers both clear. If they have none in common, the first printer's area. */
 function overlap(a: BedArea, b: BedArea): BedArea {
   const minX = Math.max(a.minX, b.minX);
   const maxX = Math.min(a.maxX, b.maxX);
@@ -187,8 +193,8 @@ export const platesLike = (library: Library, part: Part, profile: LibraryFile): 
     .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
 
 /**
- * The copies for a new plate with this profile, or null if none is needed. A plate that a person sliced is left to do the
- * work. Otherwise there is one for as many as are wanted and fit, so the rest of an order gets a smaller one.
+ * How many copies a new plate with this profile should have, or null if none is needed, as when a person has sliced
+ * one. With 30 clips wanted and 12 on a full plate, the answer is 12. Once only 6 are wanted, it is 6.
  */
 function copiesFor(
   shop: Records,
@@ -214,7 +220,10 @@ export const keyOf = ({ part, profile, members }: Pick<Task, 'part' | 'profile' 
 const attemptAt = (shop: Pick<Shop, 'slicings'>, task: Pick<Task, 'part' | 'profile'>) =>
   attemptFor(shop, keyOf(task));
 
-/** The members of a request that still wait as they did. None unless those are the first and another. */
+/**
+ * The jobs of a mix request that still wait for the same number of parts. Empty unless they include its first job and
+ * at least one more.
+ */
 export function membersOfMix(
   shop: Pick<Shop, 'parts' | 'files' | 'jobs'>,
   { profile, members }: MixRequest,
@@ -262,8 +271,8 @@ export function tasksOf(shop: Shop): Task[] {
 }
 
 /**
- * The profiles that will give a plate for this many parts, which is lacking so far. That ends with the plate, with a
- * problem, or with the last workstation that could slice it.
+ * The profiles with which a plate for this demand is still to be sliced. A profile drops out once the plate exists, the
+ * attempt has a problem, or no workstation that could slice with it is online.
  */
 const pendingProfiles = (shop: Records, demand: Demand, isOnline: IsOnline) =>
   (meshOf(shop, demand.part) ? profilesFor(shop, demand) : []).filter(
@@ -314,19 +323,22 @@ export function slicingState(
     ...attemptAt(shop, { part, profile }),
     file: profile,
   }));
-  const open = steps
+  const stepsWithoutProblem = steps
     .filter(({ problem }) => !problem)
-    .map((step) => ({ ...step, standing: bestStanding(shop, step.file, isOnline) }));
+    .map((step) => ({ ...step, readiness: bestReadiness(shop, step.file, isOnline) }));
   if (
-    open.some(
-      ({ standing }) => standing.code === 'ready' || (standing.code === 'untested' && !standing.problem),
+    stepsWithoutProblem.some(
+      ({ readiness }) => readiness.code === 'ready' || (readiness.code === 'untested' && !readiness.problem),
     )
   )
-    return { code: 'slicing', percent: Math.max(...open.map(({ percent = 0 }) => percent)) };
-  // A profile that has failed its test stands beside the one that it was to replace, whose problem counts.
+    return { code: 'slicing', percent: Math.max(...stepsWithoutProblem.map(({ percent = 0 }) => percent)) };
+  // A new profile that failed its test is listed with the profile that it was to replace. The older profile's problem
+  // is reported first.
   const failed = steps.find(({ problem }) => problem);
-  const next = open.find(({ standing }) => standing.code !== 'failed') ?? (failed ? undefined : open[0]);
-  if (next) return stateWithout(next.file, next.standing);
+  const next =
+    stepsWithoutProblem.find(({ readiness }) => readiness.code !== 'failed') ??
+    (failed ? undefined : stepsWithoutProblem[0]);
+  if (next) return stateWithout(next.file, next.readiness);
   return failed?.problem
     ? {
         code: 'failed',
@@ -337,15 +349,15 @@ export function slicingState(
 }
 
 /** Why no workstation slices with a profile. */
-function stateWithout(profile: LibraryFile | null, standing: Standing): SlicingState {
+function stateWithout(profile: LibraryFile | null, readiness: SlicerReadiness): SlicingState {
   const slicer = slicerOf(profile);
-  if ('problem' in standing && standing.problem && profile)
-    return { code: 'failed', problem: standing.problem, profile: profile.id, isTest: true };
+  if ('problem' in readiness && readiness.problem && profile)
+    return { code: 'failed', problem: readiness.problem, profile: profile.id, isTest: true };
   if (profile === null)
     return { code: 'noSlicer', slicer, version: SLICER_FACTS[slicer].newest ?? null, isStep: true };
-  if (standing.code !== 'wrongVersion')
+  if (readiness.code !== 'wrongVersion')
     return { code: 'noSlicer', slicer, version: isExperimental(profile) ? neededVersion(profile) : null };
-  return isSlicerTooNew(slicer, standing.version)
+  return isSlicerTooNew(slicer, readiness.version)
     ? { code: 'noSlicer', slicer, version: SLICER_FACTS[slicer].newest ?? null, isTooNew: true }
     : { code: 'noSlicer', slicer, version: neededVersion(profile) };
 }

@@ -128,7 +128,10 @@ export function adoptLines(draft: Draft, order: Order, given: readonly StoreLine
   return { lines, seen, hasOthers: pairs.size < lines.length };
 }
 
-/** Whether the store now asks for something else. Without a fingerprint, only a line that still waits is taken to have changed. */
+/**
+ * Whether the store's line now orders another item or text. If no fingerprint was stored, that is assumed only for a
+ * line whose SKU is still unknown.
+ */
 function isOtherItem(
   ourLines: readonly OrderLine[],
   last: SeenLine,
