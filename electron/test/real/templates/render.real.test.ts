@@ -42,7 +42,7 @@ async function make(given: Record<string, ParameterValue>, source = LETTERS, pro
 
 describe.skipIf(lacksOpenScad)('a template', { timeout: 60_000 }, () => {
   it('has its program found on the PATH', async () => {
-    expect(await RENDERING.locate('OpenSCAD', undefined, signal)).toMatchObject({
+    expect(await RENDERING.locate('OpenSCAD', [], signal)).toMatchObject({
       version: expect.stringMatching(/^20\d\d\./) as string,
     });
   });
