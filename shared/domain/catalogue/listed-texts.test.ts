@@ -52,6 +52,9 @@ it.each([
   ['Ida 1. Mai, Tom 2. Juni', 2, ['Ida 1. Mai', 'Tom 2. Juni']],
   ['2x Ida, Tom', 3, ['Ida', 'Ida', 'Tom']],
   ['• Ida', 1, ['Ida']],
+  ['1. Ida', 1, ['Ida']],
+  ['1) Zoë Smith', 1, ['Zoë Smith']],
+  ['(1) Anne-Marie', 1, ['Anne-Marie']],
   ['Ida, Tom, and Jo', 3, ['Ida', 'Tom', 'Jo']],
   ['1. Ida, 2. Tom, and 3. Jo', 3, ['Ida', 'Tom', 'Jo']],
   ['- 007\n- Tom', 2, ['007', 'Tom']],
@@ -78,6 +81,9 @@ it.each([
 it.each([
   '2. Bundesliga',
   '1. FC Köln',
+  '1. Platz',
+  '1. Mai 2031',
+  '#1 Dad',
   'R2-D2',
   'Class (4)',
   '1. 2. 2031',
@@ -100,6 +106,7 @@ it.each([
   ['Season 2030/2031', 2],
   ['Ida - 2031', 2],
   ['• Ida •', 2],
+  ['1. Geburtstag', 20],
 ])('does not ask about %j for %i', (text, quantity) => expect(entriesOf(text, quantity)).toBeUndefined());
 
 it('takes a couple for one text on 50 favours', () => expect(entriesOf('Emma & Liam', 50)).toBeUndefined());

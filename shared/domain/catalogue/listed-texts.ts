@@ -41,6 +41,8 @@ const LOOSE_NUMBERINGS = [
 const LEADING_NUMBER = new RegExp(String.raw`^${MARK}\s?(?=\S)`, 'iu');
 /** The first entry of a list whose numbers are to be printed: a shirt's "#7 Ida", or a trophy's "1. Platz". */
 const OWN_NUMBER = /^(?:#(?!1(?!\d))\d|\d+\. ?(?:platz|preis|rang|advent)\b)/i;
+/** A buyer who orders 1 tag may still number its name, as in "1. Ida". "1. FC Köln" and "1. Mai 2031" are no such names. */
+const ONLY_ENTRY = /^\(?1[.)] ?(?!F[CS]V?\b)(\p{L}[\p{L}\p{M}'’ -]*)$/u;
 
 /** Such as `2x Ida` or `Ida x2`. */
 const COUNTED = /^(\d{1,3}) ?[x×] (.+)$|^(.+) \(?[x×] ?(\d{1,3})\)?$/i;
@@ -91,6 +93,8 @@ function bulletedEntries(text: string): string[] | undefined {
   return isList && entries.length > 0 ? withoutMarks(entries) : undefined;
 }
 
+const onlyEntry = (text: string) => (OWN_NUMBER.test(text) ? undefined : ONLY_ENTRY.exec(text)?.slice(1));
+
 /** Expands "2x Ida, 1x Tom" to 3 entries, if 3 were ordered. */
 function multiplied(entries: readonly string[], quantity: number): readonly string[] {
   const counted = entries.map((entry) => {
@@ -108,7 +112,7 @@ function entriesOf({ value, isText }: LineValue, quantity: number): readonly str
   const text = (quantity > 1 ? value.replace(HEADING, '') : value).trim();
   const numberings = quantity > 1 ? [NUMBERING, ...LOOSE_NUMBERINGS] : [NUMBERING];
   const marked = [...numberings.map((numbering) => numberedEntries(text, numbering)), bulletedEntries(text)];
-  if (quantity === 1) return marked.find(Boolean);
+  if (quantity === 1) return marked.find(Boolean) ?? onlyEntry(text);
   const separated = SEPARATORS.map((separator) => withoutMarks(cut(text, separator)));
   const exact = [...marked, ...separated]
     .map((entries) => entries && multiplied(entries, quantity))
