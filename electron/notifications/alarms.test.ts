@@ -115,6 +115,21 @@ describe('a healthy shop', () => {
     expect(texts()).toHaveLength(1);
   });
 
+  it('tells once of a dead failure detector while prints come and go, but not of a dark camera', async () => {
+    const { pass, report, texts } = await setUp();
+    const watch = (state: 'dark' | 'detector', id: string) =>
+      report({ state: 'printing', watch: { state, detectorProblem: null, everySeconds: 30 } }, id);
+    watch('dark', 'P1');
+    await pass(3, MINUTE_MS);
+    expect(texts()).toEqual([]);
+    watch('detector', 'P1');
+    await pass(3, MINUTE_MS);
+    watch('detector', 'P2');
+    report({ state: 'idle', watch: null });
+    await pass(3, 10 * MINUTE_MS);
+    expect(texts()).toEqual([expect.stringMatching(/^Failure detector not working\nNot watched: P1/)]);
+  });
+
   it.each(['ntfy', 'webhook'])(
     'tells %s of a fault and of the print that it ended in one message',
     async (kind) => {

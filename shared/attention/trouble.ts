@@ -17,13 +17,16 @@ export const OUTAGE_GRACE_MS: Readonly<Partial<Record<ItemKind, number>>> = {
   workstationDown: 20_000,
 };
 
-/** Returns the items that are `trouble` and the unreachable workstations, worst first, and then the unrecorded failures. */
+/** An unreachable workstation without a vote and a dead failure detector stop no work, but nobody may notice them. */
+const mayGoUnnoticed = (item: AttentionItem) =>
+  item.kind === 'workstationDown' || (item.kind === 'unwatched' && item.reason === 'detector');
+
+/** Returns the items that are `trouble` or may go unnoticed, worst first, and then the unrecorded failures. */
 export function findTrouble(input: AttentionInput): AttentionItem[] {
   const items = attentionItems(input);
   const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
   return [
-    // An unreachable workstation without a vote is only a task, but is included because nobody may have noticed it.
-    ...items.filter(({ kind, severity }) => severity === 'trouble' || kind === 'workstationDown'),
+    ...items.filter((item) => item.severity === 'trouble' || mayGoUnnoticed(item)),
     // A print that a fault has ended needs no item beside the fault's.
     ...unrecordedFailures(input).filter(({ subject }) => !faulty.has(subject.id)),
   ];
