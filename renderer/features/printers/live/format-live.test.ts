@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { type AttentionItem, itemBase } from '#shared/attention/item.ts';
 import {
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
@@ -66,4 +67,22 @@ it('names the nozzles of a tray that cannot feed them all', () => {
   const details = (nozzles: number[]) =>
     formatTrayDetails(ENGLISH, { ...unknownTray(1, 'A1'), nozzles }, all);
   expect([details([1]), details([0, 1])]).toEqual(['Feeds nozzle: left', '']);
+});
+
+it("leaves a camera's finding to the alarm that names it, but not another finding", () => {
+  const faults = [
+    { kind: 'attention', code: '0C00-8042', text: '', finding: 'spaghetti' },
+    { kind: 'attention', code: '0500-806E', text: '', finding: 'objectOnBed' },
+  ] as const;
+  const alarm: AttentionItem = {
+    ...itemBase('alarm', 'trouble', { type: 'printer', id: 'P', name: 'P' }),
+    action: 'answerAlarm',
+    print: { id: 'P-0001', name: 'Lamp', job: null, customer: '' },
+    finding: 'spaghetti',
+    stage: 'paused',
+    resumes: true,
+  };
+  const live = failedPrinter({ state: 'paused', faults: [...faults] });
+  expect(formatAlerts(ENGLISH, live)).toHaveLength(2);
+  expect(formatAlerts(ENGLISH, live, [alarm])).toEqual([expect.stringContaining('0500-806E')]);
 });

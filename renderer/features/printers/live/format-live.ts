@@ -63,6 +63,10 @@ export function formatAlerts(
     if ('fault' in item) return item.fault ? formatPrinterFault(translator, item.fault) : [];
     if (item.kind === 'question') return formatBusyWith(translator, { kind: 'question', text: item.text });
     if (item.kind === 'waiting' && item.busyWith) return formatBusyWith(translator, item.busyWith);
+    if (item.kind === 'alarm')
+      return faults
+        .filter(({ finding }) => finding === item.finding)
+        .map((fault) => formatPrinterFault(translator, fault));
     const isAboutPrinter =
       item.kind === 'offline' || item.kind === 'plug' || item.kind === 'waiting' || item.kind === 'notReady';
     return isAboutPrinter && item.problem ? formatPrinterProblem(translator, item.problem) : [];
