@@ -148,6 +148,7 @@ export const ITEM_SCHEMAS = [
     print: PrintSummary,
   }),
   item('notStarted', ['dismiss'], 'A print did not start.', { reason: AttemptReason, job: Named }),
+  item('toolMap', ['dismiss'], "A filament changer still has the tool map of PrintRaft's print.", {}),
   item('failures', ['clearPlate'], 'A printer gets no automatic starts after repeated failures.', {
     count: z.int(),
   }),

@@ -112,6 +112,7 @@ export function formatPrinterItem(
     case 'failures':
       return [t('attention.titles.failures'), t('attention.failures', { count: item.count })];
     case 'identity':
+    case 'toolMap':
     case 'controlOff':
     case 'dispatchPaused':
       return [t(`attention.titles.${item.kind}`), t(`attention.details.${item.kind}`)];

@@ -82,6 +82,8 @@ function itemsOf(facts: PrinterFacts): AttentionItem[] {
     notStartedItem(facts),
     plugItem(printer, subject, facts.status),
   ].filter((item) => item !== null);
+  if (printer.connection?.mapRefused)
+    items.push({ ...itemBase('toolMap', 'task', subject), action: 'dismiss' });
   if (printer.connection?.identityInDoubt)
     items.push({ ...itemBase('identity', 'trouble', subject), action: 'recognise' });
   // A printer with one of these problems cannot start anything, so its next steps are not listed yet.

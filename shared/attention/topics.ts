@@ -23,6 +23,7 @@ const PRINTER_KINDS = [
   'unknownOutcome',
   'failed',
   'notStarted',
+  'toolMap',
   'overrun',
   'reach',
   'shortPush',

@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest';
+import { attentionItems } from '#shared/attention/items.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { LoopFixture } from '../testing/loop-fixture.ts';
 
@@ -30,4 +31,22 @@ it.each([
   restoreMap.mockRejectedValueOnce(new DriverError(code));
   await farm.wait(70);
   expect([restoreMap.mock.calls.length, farm.connection.replacedMap]).toEqual([times, undefined]);
+});
+
+it.each([
+  ['unreachable', false],
+  ['refused', true],
+  ['badResponse', true],
+] as const)('after %s, tells Today until that is dismissed: %s', async (code, isTold) => {
+  const { farm, restoreMap } = await printing();
+  restoreMap.mockRejectedValueOnce(new DriverError(code));
+  await farm.wait(70);
+  const { shop } = farm;
+  const isListed = () =>
+    attentionItems({ shop, statuses: new Map(), health: null, now: shop.now }).some(
+      ({ kind }) => kind === 'toolMap',
+    );
+  expect(isListed()).toBe(isTold);
+  shop.do({ type: 'printer.dismiss', id: 'P' });
+  expect(isListed()).toBe(false);
 });

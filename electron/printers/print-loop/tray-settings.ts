@@ -44,7 +44,7 @@ export const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: 
 
 /**
  * Puts a changer's own tool map back, and commits that. A changer that refuses it is not asked again, since the next
- * start waits for this. Rejects with NotCommitted or DriverError.
+ * start waits for this, and Today tells a person instead. Rejects with NotCommitted or DriverError.
  */
 export async function restoreMap(
   access: ShopAccess,
@@ -52,12 +52,14 @@ export async function restoreMap(
   driver: Driver,
 ): Promise<void> {
   const { replacedMap, generation } = connection;
+  let refused = false;
   try {
     if (replacedMap) await driver.restoreMap?.(replacedMap);
   } catch (cause) {
     if (!(cause instanceof DriverError) || PASSING.includes(cause.code)) throw cause;
+    refused = true;
   }
-  await commit(access, { type: 'printer.mapRestored', printer: id, generation });
+  await commit(access, { type: 'printer.mapRestored', printer: id, generation, refused });
 }
 
 export class TraySetter {

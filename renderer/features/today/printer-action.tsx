@@ -90,6 +90,7 @@ export function PrinterAction({ item, roomy }: Readonly<{ item: PrinterItem; roo
         </>
       );
     case 'notStarted':
+    case 'toolMap':
       return (
         <CommandButton needs="printer.dismiss" command={{ type: 'printer.dismiss', id }} printer={id}>
           {t('components.dismiss')}

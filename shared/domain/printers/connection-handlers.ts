@@ -274,12 +274,17 @@ export const disconnectPrinter = command(
 );
 
 export const dismissFailure = command(
-  { permission: 'prints.control', summary: 'Dismiss the reason why the last print failed.' },
+  {
+    permission: 'prints.control',
+    summary: 'Dismiss the reason why the last print failed, and a refused tool map.',
+  },
   ById,
   (draft, { id }) => {
-    if (draft.get('printers', id) === undefined) return notFound('printers', id);
-    editConnection(draft, id, { failure: null });
-    return accept(id);
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.connection === null) return accept(id);
+    const { mapRefused, ...connection } = printer.connection;
+    return edit(draft, 'printers', id, { connection: { ...connection, failure: null } });
   },
 );
 

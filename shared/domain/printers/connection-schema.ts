@@ -241,6 +241,9 @@ export const Connection = z.strictObject({
   }),
   consent: Consent.optional().meta({ description: 'The heat that does not prevent an automatic start.' }),
   replacedMap: ReplacedMap.optional().meta({ description: 'A tool map that PrintRaft has yet to put back.' }),
+  mapRefused: z.literal(true).optional().meta({
+    description: 'The filament changer did not take its own tool map back. `printer.dismiss` clears this.',
+  }),
   plug: Plug.optional().meta({ description: 'The smart plug that feeds the printer, if any.' }),
   faultRuns: z
     .array(z.string())

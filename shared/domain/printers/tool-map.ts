@@ -1,4 +1,4 @@
-/** Forgets a changer's own tool map once the owner has put it back. See docs/development/printing.md#tools-and-slots. */
+/** Forgets a changer's own tool map once the owner has put it back, or been refused. See docs/development/printing.md#tools-and-slots. */
 import { z } from 'zod';
 import { command, edit } from '../handler.ts';
 import { printerAt, STALE_REPORT } from '../machines/connected.ts';
@@ -7,12 +7,14 @@ import { Id } from '../text.ts';
 
 export const recordMapRestored = command(
   { permission: null },
-  z.object({ printer: Id, generation: Count }),
-  (draft, { printer: id, generation }) => {
+  z.object({ printer: Id, generation: Count, refused: z.boolean().optional() }),
+  (draft, { printer: id, generation, refused }) => {
     const printer = printerAt(draft, id, generation);
     if (printer === undefined) return STALE_REPORT;
     const { replacedMap, ...connection } = printer.connection;
     draft.event = 'unlogged';
-    return edit(draft, 'printers', id, { connection });
+    return edit(draft, 'printers', id, {
+      connection: refused ? { ...connection, mapRefused: true } : connection,
+    });
   },
 );

@@ -13,6 +13,7 @@ export const attention: Translation<typeof english> = {
     failed: 'Fehldruck',
     cancelled: 'Druck abgebrochen',
     notStarted: 'Nicht gestartet',
+    toolMap: 'Tool-Zuordnung nicht zurückgesetzt',
     failures: 'Angehalten',
     held: 'Auftrag angehalten',
     identity: 'Adresse unklar',
@@ -126,6 +127,8 @@ export const attention: Translation<typeof english> = {
       'Sie wurde nach der Lieferung wieder geöffnet. Annahme des Updates: {{shipped}} versendet, davon {{returned}} zurückgekommen und zu ersetzen.',
     missingParts: 'Kein Auftrag wird sie drucken.',
     identity: 'Er hat vielleicht die Adresse mit einem anderen Drucker getauscht.',
+    toolMap:
+      'Der Filamentwechsler hat sie abgelehnt. Vor einem Druck außerhalb von PrintRaft neu einstellen.',
     controlOff: 'Drucker werden nur überwacht.',
     accessHeld: 'Bis dahin warten Personen, Tokens und Benachrichtigungen.',
     dispatchPaused: 'Nichts startet automatisch.',

@@ -11,6 +11,7 @@ export const attention = {
     failed: 'Print failed',
     cancelled: 'Print cancelled',
     notStarted: 'Did not start',
+    toolMap: 'Tool map not put back',
     failures: 'On hold',
     held: 'Job on hold',
     identity: 'Address in doubt',
@@ -126,6 +127,8 @@ export const attention = {
       'It was reopened after delivery. The update assumed that {{returned}} of the {{shipped}} shipped came back to be replaced.',
     missingParts: 'No job will print them.',
     identity: 'It may have swapped addresses with another printer.',
+    toolMap:
+      'The filament changer refused your map. Set it again before you start a print outside PrintRaft.',
     controlOff: 'Printers are only monitored.',
     accessHeld: 'People, tokens and notifications wait until then.',
     dispatchPaused: 'Nothing starts automatically.',

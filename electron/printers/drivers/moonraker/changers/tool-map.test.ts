@@ -3,9 +3,17 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../../driver.ts';
 import { trayOf } from './changer.ts';
-import { sendToolMap } from './tool-map.ts';
+import { restoreToolMap, sendToolMap } from './tool-map.ts';
 
 const IDLE: PrinterReport = { ...OFFLINE_REPORT, state: 'idle' };
+
+const CHANGER = {
+  trays: [trayOf(0, 'A', {}), trayOf(1, 'B', {})],
+  isBypassed: false,
+  busyWith: null,
+  fault: null,
+  commands: () => ['MAP'],
+};
 
 /** Maps T0 to slot 2. `later` changes the reports after the first, one by one, and its last entry stays. */
 function map({
@@ -15,14 +23,7 @@ function map({
   timeoutMs = 10_000,
 }) {
   const reports = [{}, ...later];
-  const changer = {
-    trays: [trayOf(0, 'A', {}), trayOf(1, 'B', {})],
-    isBypassed: false,
-    busyWith: null,
-    fault: null,
-    commands: () => ['MAP'],
-    slotOf: () => actual,
-  };
+  const changer = { ...CHANGER, slotOf: () => actual };
   const status = () => Promise.resolve({ ...IDLE, ...(reports.length > 1 ? reports.shift() : reports[0]) });
   return sendToolMap({ run, status, changer: () => changer, timeoutMs }, [{ tool: 0, slot: 2 }]);
 }
@@ -59,4 +60,18 @@ it('does not go on after this process was frozen', async () => {
   onTestFinished(() => void vi.useRealTimers());
   const run = () => Promise.resolve(void vi.advanceTimersByTime(9000));
   await expect(map({ run })).rejects.toMatchObject({ code: 'refused' });
+});
+
+it.each([
+  ['answers "ok" and keeps ours', { ...CHANGER, restore: () => ['MAP'], slotOf: () => 2 }],
+  ['has been switched off', null],
+])("does not count a person's map as put back if the changer %s", async (_, changer) => {
+  const printer = {
+    run: () => Promise.resolve(),
+    status: () => Promise.resolve(IDLE),
+    changer: () => changer,
+    timeoutMs: 10_000,
+  };
+  const replaced = { before: [{ tool: 0, slot: 1 }], sent: [{ tool: 0, slot: 2 }] };
+  await expect(restoreToolMap(printer, replaced)).rejects.toMatchObject({ code: 'refused' });
 });

@@ -68,7 +68,7 @@ export function mapReplacedBy(changer: ChangerState | null, sent: ToolMap): Repl
   return { before, sent };
 }
 
-/** Puts a map back on an idle printer, unless a person has set another since the print. */
+/** Puts a map back on an idle printer, unless a person has set another since the print. Rejects if it does not read back. */
 export async function restoreToolMap(printer: Printer, { before, sent }: ReplacedMap): Promise<void> {
   const askedAt = performance.now();
   const report = await printer.status();
@@ -76,7 +76,7 @@ export async function restoreToolMap(printer: Printer, { before, sent }: Replace
   // After a freeze, another print may have begun, whose filament the map would change.
   if (performance.now() - askedAt > MAX_MAPPING_MS) throw new DriverError('busy');
   const changer = printer.changer();
-  if (!changer?.restore) return;
+  if (!changer?.restore) throw new DriverError('refused', UNCONFIRMED);
   const isIn = (map: ToolMap, tool: number) =>
     map.some((entry) => entry.tool === tool && entry.slot === changer.slotOf(tool));
   // A start may have failed halfway through the map, and a run-out may have moved a tool to another spool.
@@ -84,7 +84,12 @@ export async function restoreToolMap(printer: Printer, { before, sent }: Replace
     ({ tool }) => isIn(sent, tool) || isIn(before, tool) || report.toolSlots[tool] === changer.slotOf(tool),
   );
   const moved = before.filter(({ tool }) => !isIn(before, tool));
-  if (isOurs && moved.length > 0) await printer.run(changer.restore(moved).join('\n'), printer.timeoutMs);
+  if (!isOurs || moved.length === 0) return;
+  await printer.run(changer.restore(moved).join('\n'), printer.timeoutMs);
+  await printer.status();
+  const restored = printer.changer();
+  if (moved.some(({ tool, slot }) => restored?.slotOf(tool) !== slot))
+    throw new DriverError('refused', UNCONFIRMED);
 }
 
 /** The map as it is now. A changer that goes on from another spool after a run-out changes it. */
