@@ -206,6 +206,31 @@ describe('a waiting plate', () => {
     ]);
   });
 
+  test.each(['Ann', 'Bob'])("comes back when the cancellation of %s's order is undone", (id) => {
+    const cancel = (order: string) => shop.do({ type: 'order.cancel', id: order }).lastActivity();
+    const cancellations = new Map(['Ann', 'Bob'].map((order) => [order, cancel(order)]));
+    const ids = [id, 'Cy'];
+    expect(shop.undo(cancellations.get(id)).states(ids)).toEqual(['queued', 'queued']);
+    expect(shop.undo().states(ids)).toEqual(['cancelled', 'toSlice']);
+    shop.undo();
+    startAs('Cy');
+    expect(end().clear().states(ids)).toEqual(['ready', 'ready']);
+  });
+
+  test('stays withdrawn if an undo leaves too little of it wanted', () => {
+    for (const id of ALL) shop.do({ type: 'order.cancel', id });
+    const jobs = shop.jobs.size;
+    expect(shop.undo().states(ALL)).toEqual(['cancelled', 'cancelled', 'toSlice']);
+    expect(shop.jobs.size).toBe(jobs);
+  });
+
+  test('stays withdrawn after an undo if one of its models has been sliced again', () => {
+    shop.do({ type: 'order.cancel', id: 'Ann' }, { type: 'order.cancel', id: 'Bob' });
+    const cancellation = shop.lastActivity();
+    shop.returnPlate(['Cy'], 'alone').undo(cancellation);
+    expect(shop.states(ALL)).toEqual(['cancelled', 'toSlice', 'queued']);
+  });
+
   test('does not start while a member is held', () => {
     const held = shop.jobOf('Bob');
     const start = {

@@ -7,6 +7,7 @@ import { partsOn } from '../jobs/parts.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
+import { neededParts } from '../orders/schema.ts';
 import { type MemberOfPlate, membersOf, putMember } from '../parts/members.ts';
 import { objectNameIn } from '../parts/object-names.ts';
 import { canBeSameMaterial, findPlate, libraryOf, mainMaterial, materialOf } from '../parts/plates.ts';
@@ -14,6 +15,7 @@ import { isOutdated, isSamePlate, type Member, type PlateRef } from '../parts/sc
 import { isUploading, withdrawUpload } from '../prints/attempts.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byPart, ON_PRINTERS } from '../state/keys.ts';
+import type { Id } from '../text.ts';
 import { isLive } from './owned-jobs.ts';
 
 type MemberStatus = Pick<Member, 'state' | 'jobs' | 'heldBy'>;
@@ -28,6 +30,35 @@ function platesAffectedBy(draft: Draft, { table, id }: Touched): readonly PlateR
     draft.get('parts', part)?.plates.filter(({ member }) => member && member.state !== 'withdrawn') ?? []
   );
 }
+
+/**
+ * The plates that a person had sliced for an order whose cancellation has just been undone. One is left out if any of
+ * its parts has another mixed plate, which may have replaced it.
+ */
+function platesToReopen(draft: Draft, touched: Touched): readonly PlateRef[] {
+  if (touched.table !== 'orders' || touched.before?.state !== 'cancelled') return [];
+  const order = draft.get('orders', touched.id);
+  if (order?.state !== 'open') return [];
+  return order.items
+    .flatMap(({ part }) => draft.get('parts', part)?.plates ?? [])
+    .filter(({ member }) => member?.state === 'withdrawn' && !member.isAutomatic)
+    .filter((plate) => {
+      const members = membersOf(draft, plate);
+      const wanted = sumBy(members, ({ part, entry }) =>
+        Math.min(entry.quantity, partsNeeded(draft, part.id)),
+      );
+      return (
+        2 * wanted > sumBy(members, ({ entry }) => entry.quantity) &&
+        members.every(({ part, entry }) => part.plates.every((other) => other === entry || !other.member))
+      );
+    });
+}
+
+/** How many of a part the orders still lack. */
+const partsNeeded = (draft: Draft, part: Id) =>
+  sumBy(draft.find('orders', byPart(part)), (order) =>
+    sumBy(order.items, (item) => (item.part === part ? Math.max(0, neededParts(order, item)) : 0)),
+  );
 
 /** The jobs of orders that wait for a member's part as it is on the plate, in queue order. */
 function jobsWaitingFor(draft: Draft, { part, entry }: MemberOfPlate): Job[] {
@@ -125,19 +156,31 @@ function mustNotStart(draft: Draft, print: Print): boolean {
  * @returns the changes that are due. Jobs and orders have to follow them, as they follow a command.
  */
 export function reviewMixedPlates(draft: Draft): (() => void)[] {
+  const reopened = draft
+    .touched()
+    .flatMap((touched) => platesToReopen(draft, touched))
+    .flatMap((plate) => membersOf(draft, plate));
+  const reopenings = reopened.map(
+    ({ part, entry, member }) =>
+      () =>
+        putMember(draft, part.id, entry, { ...member, state: 'open', jobs: [] }),
+  );
   const affected = draft.touched().flatMap((touched) => platesAffectedBy(draft, touched));
-  return distinctBy(affected, ({ fileId, plateIndex }) => `${fileId}/${plateIndex}`).flatMap((plate) => {
-    const members = membersOf(draft, plate);
-    const prints = draft
-      .find('prints', ON_PRINTERS)
-      .filter((print) => isSamePlate(print, plate) && print.members.length > 0 && partsOn(print) > 0);
-    const unwanted = prints.filter(isUploading).filter((print) => mustNotStart(draft, print));
-    if (unwanted.length > 0) return unwanted.map((print) => () => withdrawUpload(draft, print));
-    const statusOf = reviewPlate(draft, plate, members, prints.length > 0);
-    return members.flatMap((listed) => {
-      const member = { ...listed.member, ...statusOf(listed) };
-      if (isSameValue(member, listed.member)) return [];
-      return () => putMember(draft, listed.part.id, listed.entry, member);
-    });
-  });
+  const reviews = distinctBy(affected, ({ fileId, plateIndex }) => `${fileId}/${plateIndex}`).flatMap(
+    (plate) => {
+      const members = membersOf(draft, plate);
+      const prints = draft
+        .find('prints', ON_PRINTERS)
+        .filter((print) => isSamePlate(print, plate) && print.members.length > 0 && partsOn(print) > 0);
+      const unwanted = prints.filter(isUploading).filter((print) => mustNotStart(draft, print));
+      if (unwanted.length > 0) return unwanted.map((print) => () => withdrawUpload(draft, print));
+      const statusOf = reviewPlate(draft, plate, members, prints.length > 0);
+      return members.flatMap((listed) => {
+        const member = { ...listed.member, ...statusOf(listed) };
+        if (isSameValue(member, listed.member)) return [];
+        return () => putMember(draft, listed.part.id, listed.entry, member);
+      });
+    },
+  );
+  return [...reopenings, ...reviews];
 }
