@@ -14,3 +14,12 @@ it('does not pass off a print with an unanswered alarm as a good one', () => {
   const { text } = toMessage({ id: 'evt_1', at: 0, type: 'print.finished', data }, 'Berlin', 'en');
   expect(text).toMatch(/^MK4 finished .*\nIt may have failed, so check the parts\.$/);
 });
+
+it.each([
+  [['Ann', 'Bob'], 'MK4 finished Tags (Ann and Bob).'],
+  [['Ann', 'Bob', 'Cy', 'Di', 'Ed', 'Flo'], 'MK4 finished Tags (Ann, Bob, Cy and 3 more).'],
+])('names the customers of a shared plate: %j', (customers, text) => {
+  const job = { id: 'J', name: 'Tags', file: 'tags.gcode', customer: 'Bob', copies: 1, done: 1 };
+  const data = { printer: { id: 'P1', name: 'MK4' }, job, customers };
+  expect(toMessage({ id: 'evt_1', at: 0, type: 'print.finished', data }, 'Berlin', 'en').text).toBe(text);
+});

@@ -3,6 +3,7 @@ import type { AttentionItem, ItemKind } from '#shared/attention/item.ts';
 import { orderNumberOf } from '#shared/domain/orders/number.ts';
 import { attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline, formatItem } from '#shared/attention/messages.ts';
+import { formatNames } from '#shared/attention/names.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printer, Shop, State } from '#shared/domain/model.ts';
 import { summariseJob } from '#shared/domain/notifications/outbox.ts';
@@ -113,7 +114,8 @@ function describe(translator: Translator, { type, data }: Event): string {
   const located = (subject: string) =>
     printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
   const file = job?.name || print?.name || t('history.unnamed');
-  const work = job?.customer ? `${file} (${job.customer})` : file;
+  const customers = data.customers ? formatNames(translator, data.customers) : job?.customer;
+  const work = customers ? `${file} (${customers})` : file;
   return t(`channels.messages.${type}`, {
     name,
     job: type === 'job.finished' ? located(work) : work,

@@ -4,8 +4,9 @@ import { fuzzRuns } from '../../testing/depth.ts';
 import type { InternalCommand, SingleInput } from '../commands.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { CONNECTED_SETUP, connectedLogs, fileJob, reportsOf } from '../testing/connected.ts';
-import { BOX, order, OrderShop } from '../testing/orders.ts';
+import { BOX, LID, order, OrderShop } from '../testing/orders.ts';
 import { fileId } from '../testing/files.ts';
+import { MixedShop } from '../testing/mixed.ts';
 import { plateFile } from '../testing/parts.ts';
 import { OPERATOR, PEOPLE, sentBy, SUBMITTER, token } from '../testing/people.ts';
 import { CLIP, ModelShop } from '../testing/slicing.ts';
@@ -227,4 +228,19 @@ it('asks once for the approval of a submitter’s model or sliced file, and not 
     { type: 'job.pending', data: { order: { id: 'model' } } },
     { type: 'job.pending', data: { job: { id: 'J-0001' } } },
   ]);
+});
+
+it('names all the customers of a plate that their orders share', () => {
+  const customersIn = (shop: OrderShop, id: string) =>
+    eventsOf(shop.do(save()).printPlates(id))
+      .filter(({ type }) => type === 'print.finished')
+      .map(({ data }) => data.customers);
+  const mixed = new MixedShop().orderModels(['Ann', 'Bob']).returnPlate(['Ann', 'Bob']);
+  expect(customersIn(mixed, mixed.jobOf('Bob'))).toEqual([['Ann', 'Bob']]);
+  const lids = (...customers: string[]) =>
+    new OrderShop().do(
+      ...customers.map((customer) => order(customer, [{ fileId: LID, quantity: 2 }], { customer })),
+    );
+  expect(customersIn(lids('Ann', 'Bob', 'Cy'), 'J-0001')).toEqual([['Ann', 'Bob']]);
+  expect(customersIn(lids('Ann'), 'J-0001')).toEqual([undefined]);
 });

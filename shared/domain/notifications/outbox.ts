@@ -1,6 +1,7 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { obstacleOf } from '../ejection/rules.ts';
 import type { Job, JobView, Order, Print, Spool } from '../model.ts';
+import { customersOf } from '../orders/plate-customers.ts';
 import { partOf } from '../parts/plates.ts';
 import { hasOpenAlarm } from '../prints/alarm-schema.ts';
 import { worstSource } from '../prints/usage.ts';
@@ -9,6 +10,7 @@ import { usageQuestions } from '../prints/questions.ts';
 import { viewIn } from '../jobs/figures.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
 import { byId } from '../text.ts';
 import { eventsOf } from './events.ts';
 import {
@@ -125,6 +127,14 @@ export const summariseJob = ({ id, name, file, customer, copies, done }: JobView
   done,
 });
 
+/** The customers of a plate that several of them share. Empty if it has only one. */
+function sharingCustomers(draft: Draft, print: Print): string[] {
+  const parts = [draft.get('jobs', print.job)?.part, ...print.members.map(({ part }) => part)];
+  const jobs = parts.flatMap((part) => (part ? draft.find('jobs', byPart(part)) : []));
+  const customers = customersOf({ jobs: new Map(jobs.map((job) => [job.id, job])) }, print);
+  return customers.length > 1 ? customers : [];
+}
+
 function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const { id, startedAt, endedAt, usedMg } = print;
   const before = draft.original('prints', id);
@@ -133,11 +143,14 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const job = viewIn(draft, draft.get('jobs', print.job));
   const source = endedAt === null ? null : worstSource(print.usage);
   const obstacle = obstacleOf(print);
-  return eventsOf('prints', print, before).map((type) => ({
+  const types = eventsOf('prints', print, before);
+  const customers = types.length > 0 ? sharingCustomers(draft, print) : [];
+  return types.map((type) => ({
     type,
     data: {
       printer: { id: printer.id, name: printer.name },
       ...(job && { job: summariseJob(job) }),
+      ...(customers.length > 0 && { customers }),
       print: {
         id,
         name: printName(print, job, partOf(draft, print, job?.part)),

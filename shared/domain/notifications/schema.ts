@@ -39,6 +39,8 @@ const EventData = z
   .object({
     printer: Named,
     job: Named.extend({ file: z.string(), customer: z.string(), copies: Count, done: Count }),
+    /** Whose parts are on a plate that several customers share. */
+    customers: z.array(z.string()),
     print: z.object({
       id: z.string(),
       name: z.string(),
