@@ -131,3 +131,13 @@ it('reads back a product that is made by hand, and one with 20 options of 100 va
     [...shop.products.values()].map((written) => written.options),
   );
 });
+
+it('takes a product that is made by hand to another shop, but asks for parts that were only left out', () => {
+  const shop = new OrderShop().do(product({ parts: [] }));
+  const csv = csvOf('products', shop);
+  const other = new OrderShop();
+  expect(importCsv('products', csv, other).errors).toEqual([]);
+  expect([...other.products.values()]).toMatchObject([{ sku: 'LID', parts: [] }]);
+  expect(importCsv('products', csv, shop).commands).toEqual([]);
+  expect(importCsv('products', 'SKU,Parts\nNEW,\n', shop).errors).toMatchObject([{ column: 'Parts' }]);
+});

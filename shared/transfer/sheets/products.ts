@@ -10,7 +10,7 @@ import { getOrAdd } from '../../lib/maps.ts';
 import { productFields } from '../../domain/catalogue/schema.ts';
 import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
-import { readOptions, withAliases, writeOptions } from './product-options.ts';
+import { NONE, readOptions, withAliases, writeOptions } from './product-options.ts';
 import { type OptionInput, toOption } from '../../domain/catalogue/option-input.ts';
 import { type VariantCell, variantsCodec } from './product-variants.ts';
 import { alternativesOf } from '../../domain/catalogue/configure.ts';
@@ -37,13 +37,15 @@ const BOUGHT = 'bought';
 /** `part | quantity | plate | colour | material`, or `part | quantity | bought`. Only the part is required. */
 const partCodec: Codec<PartCell> = {
   write: ({ name, quantity, plateIndex, colour, material, isBought }) =>
-    joinParts([
-      name,
-      whole.write(quantity),
-      isBought ? BOUGHT : plateIndex === null ? '' : whole.write(plateIndex),
-      colour,
-      material,
-    ]),
+    name === NONE
+      ? NONE
+      : joinParts([
+          name,
+          whole.write(quantity),
+          isBought ? BOUGHT : plateIndex === null ? '' : whole.write(plateIndex),
+          colour,
+          material,
+        ]),
   read(cell, format) {
     const [name = '', quantityText = '', plateText = '', colour = '', material = ''] = splitParts(cell);
     const quantity = whole.read(quantityText, format);
@@ -107,6 +109,9 @@ const asBought = ({ name, quantity }: Pick<PartCell, 'name' | 'quantity'>): Part
   isBought: true,
 });
 
+/** The cell of a product that is made by hand. An empty cell may be an oversight, and so cannot say that. */
+const NO_PARTS: PartCell = { name: NONE, quantity: 1, plateIndex: null, colour: null, material: null };
+
 /** A bought part goes by its name, unless another has that too. */
 function boughtCellOf(shop: State, { part, quantity }: BoughtQuantity): PartCell {
   const cell = asBought({ name: shop.parts.get(part)?.name ?? part, quantity });
@@ -166,12 +171,13 @@ function hasParts(shop: State, product: Product, cells: readonly PartCell[]): bo
 }
 
 function plan(given: ProductRow, shop: State): RowPlan {
-  const { parts: cells = [], options, variants: variantCells, ...fields } = given;
+  const { parts: listed = [], options, variants: variantCells, ...fields } = given;
+  const cells = listed.filter(({ name }) => name !== NONE);
   const product = shop.products.get(given.id);
   // A file without options knows only one size of the product, and must not remove the others.
   const isKept =
     product !== undefined &&
-    (cells.length === 0 ||
+    (listed.length === 0 ||
       [product.parts, ...(options ? [] : alternativesOf(product))].some((parts) =>
         hasParts(shop, { ...product, parts }, cells),
       ));
@@ -184,7 +190,7 @@ function plan(given: ProductRow, shop: State): RowPlan {
     hasVariants ? undefined : variantCells,
   );
   const isByHand = options?.some(({ kind }) => kind === 'text');
-  if (!isKept && parts.length === 0 && !isByHand) issues.push({ field: 'parts', ...fileMessage('missing') });
+  if (!isKept && listed.length === 0 && !isByHand) issues.push({ field: 'parts', ...fileMessage('missing') });
   if (product === undefined)
     return {
       issues,
@@ -251,11 +257,14 @@ export const productSheet: Sheet = {
     ['sku', 'minimumStock'],
   ],
   records: ({ products }) => inIdOrder(products).filter(({ retired }) => !retired),
-  rowOf: (product, shop) => ({
-    ...product,
-    parts: cellsOf(shop, product as Product),
-    variants: variantCellsOf(shop, product as Product),
-  }),
+  rowOf(product, shop) {
+    const cells = cellsOf(shop, product as Product);
+    return {
+      ...product,
+      parts: cells.length > 0 ? cells : [NO_PARTS],
+      variants: variantCellsOf(shop, product as Product),
+    };
+  },
   expander: (shop) => (given: ProductRow) => {
     const key = bySku(given.sku ?? '');
     const [id = ''] = shop.index.find('products', key);
