@@ -15,7 +15,11 @@ export function PickListSheet({ orders }: Readonly<{ orders: readonly Order[] }>
   const { t, day, number } = useTranslator();
   const now = useNow();
   const parts = useTable('parts');
-  const { rows, boughtParts } = useMemo(() => pickList({ parts }, orders), [parts, orders]);
+  const products = useTable('products');
+  const { rows, boughtParts } = useMemo(
+    () => pickList({ parts, products }, orders),
+    [parts, products, orders],
+  );
   return (
     <div className="paper slip pick-list">
       <div className="slip-head">

@@ -36,6 +36,22 @@ it('adds up lines for the same thing, and the bought parts of all', () => {
   expect(boughtParts).toEqual([{ part: 'magnet', name: 'Magnet', quantity: 24, short: 4 }]);
 });
 
+it('adds up lines that spell the same choice differently', () => {
+  const values = [
+    { value: 'Red', aliases: ['Rot'] },
+    { value: 'Cherry', colour: 'Red' },
+  ];
+  const shop = new OrderShop().do(
+    product({ options: [{ name: 'Colour', kind: 'colour', values }] }),
+    { type: 'part.count', id: 'PT-0001', stock: 9, colour: 'Red' },
+    order('A', [{ sku: 'LID', quantity: 1, colour: 'Red' }]),
+    ...['Rot', 'Cherry'].map((value) =>
+      order(value, [{ sku: 'LID', quantity: 2, values: [{ option: 'Colour', value }] }]),
+    ),
+  );
+  expect(pickList(shop, [...shop.orders.values()]).rows.map(({ units }) => units)).toEqual([5]);
+});
+
 it("keeps lines with other values apart, and each buyer's text", () => {
   const options = [
     { name: 'Wrap', kind: 'nothing' },

@@ -1,8 +1,9 @@
 /** What to fetch from the shelves for the next parcels of several orders at once. */
 import { addTo } from '../../lib/maps.ts';
 import { compareNatural } from '../../lib/strings.ts';
-import { buyersTexts } from '../catalogue/option-schema.ts';
-import type { Shop } from '../model.ts';
+import { isCalled, isSpelt } from '../catalogue/option-names.ts';
+import { buyersTexts, type OrderedValue } from '../catalogue/option-schema.ts';
+import type { Product, Shop } from '../model.ts';
 import { type Stock, stockKey, take, withEntries } from '../parts/stock.ts';
 import { lowerCase } from '../letter-case.ts';
 import { type Id, sameText } from '../text.ts';
@@ -57,15 +58,24 @@ export function rowsOfShipment(order: Order, shipment: Shipment): ParcelRow[] {
   return rowsOf({ ...order, items }, parcelOf(order, shipment));
 }
 
+/** What a line's value means: with the alias `Rot` for `Red`, or a value `Cherry` that is printed in red, `Red`. */
+function meaningOf(product: Product | undefined, { option, value }: OrderedValue): string {
+  const listed = (product?.options ?? [])
+    .filter((candidate) => option === '' || isCalled(candidate, option))
+    .flatMap(({ values }) => values)
+    .find((entry) => isSpelt(entry, value));
+  return listed?.colour ?? listed?.value ?? value;
+}
+
 /**
  * Equal for rows that are picked together. Red clips are one row, whether a store's option or the order form asked for
  * red.
  */
-function keyOf(order: Order, { line, units, items }: ParcelRow): string {
+function keyOf(order: Order, { line, units, items }: ParcelRow, product: Product | undefined): string {
   const parts = items.map(({ item, parts: picked }) => [item.part, item.perUnit, picked.map(stockKey)]);
   const colours = items.flatMap(({ item }) => item.colours ?? [item.colour]);
   const values = line.values
-    .map(({ value }) => value)
+    .map((ordered) => meaningOf(product, ordered))
     .filter((value) => !colours.some((colour) => sameText(colour ?? '', value)));
   // Replacements and personalised parts get a row for each order.
   const isForOneOrder = units === 0 || buyersTexts(line).some(({ value }) => value !== '');
@@ -87,12 +97,15 @@ const addRows = (a: PickRow, b: PickRow): PickRow => ({
   orders: [...new Set([...a.orders, ...b.orders])],
 });
 
-export function pickList({ parts }: Pick<Shop, 'parts'>, orders: readonly Order[]): PickList {
+export function pickList(
+  { parts, products }: Pick<Shop, 'parts' | 'products'>,
+  orders: readonly Order[],
+): PickList {
   const rows = new Map<string, PickRow>();
   const needed = new Map<Id, number>();
   for (const order of orders)
     for (const row of rowsOf(order)) {
-      const key = keyOf(order, row);
+      const key = keyOf(order, row, products.get(row.line.product));
       const existing = rows.get(key);
       const orderRow = { ...row, orders: [order] };
       rows.set(key, existing ? addRows(existing, orderRow) : orderRow);
