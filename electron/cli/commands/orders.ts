@@ -5,6 +5,7 @@ import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
 import { colourText } from '#shared/domain/parts/schema.ts';
+import { customerReferenceOf } from '#shared/domain/orders/number.ts';
 import { goodPartsOf, hasUnknownSku, ORDER_STATES, shippedUnits } from '#shared/domain/orders/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
@@ -115,6 +116,7 @@ async function listOrders({ reader, printList }: CliContext, state?: string, cus
     PRICE: { right: ({ price }) => formatAmount(price) },
     DUE: ({ dueAt }) => formatDate(dueAt, timeZone),
     EXPECTED: (order) => formatExpected(order, timeZone),
+    REFERENCE: (order) => customerReferenceOf(order) ?? NONE,
   });
 }
 

@@ -342,7 +342,7 @@ describe('orders and products', () => {
     await ok('products alias clips CLIP');
     expect(await ok('products list')).toMatch(/\nCLIPS +3.00 +0 +0 +CLIPS\n$/);
     expect(await ok('products show clip')).toMatch(/^CLIPS \(CLIPS, CLIP\)\n.*PT-0001/s);
-    expect(await ok('orders list')).toMatch(/\nO-0001 +Zed +open +0\/2 +2.50 +2131-03-18/);
+    expect(await ok('orders list')).toMatch(/\nO-0001 +Zed +open +0\/2 +2.50 +2131-03-18.* 7\n/);
     expect(await cli('orders deliver O-0001')).toEqual(failure(1, /waiting for parts/));
     await ok('printers add --maker Prusa --model MK4S --name Lefty');
     await ok('spools move S-0002 --printer Lefty');
