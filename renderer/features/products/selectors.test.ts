@@ -136,3 +136,13 @@ it('keeps a product in stock while it is set aside for an order', () => {
   const units = { stock: 5, available: 2 };
   expect(findProducts(lids, ALL)).toMatchObject([{ ...units, colours: [{ colour: 'Red', ...units }] }]);
 });
+
+it("does not give a personalised product's colours the stock of its plain part", () => {
+  const tags = new OrderShop().do(product({ colours: ['Red'], options: [{ name: 'Name', kind: 'text' }] }), {
+    type: 'part.count',
+    id: 'PT-0001',
+    colour: 'Red',
+    stock: 3,
+  });
+  expect(findProducts(tags, ALL)[0]?.colours).toMatchObject([{ colour: 'Red', stock: 0, available: 0 }]);
+});

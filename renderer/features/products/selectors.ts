@@ -123,7 +123,7 @@ function rowOf(shop: Catalogue & Pick<Shop, 'orders'>, product: Product): Produc
       return (colours ??= soldColoursOf(product)
         .map((colour) => ({
           colour,
-          ...unitsIn([[colour]]),
+          ...(isMadeToOrder(shop, product) ? { stock: 0, available: 0 } : unitsIn([[colour]])),
           isLow: lacking().some(({ choices }) => choices.some(({ entry }) => entry.colour === colour)),
         }))
         .filter(({ colour, stock }) => stock > 0 || product.colours.includes(colour)));
