@@ -65,7 +65,8 @@ it('adds, orders, receives and counts parts, and shows one figure on every scree
   await submit(count, 'Save');
   await expect.poll(figuresOf(bracket)).toEqual([10, 4, 6, 0]);
   await go('files');
-  await expectText(bracket.locator('.column-stock'), '10');
+  await bracket.getByRole('link', { name: 'corner-bracket' }).click();
+  await expectText(page.locator('.part-stock'), /PETG Orange\s*10/, '4 set aside');
   await go('products');
   await expect.poll(figuresOf(page.getByRole('row', { name: 'Kit' }))).toEqual([10, 6, 0]);
 
