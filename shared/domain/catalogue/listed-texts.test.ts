@@ -82,6 +82,7 @@ it.each([
   '2. Bundesliga',
   '1. FC Köln',
   '1. Platz',
+  '1. Geburtstag',
   '1. Mai 2031',
   '#1 Dad',
   'R2-D2',

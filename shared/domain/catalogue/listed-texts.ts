@@ -39,8 +39,9 @@ const LOOSE_NUMBERINGS = [
   marksLike(String.raw`(\d{1,3})(?= \p{L})`),
 ];
 const LEADING_NUMBER = new RegExp(String.raw`^${MARK}\s?(?=\S)`, 'iu');
-/** The first entry of a list whose numbers are to be printed: a shirt's "#7 Ida", or a trophy's "1. Platz". */
-const OWN_NUMBER = /^(?:#(?!1(?!\d))\d|\d+\. ?(?:platz|preis|rang|advent)\b)/i;
+/** The first entry of a list whose numbers are to be printed: a shirt's "#7 Ida", a trophy's "1. Platz", or a cake's "1. Geburtstag". */
+const OWN_NUMBER =
+  /^(?:#(?!1(?!\d))\d|\d+\. ?(?:platz|preis|rang|advent|geburtstag|hochzeitstag|schultag|kommunion|weihnachten)\b)/i;
 /** A buyer who orders 1 tag may still number its name, as in "1. Ida". "1. FC Köln" and "1. Mai 2031" are no such names. */
 const ONLY_ENTRY = /^\(?1[.)] ?(?!F[CS]V?\b)(\p{L}[\p{L}\p{M}'’ -]*)$/u;
 

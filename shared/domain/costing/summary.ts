@@ -21,7 +21,7 @@ import { settingsOf } from '../settings/schema.ts';
 import { Costs } from './costs.ts';
 import type { Entry } from './entries.ts';
 import { costEntriesOf } from './order-cost.ts';
-import { asProven } from '../parts/schema.ts';
+import { asProven } from '../parts/profiles.ts';
 
 export type LineSummary = LineProgress &
   Readonly<{

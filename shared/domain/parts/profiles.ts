@@ -4,6 +4,7 @@ import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
+import type { PartPlate } from './schema.ts';
 import { isSameSetup, type Setup } from './suggestions.ts';
 
 /** A file as the source of a profile: its printer model, nozzle and material. */
@@ -40,4 +41,11 @@ export function retryTests(draft: Draft, profile?: Id): void {
     );
     if (tests.length < slicers.tests.length) draft.put('slicers', { ...slicers, tests });
   }
+}
+
+/** The plate as it is once a person has approved one from its profile. */
+export function asProven(entry: PartPlate): PartPlate {
+  if (!entry.slice?.isUnproven) return entry;
+  const { isUnproven: _isUnproven, ...slice } = entry.slice;
+  return { ...entry, slice };
 }

@@ -268,13 +268,6 @@ export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
   (entry.slice?.isUnproven ?? (entry.slice?.needsReview === true && !part.model?.reviewed)) &&
   !isOutdated(part, entry);
 
-/** The plate as it is once a person has approved one from its profile. */
-export function asProven(entry: PartPlate): PartPlate {
-  if (!entry.slice?.isUnproven) return entry;
-  const { isUnproven: _isUnproven, ...slice } = entry.slice;
-  return { ...entry, slice };
-}
-
 export const isPrintable = (part: Part, entry: PartPlate): boolean =>
   part.supersededBy === null &&
   entry.replacedBy === null &&

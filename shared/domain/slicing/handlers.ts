@@ -17,10 +17,9 @@ import type { Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/delete-file.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
-import { retryTests } from '../parts/profiles.ts';
+import { asProven, retryTests } from '../parts/profiles.ts';
 import { atScale } from '../parts/scales.ts';
 import {
-  asProven,
   awaitsFile,
   isSamePlate,
   type Part,
