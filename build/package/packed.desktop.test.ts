@@ -56,7 +56,9 @@ describe('packaged app', () => {
     const icons = (await renderIcons())
       .map(({ path }) => `/dist/desktop/icons/${path}`)
       .filter((path) => /\/(app\/|tray-)/.test(path));
-    const chunks = (await readdir('dist/node')).filter((name) => /^main-.*\.cjs$/.test(name));
+    const chunks = (await readdir('dist/node')).filter((name) =>
+      /^(?:main|worker-script)-.*\.cjs$/.test(name),
+    );
     const expected = [
       '/package.json',
       '/dist/node/main.cjs',
