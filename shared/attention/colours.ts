@@ -1,4 +1,7 @@
-/** Finds the jobs that wait for a colour only because their file has it. It may be a default that nobody chose. */
+/**
+ * Finds the jobs that wait for a colour only because their file names it. That colour may be a slicer's
+ * default that nobody chose.
+ */
 import type { PlanInput } from '../dispatch/model.ts';
 import { holdsStock, isOnHold, plateOf } from '../domain/jobs/schema.ts';
 import { filamentSuits } from '../domain/jobs/suitability.ts';
@@ -10,7 +13,10 @@ import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
 import { itemBase, type ItemOf, SHOP } from './item.ts';
 import { otherShade } from '../domain/filaments/shades.ts';
 
-/** One question for each colour that the shop does not stock, if it stocks that material in another colour. */
+/**
+ * Returns one question for each wanted colour that the shop does not stock, provided that it stocks the
+ * material in another colour.
+ */
 export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
   const finder = new SpoolFinder(shop);
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);

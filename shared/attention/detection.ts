@@ -30,8 +30,9 @@ export const finishedAlarmItems = (facts: PrinterFacts, finished: readonly Print
     .map((print) => alarmItem(facts, print, 'finished'));
 
 /**
- * Adds a running print's alarm to the item for what its printer reports. If the alarm caused a pause, it replaces the
- * item for that pause. An alarm that is only in the status counts too, so that it shows without a majority.
+ * Returns `reported`, the item for the printer's status, together with an item for the running print's alarm.
+ * If the alarm caused a pause, its item replaces the one for the pause. An alarm that is in the status but
+ * not yet in the records counts too, so that it shows while the shop is read-only.
  */
 export function withRunningAlarm(
   facts: PrinterFacts,
@@ -44,19 +45,22 @@ export function withRunningAlarm(
   const isPaused = status?.state === 'paused';
   const finding = isPaused ? failureFinding(status) : undefined;
   const mayHavePaused = alarm?.pause === 'due' || alarm?.pause === 'done';
-  const isOwnPause =
+  const isPausedForAlarm =
     reported?.kind === 'paused' &&
     (finding !== undefined || (mayHavePaused && reported.fault?.kind !== 'filament'));
-  const others = isOwnPause ? [] : [reported];
+  const others = isPausedForAlarm ? [] : [reported];
   if (alarm?.verdict === 'failed' && attempt?.cancelRequested) return others;
   const isOpen = alarm ? alarm.verdict === null : finding !== undefined || status?.watch?.state === 'alarm';
   if (!isOpen) return [reported];
-  const unpaused = alarm?.pause === 'failed' ? 'pauseFailed' : 'printing';
-  const item = alarmItem(facts, print, isPaused ? 'paused' : unpaused);
-  return [{ ...item, finding: item.finding ?? finding ?? null, resumes: isOwnPause }, ...others];
+  const stageIfRunning = alarm?.pause === 'failed' ? 'pauseFailed' : 'printing';
+  const item = alarmItem(facts, print, isPaused ? 'paused' : stageIfRunning);
+  return [{ ...item, finding: item.finding ?? finding ?? null, resumes: isPausedForAlarm }, ...others];
 }
 
-/** One item for each reason, since a dead detector or a dark room concerns many printers at once. */
+/**
+ * Returns one item for each reason why prints are not watched, since a dead detector or a dark room affects
+ * many printers at once.
+ */
 export function unwatchedItems(shop: Shop, statuses: ReadonlyMap<string, PrinterStatus>): AttentionItem[] {
   const printing = [...statuses.values()].filter(
     ({ watch, stale, state }) => watch && !stale && state !== 'paused',
@@ -65,17 +69,17 @@ export function unwatchedItems(shop: Shop, statuses: ReadonlyMap<string, Printer
     const affected = printing.filter(({ watch }) => watch?.state === reason);
     const printers = affected.flatMap(({ printer }) => shop.printers.get(printer) ?? []);
     if (printers.length === 0) return [];
-    const lights = affected.filter(
+    const withLightOff = affected.filter(
       ({ controls, light }) => reason === 'dark' && controls.includes('set-light') && light !== true,
     );
     return {
       ...itemBase('unwatched', 'task', SHOP),
       id: `unwatched/${reason}`,
-      action: reason === 'detector' ? 'openSettings' : lights.length > 0 ? 'lightOn' : 'openPrinters',
+      action: reason === 'detector' ? 'openSettings' : withLightOff.length > 0 ? 'lightOn' : 'openPrinters',
       reason,
       problem: affected[0]?.watch?.detectorProblem ?? null,
       printers: printers.map(({ id, name }) => ({ id, name })),
-      lights: lights.map(({ printer }) => printer),
+      lights: withLightOff.map(({ printer }) => printer),
     };
   });
 }

@@ -1,6 +1,6 @@
 /**
- * The items about ejection: one that takes too long, a cancellation that is ignored, or an ejection that nobody has
- * described.
+ * The items about ejection: an ejection that takes too long, a cancellation that the printer ignores, or an
+ * ejection whose reach nobody has described.
  */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import { ejectingSince, ejectionLimitMs } from '../domain/ejection/duration.ts';
@@ -10,7 +10,7 @@ import type { Printer, Shop } from '../domain/model.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { itemBase, type ItemOf, type PrintSummary, type Subject } from './item.ts';
 
-/** Enough for a cancel macro to park the head. */
+/** How long a printer may take to cancel. A minute is enough for a cancel macro to park the head. */
 const CANCEL_LIMIT_MS = MINUTE_MS;
 
 type Facts = Readonly<{
@@ -38,20 +38,21 @@ export function overrunItem({
   const isStuck = status.state !== 'paused' && now - (ejectingSince(print) ?? now) > limitMs;
   const isIgnored = cancelRequested && now - cancelRequestedAt >= CANCEL_LIMIT_MS;
   if (!isStuck && !isIgnored) return null;
-  // Klipper (which alone lists its commands) cannot cancel until the command that it is stuck in has ended.
+  // Only a Klipper printer has `commands`. Klipper cannot cancel until the command that it is stuck in has
+  // ended.
   const mayCancel = !cancelRequested && printer.connection?.commands === undefined;
-  const halt = status.controls.includes('emergency-stop') ? 'emergencyStop' : 'openPrinter';
+  const fallbackAction = status.controls.includes('emergency-stop') ? 'emergencyStop' : 'openPrinter';
   return {
     ...itemBase('overrun', 'trouble', subject),
-    action: mayCancel ? 'cancel' : halt,
+    action: mayCancel ? 'cancel' : fallbackAction,
     of: isStuck ? 'ejection' : 'cancellation',
     print: running,
   };
 }
 
 /**
- * Asks how much of the bed an ejection clears. For a printer without a snippet, it asks only after a slice has relied
- * on the ejection in its profile.
+ * Asks how much of the bed a printer's ejection clears. A printer with no ejection G-code of its own
+ * (`ejectSnippet`) is asked about only after a sliced plate has relied on the ejection in its slicer profile.
  */
 export function reachItem({ shop, printer, subject }: Facts): ItemOf<'reach' | 'shortPush'> | null {
   if (printer.connection === null || !printer.selfClearing) return null;

@@ -1,4 +1,4 @@
-/** What watched folders could not turn into jobs. */
+/** The items about watched folders that cannot be read, and about their files that did not become jobs. */
 import type { Health } from '../contract/health.ts';
 import type { WatchedFolder } from '../domain/folder/schema.ts';
 import { missingFromPlate } from '../domain/jobs/files.ts';
@@ -8,7 +8,10 @@ import type { LibraryFile, Shop } from '../domain/model.ts';
 import { itemBase, type AttentionItem, type ItemOf, SHOP } from './item.ts';
 import { returnedPlates } from '../domain/parts/returned-plates.ts';
 
-/** Why nothing is taken from a folder, or null. A workstation that is only switched off has an item of its own. */
+/**
+ * Why no files are imported from a folder, or null. A folder is `abandoned` once its workstation has left the
+ * shop. A workstation that is only switched off has an item of its own.
+ */
 export function folderProblem(
   folder: WatchedFolder,
   health: Health | null,
@@ -18,7 +21,7 @@ export function folderProblem(
 }
 
 export function folderItems({ watchedFolders, files, parts }: Shop, health: Health | null): AttentionItem[] {
-  // Two workstations that watch one share report the same files.
+  // Items are keyed by id, because two workstations that watch the same network share report the same files.
   const items = new Map<string, AttentionItem>();
   const add = (item: AttentionItem) => items.set(item.id, item);
   for (const folder of watchedFolders.values()) {

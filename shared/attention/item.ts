@@ -49,7 +49,10 @@ export type PrintSummary = z.output<typeof PrintSummary>;
 
 const Content = z.object({ material: z.string().nullable(), colour: z.string().nullable() });
 
-/** Only the planner makes a wait, and nothing parses one, so the schema describes just the field that all waits have. */
+/**
+ * Waits come only from the planner and are never parsed, so this schema describes just `code`, which they all
+ * have.
+ */
 const AnyWait = z.looseObject({ code: z.string() }) as z.ZodType as z.ZodType<Wait>;
 
 const Commands = z.array(z.looseObject({ type: z.string() })) as z.ZodType as z.ZodType<SingleInput[]>;
@@ -202,7 +205,8 @@ export const ITEM_SCHEMAS = [
   item('notReady', ['openPrinter'], 'An idle printer that is started by hand cannot take a print.', {
     problem: PrinterProblem,
   }),
-  // A spool change comes before plates, because a confirmed plate may start a job for the old spool.
+  // A spool change is listed before clearing a plate, because confirming the plate may start a job on the old
+  // spool.
   item('spoolChange', ['changeSpool', 'linkSpool'], 'The next job needs another spool.', {
     job: Named,
     loads: z.array(
@@ -218,7 +222,7 @@ export const ITEM_SCHEMAS = [
     jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
     workMs: z.number(),
   }),
-  // An empty stack also comes before plates, or the next print would start without ejection.
+  // An empty stack is also listed before clearing a plate, or the next print would start without ejection.
   item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
   item(NEEDS_CLEARING, ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,
@@ -263,7 +267,7 @@ export const ITEM_SCHEMAS = [
     },
   ),
   item('overdue', ['finish'], 'A print that is recorded by hand should have ended.', { print: PrintSummary }),
-  // Before a start, since a print that starts without the answer is not ejected.
+  // This is listed before a start, because a print that starts while the reach is unknown is not ejected.
   item('reach', ['describeEjection'], 'Nobody has said what a macro or a plate changer clears.', {}),
   item('shortPush', ['editEjection'], 'The ejection G-code stops before the edge of the bed.', {}),
   item('start', ['start'], 'A job only needs a person to start it.', { job: Named }),
@@ -503,6 +507,8 @@ export const itemBase = <K extends ItemKind>(kind: K, severity: Severity, subjec
   subject,
 });
 
-/** Whether a printer has paused for something that its own camera has seen, which a picture then shows. */
+/**
+ * Whether a printer has paused because its own camera saw a problem. Such an item is shown with a picture.
+ */
 export const isFinding = (item: AttentionItem): boolean =>
   item.kind === 'paused' && item.fault?.finding !== undefined;

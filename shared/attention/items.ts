@@ -24,17 +24,20 @@ import { withLateness } from './lateness.ts';
 export type AttentionInput = Readonly<{
   shop: Shop;
   statuses: ReadonlyMap<string, PrinterStatus>;
-  /** The shop's health, or null to leave out the shop's own trouble. */
+  /** The health of the workstations, or null to leave out the items about them. */
   health: Health | null;
   /** Epoch milliseconds. */
   now: number;
-  /** The results of planning. No item that depends on it is `trouble`, so alarms do not need it. */
+  /** The planner's results. Alarms can omit them, because no `trouble` item depends on the plan. */
   plan?: AttentionPlan;
   /** Whether the reader has a permission. If omitted, the reader has all of them. */
   allows?: (permission: Permission) => boolean;
 }>;
 
-/** Questions that are put only to those who can answer them. Everything else describes the shop, and is shown to all. */
+/**
+ * The items that are shown only to people with the permission to answer them. All other items are shown to
+ * everyone.
+ */
 const REQUIRED_PERMISSIONS: Partial<Record<ItemKind, Permission>> = {
   joinRequest: 'workstations.manage',
   earlierOrders: 'settings.manage',
@@ -55,7 +58,7 @@ const permissionFor = (item: AttentionItem): Permission | undefined =>
 
 const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
 
-/** An item about what will stop a printer later is listed after those about what stops it now. */
+/** An item's place within its severity. What will stop a printer later is listed after what stops it now. */
 const rankOf = (item: AttentionItem) =>
   KINDS.indexOf(item.kind === 'waiting' && item.later ? 'start' : item.kind);
 
@@ -69,14 +72,15 @@ const worstFirst = (a: AttentionItem, b: AttentionItem) =>
 export function attentionItems(input: AttentionInput): AttentionItem[] {
   const { shop, statuses, health, now, plan = {}, allows = () => true } = input;
   const jobsAwaitingColour = new Set(plan.stock?.colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
-  // The question about a colour replaces the items of the printers that wait for that colour. A shop without spool
-  // records keeps them, since it may have the colour after all.
+  // The question about a colour replaces the `waiting` items of the printers that wait for that colour. Those
+  // items stay in a shop without spool records, which may have the colour after all.
   const awaitsColour = (item: AttentionItem) =>
     item.kind === 'waiting' &&
     jobsAwaitingColour.has(item.job.id) &&
     ['reorder', 'changeSpool'].includes(item.action) &&
     keepsSpools(shop);
-  // The question about a printer's model replaces its item for a job that waits for the answer.
+  // Likewise, the question about a printer's model replaces that printer's `waiting` item, if the model is
+  // the cause.
   const models = modelItems(shop);
   const awaitsModel = (item: AttentionItem) =>
     item.kind === 'waiting' &&

@@ -1,6 +1,6 @@
 /**
- * The items for what is late, or will be. If another item is the cause, such as a spool to buy, that item lists the
- * late orders instead, so that one cause is one row.
+ * The items for orders and jobs that are late, or will be. If another item is the cause, such as a spool to
+ * buy, that item lists the late orders instead, so that one cause makes one row.
  */
 import { type OrderObstacle, orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Obstacle } from '../dispatch/outlook.ts';
@@ -12,7 +12,10 @@ import { itemBase, type AttentionItem, type Named, SHOP } from './item.ts';
 import type { Lateness } from './plan.ts';
 import { namedJob } from './printer-facts.ts';
 
-/** The obstacles for which an order has an item already, so it needs none for being late. */
+/**
+ * An order with one of these obstacles has an item for the obstacle already, and gets no second one for being
+ * late.
+ */
 const ALREADY_LISTED: readonly OrderObstacle['code'][] = [
   'unknownSku',
   'missing',
@@ -47,7 +50,10 @@ function causeFinder(items: readonly AttentionItem[]) {
   };
 }
 
-/** @param items worst first */
+/**
+ * Adds the late orders and jobs to `items`, each as a new item or under the item that causes the delay.
+ * @param items worst first
+ */
 export function withLateness(
   shop: Shop,
   lateness: Lateness,

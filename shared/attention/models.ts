@@ -30,7 +30,10 @@ export function modelItems(shop: Shop): ItemOf<'model'>[] {
   if (unknown.length === 0) return [];
   const waiting = [...waitingPlates(shop)];
 
-  /** The models that the printer may be, each with a job for each of its plates. */
+  /**
+   * The models that the printer may be, likeliest first. Each is a list with one entry for each waiting plate
+   * that is sliced for it.
+   */
   function candidatesFor(printer: Printer) {
     const { id, connection } = printer;
     const found = waiting.flatMap(([slicedFor, plates]) => {
@@ -47,8 +50,8 @@ export function modelItems(shop: Shop): ItemOf<'model'>[] {
 
   return unknown.flatMap((printer) => {
     const candidates = candidatesFor(printer);
-    // There is nothing to ask if a person chose "Custom", or if the printer has yet to connect and may report its
-    // model.
+    // Without candidates, the question is skipped if a person chose "Custom", or if the printer has yet to
+    // connect and may report its model itself.
     const isUnanswered = printer.model === UNKNOWN_MODEL && printer.connection?.identified !== false;
     if (candidates.length === 0 && !isUnanswered) return [];
     return {

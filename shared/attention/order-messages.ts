@@ -1,4 +1,4 @@
-/** Puts what orders, stores and parts need into words. */
+/** The texts of the items about orders, stores and parts. */
 import { formatMaterial } from '../contract/blocker-messages.ts';
 import { formatStoreItem } from './store-messages.ts';
 import { formatDoubt, formatFillState, formatPersonalised } from '../contract/personalised-messages.ts';

@@ -60,8 +60,8 @@ function unansweredItems(shop: Shop, active: readonly Order[]): AttentionItem[] 
 }
 
 /**
- * Asks which units were refunded, if each has its own text. A line with an unknown SKU that is not yet split by text
- * waits for that answer first.
+ * Asks which units were refunded when each unit has its own text, such as 1 of 3 name tags. If the line's SKU
+ * is unknown and the line is not yet split by text, the question about the SKU comes first.
  */
 const whichRefundedItems = (order: Order): AttentionItem[] =>
   undecidedOf(order)
@@ -81,8 +81,8 @@ const whichRefundedItems = (order: Order): AttentionItem[] =>
     });
 
 /**
- * Asks about an order whose history an update had to guess. The update recorded its first shipment and, if the order
- * had been reopened, a return at the same time.
+ * Asks a person to check an order whose history was guessed during an update of PrintRaft. The update
+ * recorded the order's first shipment and, if the order had been reopened, a return with the same time.
  */
 function checkOrderItem(order: Order): AttentionItem {
   const partsIn = (record?: Pick<Return, 'items'>) =>

@@ -1,4 +1,4 @@
-/** Questions about parts, and the models that work waits for. */
+/** The items about parts: files that may be the same part, models to slice, and guessed quantities. */
 import type { Health } from '../contract/health.ts';
 import type { Job, Shop } from '../domain/model.ts';
 import { textsFor } from '../domain/orders/own-parts.ts';
@@ -15,7 +15,10 @@ import { newPlateItems } from './versions.ts';
 
 const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
 
-/** Today asks whether files are the same part only if the answer changes what is printed. The library asks the rest. */
+/**
+ * Today asks whether files are the same part only if the answer changes what is printed. The Library asks the
+ * other such questions.
+ */
 export function partItems(shop: Shop, health: Health | null = null): AttentionItem[] {
   const suggested = suggestionItems(shop).filter(({ affectsWork }) => affectsWork);
   // If a new sliced file may belong to a model, Today asks about that file, and does not also ask for the model to be
@@ -32,16 +35,16 @@ export function partItems(shop: Shop, health: Health | null = null): AttentionIt
   ];
 }
 
-/** The workstations that can be reached, as `slicingState` takes them. */
+/** Returns a function that says whether a workstation can be reached. Without `health`, all can. */
 export const onlineIn = (health: Health | null) => (id: string) =>
   health?.members.some((member) => member.id === id && (member.self || member.reachable)) ?? true;
 
 /** Returns an item for each model and material that orders, jobs or minimum stocks wait for. */
 function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
-  const wanted = demandsOf(shop).filter(({ isRequest }) => !isRequest);
+  const demanded = demandsOf(shop).filter(({ isRequest }) => !isRequest);
   const keyOf = ({ part, material, order }: Demand) =>
     `${part.id}/${material}${order?.needsApproval ? `/${order.id}` : ''}`;
-  return [...Map.groupBy(wanted, keyOf)].flatMap(([key, demands]) => {
+  return [...Map.groupBy(demanded, keyOf)].flatMap(([key, demands]) => {
     const [first] = demands;
     const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
     if (!first || !state) return [];

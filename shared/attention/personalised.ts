@@ -1,4 +1,4 @@
-/** The personalised lines that have no file yet. */
+/** The items for personalised order lines that have no file yet. */
 import type { Health } from '../contract/health.ts';
 import type { Shop } from '../domain/model.ts';
 import { textsFor } from '../domain/orders/own-parts.ts';

@@ -23,13 +23,13 @@ export type AttentionPlan = Readonly<{
   agenda?: Agenda | null | undefined;
   lateness?: Lateness | null | undefined;
   stock?: LowStock | null | undefined;
-  /** Whether a result is missing because planning has failed. */
+  /** Whether planning has failed, so that a result is missing. */
   hasFailed?: boolean;
 }>;
 
 export function lowStock(shop: PlanInput['shop']): LowStock {
   const colours = colourItems(shop);
-  const asked = new Set(colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
+  const awaitingColour = new Set(colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
   return {
     colours,
     filaments: stockOf(shop)
@@ -37,7 +37,7 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
       .filter(({ filament }) => spoolsOnOrder(shop, filament) === 0)
       .map(({ filament }) => ({ id: filament.id, name: productName(filament) })),
     shortages: shortagesOf(shop)
-      .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => asked.has(id)))
+      .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => awaitingColour.has(id)))
       .map(({ material, colour, shortMg, filament }) => ({
         material,
         colour,

@@ -5,8 +5,8 @@ import { isDueToShutdown, plugOf, shutdownOf } from '../domain/machines/power.ts
 import { itemBase, type AttentionItem, type Subject } from './item.ts';
 
 /**
- * A printer that was switched off is expected to be offline or to report errors. This returns its status as `off`
- * instead, unless it has a fault that the shutdown does not explain.
+ * Returns the status to judge a printer by. A printer that was switched off is expected to be offline or to
+ * report errors, so its state becomes `off`, unless it has a fault that the shutdown does not explain.
  */
 export function allowForShutdown(
   printer: Printer,
@@ -29,7 +29,8 @@ export function plugItem(
   if (plug.shutdown?.phase === 'notUp')
     return { ...itemBase('plug', 'trouble', subject), action: 'openPrinter', reason: 'notUp', problem };
   const reason = problem ? 'problem' : plug.hadNoEffect ? 'noEffect' : null;
-  // Work waits only if the printer cannot be switched on for it.
+  // If PrintRaft switched the printer off, jobs wait until the plug works again. Otherwise the problem holds
+  // up no work.
   const severity = plug.shutdown?.by === 'auto' ? 'task' : 'notice';
   return reason && { ...itemBase('plug', severity, subject), action: 'editPlug', reason, problem };
 }

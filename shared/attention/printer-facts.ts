@@ -1,4 +1,4 @@
-/** What the items about a printer are made from, and how they name a printer, a job and a print. */
+/** The facts from which a printer's items are made, and helpers that name a printer, a job and a print. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Agenda } from '../dispatch/agenda.ts';
 import type { Print, Printer, Shop } from '../domain/model.ts';

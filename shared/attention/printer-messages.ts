@@ -1,4 +1,4 @@
-/** Puts what a printer needs into words. */
+/** The texts of the items about printers. */
 import type { Destinations } from '../domain/inventory/destinations.ts';
 import { formatBlocker, formatBlockers, formatMaterial } from '../contract/blocker-messages.ts';
 import { formatDetectorProblem } from '../contract/detector.ts';
@@ -34,14 +34,20 @@ export function formatDestinations(
   return joinFacts(kept, toDiscard > 0 && t('stock.discard', { number: number(toDiscard) }));
 }
 
-/** Returns what the printer has detected, or else a fault in the printer's own words, with its code. */
+/**
+ * Returns what the printer's camera has detected, or else the fault in the printer's own words. The fault's
+ * code follows.
+ */
 function formatFaultText({ t }: Translator, fault: PrinterFault | null): string {
   if (fault === null) return '';
   const text = fault.finding ? t(`live.findings.${fault.finding}`) : fault.text;
   return text && fault.code ? `${text} (${fault.code})` : text || fault.code;
 }
 
-/** The problems whose detail is a system error code, such as `ECONNREFUSED`. Only a connection test shows that code. */
+/**
+ * The problems whose detail is a system error code, such as `ECONNREFUSED`. Today hides the code, and a
+ * connection test shows it.
+ */
 const NETWORK_PROBLEMS: readonly AttemptReason['code'][] = ['unreachable', 'badResponse'];
 
 export const formatProblem = (translator: Translator, problem: AttemptReason) =>
@@ -137,7 +143,8 @@ export function formatPrinterItem(
           item.unconfirmed &&
             item.unconfirmed !== 'missing' &&
             t(`attention.unconfirmed.${item.unconfirmed}`),
-          // The outcome is still named after a failure has been answered, so that nobody takes the parts for good ones.
+          // A failed or cancelled print is still labelled after a person has dealt with the failure, so that
+          // nobody takes its parts for good ones.
           item.stopped && t(`printers.page.outcome.${item.stopped}`),
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),
@@ -184,7 +191,7 @@ export function formatPrinterItem(
   }
 }
 
-/** Whether English puts "an" before a model's name. Capitals such as MK or XL are spelt out. */
+/** Matches the model names that take "an" in English. Capitals are read as letters: "an MK4", "an XL". */
 const TAKES_AN = /^(?:[AEIO]|Ul|[FHLMNRSX](?![a-zAEIOU]))/;
 
 function formatModelQuestion(
@@ -214,7 +221,10 @@ function formatWaitTitle({ t }: Translator, { wait }: ItemOf<'waiting'>): string
 
 const startsJob = (action: string): action is keyof typeof attention.fixes => action in attention.fixes;
 
-/** Says why a job does not start, as precisely as the printer or preflight does, and whether the fix starts it. */
+/**
+ * Says why a job does not start, in the words of the printer or of preflight, and whether the item's button
+ * would start it.
+ */
 function formatWaiting(translator: Translator, item: ItemOf<'waiting'>): string {
   const { action, wait, busyWith, problem } = item;
   const blockers = wait.code === 'heaters' ? [wait] : (nearestOf(wait)?.blockers ?? []);
@@ -227,7 +237,7 @@ function formatWaiting(translator: Translator, item: ItemOf<'waiting'>): string 
   }
   if (busyWith !== null) return formatBusyWith(translator, busyWith);
   if (problem !== null) return formatProblem(translator, problem);
-  // `now` can be 0, because only waits that have no item show a time.
+  // `now` can be 0: it is used only to show a time, and the waits that have a time never get an item.
   return capitalise(formatBlockers(translator, blockers)) || formatWait(translator, wait, 0);
 }
 

@@ -49,7 +49,8 @@ export function plateItem({
   agenda,
 }: PrinterFacts): AttentionItem | null {
   const { connection, state } = printer;
-  // `now` is left out, because this workstation's clock may be wrong. A confirmation counts until the shop voids it.
+  // No `now` is passed, because this workstation's clock may be wrong. So a plate's confirmation never
+  // expires here, and counts until the records mark it as void.
   const block = printerBlock(asIfOn(printer), settingsOf(shop));
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
@@ -57,9 +58,9 @@ export function plateItem({
   const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;
   if (state !== NEEDS_CLEARING && unconfirmed === null) return null;
   const next = agenda?.next.get(printer.id)?.job;
-  const waiting = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
+  const nextJob = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
   const isNeeded = (tool: number) =>
-    printer.slots === 1 || waiting?.materials.some((material) => material.tool === tool);
+    printer.slots === 1 || nextJob?.materials.some((material) => material.tool === tool);
   return {
     ...itemBase(NEEDS_CLEARING, 'task', subject),
     action: 'clearPlate',
@@ -92,7 +93,7 @@ export function stackItem({ printer, subject }: PrinterFacts): AttentionItem | n
   };
 }
 
-/** Returns everything that a printer's next start lacks, apart from a clear plate. */
+/** Returns an item for each thing that a printer's next start needs, apart from a clear plate. */
 export function nextStepItems(facts: PrinterFacts): AttentionItem[] {
   const { shop, printer, agenda, isPrinting } = facts;
   const stall = agenda?.stalls.get(printer.id);
@@ -101,7 +102,7 @@ export function nextStepItems(facts: PrinterFacts): AttentionItem[] {
   if (isPrinting) return later;
   const change = agenda?.spoolChanges.find((candidate) => candidate.printer === printer.id);
   const waiting = stall && waitingItem(facts, stall);
-  // A wait for filament gets no item beside the spool change that ends it.
+  // A wait for filament needs no item if there is one for the spool change that ends the wait.
   const isOtherWait = stall?.wait.code !== 'needsSpool' && stall?.wait.code !== 'stock';
   const steps = [
     change && spoolChangeItem(shop, printer, change),
@@ -156,7 +157,7 @@ export function slotsItem(
   change: Readonly<{ loads: readonly { slot: number }[] }> | null,
   hasRunOut: boolean,
 ): AttentionItem | null {
-  // Replacing the spool settles its slot.
+  // The `runout` item already asks for a new spool, which also answers what the slot holds.
   if (hasRunOut) return null;
   const changing = change?.loads.map(({ slot }) => slot) ?? [];
   const slots = slotQuestions(shop, printer.id)

@@ -35,8 +35,8 @@ export function faultItem({
 }
 
 /**
- * A printer in maintenance lists only its fault. Repairs cause faults, so only a heater's, which can start a
- * fire, is trouble.
+ * The only item of a printer in maintenance is its fault. Repairs often cause faults, so it is just a `task`,
+ * unless it is a heater fault, which can start a fire.
  */
 export function maintenanceFault(facts: PrinterFacts): AttentionItem[] {
   const item = faultItem(facts);
@@ -58,11 +58,12 @@ export function statusItem(facts: PrinterFacts, hasFault: boolean): AttentionIte
   const { state, busyWith } = status;
   if (state === 'offline' || state === 'off') return offlineItem(facts, status);
   const faults = status.faults.filter(({ past }) => !past);
-  // A question without a print is not listed: whoever caused it is at the printer.
+  // A printer's question is listed only during a print. At other times, whoever caused it is standing at the
+  // printer.
   const isAsking = state === 'busy' && busyWith?.kind === 'question' && isPrinting;
   const runout = faults.find(({ kind }) => kind === 'runout');
   const feed = runout && (state === 'paused' || isAsking) ? runOutFeed(shop, printer, status) : null;
-  // Once the spool is replaced, the print only has to be resumed.
+  // Once the spool has been replaced (`isFresh`), the item below asks only to resume the print.
   if (runout && feed && !feed.isFresh) {
     const { slot, from } = feed;
     return {
@@ -94,7 +95,8 @@ function offlineItem(
 ): AttentionItem | null {
   const problem =
     status.problem ?? (status.state === 'off' ? { code: 'switchedOff' as const, detail: '' } : null);
-  // Without a problem, the connection is only being opened or handed over.
+  // A status without a problem means that the connection is being opened, or is moving to another
+  // workstation.
   if (problem === null) return null;
   const newAddress = status.newAddress?.url ?? null;
   const isTrouble = isPrinting || LASTING_PROBLEMS.has(problem.code);

@@ -23,7 +23,10 @@ import {
   unknownOutcomeItem,
 } from './printer-trouble.ts';
 
-/** @param now epoch milliseconds */
+/**
+ * Returns the items about all printers.
+ * @param now epoch milliseconds
+ */
 export function printerItems(
   shop: Shop,
   statuses: ReadonlyMap<string, PrinterStatus>,
@@ -38,7 +41,7 @@ export function printerItems(
     const { id, name, connection, state } = printer;
     const status = connection ? allowForShutdown(printer, statuses.get(id)) : undefined;
     const running = runningOn(shop, printer);
-    // The status also changes in a read-only shop, where a new print is not recorded.
+    // The status is checked too, because a read-only shop cannot record a new print.
     const isPrinting = running !== null || status?.state === 'printing' || status?.state === 'paused';
     const onPlate =
       state === NEEDS_CLEARING && !isPrinting && !printer.retired ? lastPrints.get(id) : undefined;
@@ -101,7 +104,7 @@ function itemsOf(facts: PrinterFacts): AttentionItem[] {
   return [...others, ...next.filter((step) => !others.some((item) => coversWait(item, step)))];
 }
 
-/** Whether an item makes a printer's `waiting` item needless, because it is about the same thing. */
+/** Whether an item is about the same thing as the printer's `waiting` item, which is then left out. */
 const coversWait = ({ kind, severity }: AttentionItem, next: AttentionItem) =>
   next.kind === 'waiting' && severity !== 'notice' && kind === COVERED_BY[next.action];
 
@@ -115,8 +118,8 @@ const COVERED_BY: Partial<Record<ItemOf<'waiting'>['action'], ItemKind>> = {
 /** Returns one item per printer with prints to check. It names a print whose outcome nobody knows, or else the newest. */
 function usageItems(shop: Shop): AttentionItem[] {
   const toCheck = [...shop.prints.values()].filter((print) => usageQuestions(print).length > 0);
-  const open = Map.groupBy(toCheck, ({ printer }) => printer);
-  return [...open].flatMap(([id, prints]) => {
+  const byPrinter = Map.groupBy(toCheck, ({ printer }) => printer);
+  return [...byPrinter].flatMap(([id, prints]) => {
     const isUnknown = ({ outcome }: Print) => Number(outcome === 'unknown');
     const [first] = prints.toSorted((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));
     const printer = shop.printers.get(id);

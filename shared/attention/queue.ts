@@ -16,7 +16,10 @@ import { type AttentionPlan, hasDueJobs } from './plan.ts';
 import { namedJob, subjectOf } from './printer-facts.ts';
 import { jobSubmission } from './submission.ts';
 
-/** @param awaitingModel the jobs that may fit a printer once someone has said which model it is */
+/**
+ * Returns the items about jobs, stock and the settings that stop the queue.
+ * @param awaitingModel the jobs that may fit a printer once someone has said which model the printer is
+ */
 export function queueItems(
   shop: Shop,
   plan: AttentionPlan,
@@ -30,7 +33,7 @@ export function queueItems(
       ? []
       : [{ ...itemBase(kind, severity, SHOP), action: 'openJobs', jobs } as const];
   };
-  // A job that is being cancelled is held until its printers have stopped.
+  // A job that is being cancelled stays on hold until its printers have stopped, and is not listed as held.
   const beingCancelled = new Set(
     [...shop.printers.values()].flatMap(({ print }) => {
       const { attempt, job } = shop.prints.get(print) ?? {};
@@ -73,7 +76,7 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
   const printer = shop.printers.get(printerId);
   const job = shop.jobs.get(jobId);
   if (!printer || !job || !isOnHold(job)) return [];
-  // While an order waits for the answer about a refund, its held jobs need no item of their own.
+  // If the job's order has an open question about a refund, that question's item explains the hold.
   const order = shop.orders.get(job.order ?? '');
   if (order && undecidedOf(order).length > 0) return [];
   const cause = failureHold(job, settingsOf(shop)) ?? { code: job.heldBy === null ? 'held' : 'stopped' };
@@ -107,7 +110,8 @@ function settingsItems(shop: Shop): AttentionItem[] {
   if (!printerControl && [...shop.printers.values()].some(({ connection }) => connection !== null))
     items.push({ ...itemBase('controlOff', 'notice', SHOP), action: 'enableControl' });
   if (dispatchPaused) items.push({ ...itemBase('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
-  // The hours matter only once a finish time is promised to someone.
+  // Staffed hours are asked for only once a job has a due date, because they decide whether it will be on
+  // time.
   if (!staffedHoursSet && staffedHours.length === 0 && hasDueJobs(shop))
     items.push({ ...itemBase('staffedHours', 'task', SHOP), action: 'setHours' });
   return items;

@@ -37,7 +37,10 @@ function jobsIn({ jobs }: Records): JobsOf {
   return ({ id }) => (byPart ??= Map.groupBy(jobs.values(), ({ part }) => part)).get(id) ?? [];
 }
 
-/** Returns an item for each of `suggestions`, and for each replaced plate that is in doubt, with the commands for each answer. */
+/**
+ * Returns an item for each result of `suggestions`, and for each replaced plate that may be a new version. An
+ * item carries the commands for each answer.
+ */
 export function suggestionItems(shop: Records): ItemOf<'samePart'>[] {
   const jobsOf = jobsIn(shop);
   const oldPartsOf = oldPartsIn(shop);
@@ -49,8 +52,8 @@ export function suggestionItems(shop: Records): ItemOf<'samePart'>[] {
 }
 
 /**
- * The question whether these parts are the same, even if their names do not suggest it.
- * @param parts the one that has the older files comes first
+ * Returns the item that asks whether these parts are the same, even if their names do not suggest it.
+ * @param parts the part with the older files comes first
  */
 export function questionAbout(shop: Records, parts: readonly string[]): ItemOf<'samePart'> | undefined {
   const suggested = suggestionItems(shop).find((item) => item.parts.join() === parts.join());
@@ -60,8 +63,8 @@ export function questionAbout(shop: Records, parts: readonly string[]): ItemOf<'
 }
 
 /**
- * A watched folder or a script replaces a plate without asking. This asks afterwards whether that was a new version,
- * which would outdate the part's other plates and its stock.
+ * A watched folder or a script replaces a plate without asking. This item asks afterwards whether the new
+ * plate is a new version of the part, which would make its other plates and its stock outdated.
  */
 function replacedPlateItems(shop: Records, part: Part, oldPartsOf: OldPartsOf): ItemOf<'samePart'>[] {
   if (!part.plates.some(({ mayBeNewVersion }) => mayBeNewVersion)) return [];
@@ -116,9 +119,9 @@ function suggestionItem(
   const waiting =
     models.length > 0 ? jobsOf(first.part).filter(isWaiting) : affected.flatMap((entry) => entry.waiting);
   const copies = sumBy(waiting, waitingCopies);
-  const isAwaited = matches.some((match) => suppliesOrder(shop, match));
-  const isWanted = isVersion && matches.some(({ part }) => isOrderedOrSold(shop, part));
-  const isTask = copies > 0 || isAwaited || isWanted;
+  const suppliesAnOrder = matches.some((match) => suppliesOrder(shop, match));
+  const isVersionOfWantedPart = isVersion && matches.some(({ part }) => isOrderedOrSold(shop, part));
+  const isTask = copies > 0 || suppliesAnOrder || isVersionOfWantedPart;
   const canMerge =
     parts.filter(({ model }) => model).length <= matches.length &&
     others.every(({ supersededBy }) => !supersededBy);
@@ -185,14 +188,14 @@ function mergeCommands(shop: Records, { part, others, revisions }: Match): Singl
 }
 
 /**
- * The `waiting` jobs would print a plate that is being replaced. The `extra` jobs were only created along with the new
- * files.
+ * The `waiting` jobs would print a plate that is being replaced. The `extra` jobs exist only because adding a
+ * file creates a job.
  */
 type AffectedJobs = Readonly<{ waiting: readonly Job[]; extra: readonly Job[] }>;
 
 /**
- * Whether a job is just the single copy that a drop, a slicer or a watched folder creates. Anything more was a person's
- * request.
+ * Whether a job is just the single copy that is queued when a file is dropped, sent by a slicer or found in a
+ * watched folder. A job with more copies or a customer is a person's request.
  */
 const cameWithFile = (job: Job) =>
   job.status !== 'Cancelled' &&
@@ -214,10 +217,10 @@ function affectedJobsOf(
   for (const versions of revisions) {
     const outdated: Job[] = [];
     for (const plate of versions) {
-      const own = jobs.filter((job) => jobPlatesOf(shop, job).some((used) => isSamePlate(used, plate)));
-      for (const job of own)
+      const jobsOfPlate = jobs.filter((job) => jobPlatesOf(shop, job).some((used) => isSamePlate(used, plate)));
+      for (const job of jobsOfPlate)
         if (cameWithFile(job) && outdated.some(({ createdAt }) => createdAt <= job.createdAt)) extra.add(job);
-      if (plate !== versions.at(-1)) outdated.push(...own.filter((job) => isWaiting(job) && !extra.has(job)));
+      if (plate !== versions.at(-1)) outdated.push(...jobsOfPlate.filter((job) => isWaiting(job) && !extra.has(job)));
     }
     for (const job of outdated) waiting.add(job);
   }

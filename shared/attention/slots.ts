@@ -26,14 +26,15 @@ export type SlotQuestion = Readonly<{
 }>;
 
 /**
- * Returns a printer's doubtful slots. It reads the records, not the live status, so that a flapping sensor
- * raises one question.
+ * Returns the slots of a printer that a person has to be asked about. It reads the records, not the live
+ * status, so that a sensor that keeps changing raises only one question.
  */
 export function slotQuestions(shop: Shop, id: string): readonly SlotQuestion[] {
   const printer = shop.printers.get(id);
   if (printer === undefined) return [];
   const slots = recordedSlots(shop, printer);
-  // Unlinked filament is asked about if a spool on the shelf could be it, or if auto-start needs to know what it is.
+  // A slot with filament but no linked spool is asked about if a spool on the shelf could be that filament,
+  // or if auto-start needs to know what it is.
   const isUnlinked = (state: SlotState) =>
     (state.tray?.loaded === true || (state.content !== null && !isIdleHolder(state.tray, slots))) &&
     ((printer.autoDispatch && !state.unrecorded) ||

@@ -1,4 +1,4 @@
-/** Puts what a store's orders need into words. */
+/** The texts of the items about a store's orders. */
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_OPTIONS, MAX_VALUE } from '../domain/catalogue/option-schema.ts';
 import { MAX_ORDER_LINES } from '../domain/orders/schema.ts';
@@ -8,7 +8,7 @@ import type { OrderLimit } from '../domain/stores/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { ItemOf } from './item.ts';
 
-/** In the units that their messages name. */
+/** The limits on a store's order, in the units that the messages show: whole currency units and KB. */
 const LIMITS: Readonly<Record<OrderLimit, number>> = {
   tooManyLines: MAX_ORDER_LINES,
   tooManyUnits: MAX_PARTS,
@@ -21,7 +21,7 @@ const LIMITS: Readonly<Record<OrderLimit, number>> = {
 
 const isLimit = (reason: string): reason is OrderLimit => Object.hasOwn(LIMITS, reason);
 
-/** A store's own name for a method is in the shop's language already. */
+/** A payment method's name comes from the store and is shown as it is. Only `ON_ACCOUNT` is translated. */
 export const formatPaymentMethod = ({ t }: Pick<Translator, 't'>, method: string): string =>
   method === ON_ACCOUNT ? t('stores.attention.onAccount') : method;
 

@@ -1,4 +1,4 @@
-/** What online stores need. */
+/** The items about online stores. */
 import type { Shop } from '../domain/model.ts';
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
 import { printsUnpaid } from '../domain/stores/payment.ts';
@@ -6,7 +6,9 @@ import { hostOf, NoticeReason, type Store } from '../domain/stores/schema.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import { itemBase, type AttentionItem, type Subject } from './item.ts';
 
-/** Other problems are listed only after this long, since no order is lost during an outage. */
+/**
+ * A problem that may pass by itself is listed only after this long, since no order is lost during an outage.
+ */
 const GRACE_MS = 10 * MINUTE_MS;
 /** The problems that do not go away by themselves, and so are listed at once. */
 const LASTING: readonly string[] = ['unauthorized', 'rejected', 'secretMissing', 'tooManyOrders'];

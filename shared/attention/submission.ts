@@ -27,7 +27,10 @@ export const jobSubmission = (shop: Shop, job: JobView): Submission => ({
   seconds: times(job.estimateSeconds, waitingCopies(job)),
 });
 
-/** @param slice the one that waits for approval, if the model has been sliced */
+/**
+ * Describes a submitted model. Its weight and time are known only once it is sliced.
+ * @param slice the sliced plate that waits for approval, if there is one
+ */
 export function modelSubmission(
   shop: Shop,
   order: Order,

@@ -1,4 +1,7 @@
-/** Sorts items into those about printers, those about orders and their parts, and the rest. Each has its own words and buttons. */
+/**
+ * Sorts items into those about printers, those about orders and their parts, and the rest. Each group has its
+ * own texts and buttons.
+ */
 import { NEEDS_CLEARING } from '../domain/machines/schema.ts';
 import type { AttentionItem, ItemKind, ItemOf } from './item.ts';
 

@@ -1,4 +1,7 @@
-/** Detects the lasting conditions that people are told of, by a channel's alarms or by the desktop's notifications. */
+/**
+ * Finds the ongoing problems that people are alerted to, through a channel's alarms or a desktop
+ * notification.
+ */
 import { dispatchHalt } from '../contract/health-messages.ts';
 import { faultDetail } from '../contract/printer-status.ts';
 import { hasPrint } from '../dispatch/waits.ts';
@@ -13,11 +16,14 @@ import { summarisePrint } from './printer-facts.ts';
 export const OUTAGE_GRACE_MS: Readonly<Partial<Record<ItemKind, number>>> = {
   // Wi-Fi often drops for a moment, and the print carries on.
   offline: 30_000,
-  // A workstation that is only restarting is back sooner.
+  // A workstation that is only restarting is back within this time.
   workstationDown: 20_000,
 };
 
-/** An unreachable workstation without a vote and a dead failure detector stop no work, but nobody may notice them. */
+/**
+ * Two problems raise an alarm although they stop no work, since nobody might notice them otherwise: a
+ * non-voting workstation that is down, and a failure detector that does not answer.
+ */
 const mayGoUnnoticed = (item: AttentionItem) =>
   item.kind === 'workstationDown' || (item.kind === 'unwatched' && item.reason === 'detector');
 
@@ -27,23 +33,29 @@ export function findTrouble(input: AttentionInput): AttentionItem[] {
   const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
   return [
     ...items.filter((item) => item.severity === 'trouble' || mayGoUnnoticed(item)),
-    // A print that a fault has ended needs no item beside the fault's.
+    // If a fault ended the print, the fault's item is enough.
     ...unrecordedFailures(input).filter(({ subject }) => !faulty.has(subject.id)),
   ];
 }
 
 /**
- * A self-clearing printer that stands still although a job waits for it. `id` stays the same until the printer has
- * printed again, whatever the reason. `items` explain it, and `item` is the most urgent.
+ * A self-clearing printer that stands still although a job waits for it. `items` explain why, and `item` is
+ * the most urgent of them. `id` stays the same until the printer has printed again, even if the reason
+ * changes.
  */
 export type Stop = Readonly<{ id: string; item: AttentionItem; items: readonly AttentionItem[] }>;
 
-/** A stop that returns within this time, with no print in between, is the same stop. */
+/**
+ * If a printer stands still again within this time, with no print in between, that counts as the same stop.
+ */
 export const STOP_MEMORY_MS = 10 * MINUTE_MS;
 
 const mayBeStopped = (printer: Printer) => printer.selfClearing && printer.autoDispatch && !hasPrint(printer);
 
-/** Whether planning could find a stop. If the whole shop has stopped, its own alarm says so. */
+/**
+ * A cheap check of whether it is worth planning to look for stops. It is false if the whole shop is halted,
+ * which has an alarm of its own.
+ */
 export const mayHaveStops = ({ shop, health }: AttentionInput): boolean =>
   health?.mode !== 'readOnly' &&
   dispatchHalt(health) === null &&
@@ -65,13 +77,19 @@ export function findStops(input: AttentionInput): Stop[] {
   });
 }
 
-/** Whether an item's print is still running in a shop that is able to record its end. */
+/**
+ * Whether an item's print is still `running` in the records, and the shop is writable, so that its end is
+ * about to be recorded.
+ */
 export function awaitsRecord(item: AttentionItem, { shop, health }: AttentionInput): boolean {
   const print = 'print' in item ? shop.prints.get(item.print?.id) : undefined;
   return print?.outcome === 'running' && health?.mode !== 'readOnly';
 }
 
-/** Returns the prints that have failed on their printer but are still running in the records, as without a majority. */
+/**
+ * Returns an item for each print that its printer reports as failed but that is still running in the records,
+ * as happens in a read-only shop.
+ */
 export function unrecordedFailures({ shop, statuses }: AttentionInput): AttentionItem[] {
   const { printers, prints } = shop;
   return [...printers.values()].flatMap(({ id, name, connection, print: printId }): AttentionItem[] => {

@@ -1,4 +1,4 @@
-/** What a new version of a part would change, and the plates that one still lacks. */
+/** What a new version of a part would change, and which plates the new version still lacks. */
 import type { SingleInput } from '../domain/commands.ts';
 import { partOnPlate } from '../domain/inventory/destinations.ts';
 import { stockLevels, type StockRecords } from '../domain/inventory/levels.ts';
@@ -48,9 +48,9 @@ export const isOrderedOrSold = (shop: Records, part: Part): boolean =>
     );
 
 /**
- * Returns a function that says whether a model may be a correction of an older part with the same name. A name alone
- * says little: two customers may both send `part.stl`, and many shops keep a model beside its plates. So an ordered
- * model must share a customer with the older part.
+ * Returns a function that says whether a model may be a correction of an older part with the same name. A
+ * name alone says little: two customers may both send `part.stl`, and many shops keep a model beside its
+ * plates. So a model that has been ordered counts only if one of its customers also ordered the older part.
  */
 export function mayCorrectIn(shop: Records): (model: Part, older: Part) => boolean {
   const ordersOf = ordersByPart(shop);
@@ -77,7 +77,10 @@ export function mayBeVersion(shop: Pick<Shop, 'parts' | 'files'>, { part, others
   );
 }
 
-/** Returns how many of a part are on hand, or on a printer for an order or for stock. The shop is read at most once. */
+/**
+ * Returns a function that counts a part's copies that are on hand, or on a printer for an order or for stock.
+ * Stock levels are computed once, on first use.
+ */
 export function oldPartsIn(shop: Records): (part: Part) => number {
   let levelsOf: ReturnType<typeof stockLevels> | undefined;
   return (part) => sumBy((levelsOf ??= stockLevels(shop))(part), ({ onHand, printing }) => onHand + printing);
@@ -93,7 +96,7 @@ export function oldVersionItem(
   const job = shop.jobs.get(print?.job);
   if (!summary || !print || !job || print.resolution !== null || print.attempt?.cancelRequested) return null;
   const part = partOnPlate(shop, print, job);
-  // Other orders need the rest of a mixed plate.
+  // A mixed plate is left to finish, because other orders need the rest of it.
   if (part === undefined || print.members.length > 1 || !isScrappedVersion(part)) return null;
   return {
     ...itemBase('oldVersion', 'task', { type: 'printer', id: printer.id, name: printer.name }),
@@ -104,8 +107,8 @@ export function oldVersionItem(
 }
 
 /**
- * The commands that make the new files the part's next version. If there are several corrections, the last one wins,
- * and the others become earlier versions too.
+ * The commands that make the new files the part's next version. Of several corrected files, the last becomes
+ * the current version, and the others become earlier versions.
  */
 export function revisionCommands(
   shop: Records,
@@ -133,7 +136,10 @@ export function revisionCommands(
   }));
 }
 
-/** Returns an item for each wanted part whose earlier versions could be printed on printers that it has no plate for. */
+/**
+ * Returns an item for each queued part that lacks a plate for a printer on which an earlier version could
+ * print.
+ */
 export function newPlateItems(shop: Shop): ItemOf<'newPlates'>[] {
   const earlier = [...shop.parts.values()].filter(({ supersededBy }) => supersededBy !== null);
   if (earlier.length === 0) return [];

@@ -1,4 +1,6 @@
-/** The items about the workstations: a read-only shop, one that is down, their warnings and requests to join. */
+/**
+ * The items about workstations: a read-only shop, a workstation that is down, warnings and requests to join.
+ */
 import { isOffline, isSerious, unwrapWarning } from '../contract/health-messages.ts';
 import type { Health, Member } from '../contract/health.ts';
 import { itemBase, type AttentionItem, SHOP } from './item.ts';
@@ -35,7 +37,8 @@ export function workstationItems({
       items.push({ ...itemBase('warning', 'task', SHOP), id, action: 'openSettings', warning });
       continue;
     }
-    // A shop that is read-only until an update already says which workstation needs it.
+    // If the shop is read-only until a workstation is updated, the `readOnly` item already names that
+    // workstation.
     if (waitingFor?.update && (warning.code === 'outdated' || warning.code === 'peerOutdated')) continue;
     if (warning.code === 'peerOutdated') {
       items.push(...members.filter(({ otherVersion }) => otherVersion === 'older').map(outdatedItem));

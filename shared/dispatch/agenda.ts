@@ -15,8 +15,8 @@ import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } f
 import { awakeWait, type Wait } from './waits.ts';
 
 /**
- * A suggested spool change, after which `job` would print next. It unblocks `jobs` jobs on this printer, whose copies
- * take `workMs`.
+ * A suggested spool change, after which `job` would print next. `jobs` is the number of jobs that it unblocks
+ * on this printer, and `workMs` is their total print time.
  */
 export type SpoolChange = Readonly<{
   printer: Id;
@@ -44,13 +44,19 @@ export type Agenda = FirstRound &
   Readonly<{
     /** By printer id. */
     next: ReadonlyMap<Id, NextJob>;
-    /** Why automatic printers stand still, or will, although a job waits for them, by printer id. */
+    /**
+     * By printer id: why an automatic printer stands still, or will after its print, although a job waits for
+     * it.
+     */
     stalls: ReadonlyMap<Id, Stall>;
-    /** The waiting jobs that fit no printer, and that no stall explains. */
+    /** The waiting jobs that fit no printer, apart from those that `stalls` already names. */
     unfit: readonly Id[];
     /** The job on hold that leaves a printer idle, by printer id. */
     held: ReadonlyMap<Id, Id>;
-    /** Why no printer may start by itself at `now`, which is in epoch milliseconds. */
+    /**
+     * Why no printer in the shop may start by itself at `now`, such as quiet hours. `now` is in epoch
+     * milliseconds.
+     */
     delay: Wait | null;
     now: number;
   }>;
@@ -59,14 +65,15 @@ const needsManualStart = ({ printer: { printer }, fit }: Match) =>
   printer.state === 'ready' && !(isAutomatic(printer) && fit.automatic);
 
 /**
- * Gives a job to each printer that has no print and got none in the first round. Even at night it chooses as if a
- * person were there now, because whoever reads the answer may act at once. The start itself is still planned for
- * staffed hours.
+ * Gives a job to each printer that has no print and got none in the first round, and returns what people must
+ * do to start those jobs. Even at night it chooses as if a person were there now, because whoever reads the
+ * answer may act at once. The start itself is still planned for staffed hours.
  */
 export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
   const { model } = schedule;
   const { now } = model;
-  // These printers' waits pass within moments, and they then go on with the spools that they hold.
+  // These printers have only a brief wait, such as a reconnection. They then start by themselves, so they get
+  // jobs for the spools that they hold.
   const brieflyBusy = schedule.withoutJob.filter(
     ({ printer }) => awakeWait(model, printer) !== null && lastingWaits(model, printer).length === 0,
   );
@@ -78,7 +85,8 @@ export function* prepare(schedule: Schedule): Generator<undefined, Tasks> {
   const round = new Round(model, 'prepare', now, new Shortlists());
   const spoolChanges: SpoolChange[] = [];
   const byHand: Tasks['byHand'][number][] = [];
-  // A clear plate wins a tie. Next come the printers that may hold a spool that the records have on the shelf.
+  // In a tie, a printer with a clear plate gets the job. Next comes one with an unlinked slot, which may hold
+  // the right spool already.
   const waiting = schedule.withoutJob.sort(
     (a, b) =>
       Number(a.printer.state === NEEDS_CLEARING) - Number(b.printer.state === NEEDS_CLEARING) ||

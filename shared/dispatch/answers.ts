@@ -9,11 +9,14 @@ import type { Outlook } from './outlook.ts';
 import type { Agenda } from './agenda.ts';
 import type { Wait } from './waits.ts';
 
-/** `now` is the time from which it looks ahead, in epoch milliseconds. */
+/** A forecast, with the time at which it was made in epoch milliseconds. */
 export type TimedForecast = Forecast & Readonly<{ now: number }>;
 export type TimedEstimate = Readonly<{ estimated: Estimated; now: number }>;
 
-/** Plain JSON. Thousands of prints share a few plates, so `plates` has positions in `jobPlates`. */
+/**
+ * A forecast as plain JSON. Thousands of prints share a few plates, so `plates` holds indexes into
+ * `jobPlates`.
+ */
 export type PackedForecast = Pick<TimedForecast, 'late' | 'now'> &
   Readonly<{
     timelines: readonly (readonly [Id, readonly TimelineEntry[]])[];
@@ -26,10 +29,13 @@ type Entries<T> = {
   readonly [K in keyof T]: T[K] extends ReadonlyMap<Id, infer V> ? readonly (readonly [Id, V])[] : T[K];
 };
 
-/** Plain JSON. */
+/** An agenda as plain JSON, with each map as a list of entries. */
 export type PackedAgenda = Entries<Agenda>;
 
-/** The waits that are not sent to a window. A job's status already says them, and thousands of jobs may have one. */
+/**
+ * The waits that are not sent to a window. A job's status already shows them, and thousands of jobs may have
+ * one.
+ */
 const SHOWN_BY_STATUS: ReadonlySet<Wait['code']> = new Set([
   'held',
   'unapproved',

@@ -34,8 +34,8 @@ export type Availability = {
 };
 
 /**
- * All the waits that will outlast a printer's present print unless someone acts. `printerWait` gives only the first,
- * which may hide others: a manual printer can also be offline.
+ * All the waits that will remain after a printer's current print unless someone acts. `printerWait` returns
+ * only the first wait, which may hide others: a manual printer can also be offline.
  */
 export function lastingWaits(input: WaitInput, printer: Printer): Wait[] {
   const { statuses, halt } = input;
@@ -56,10 +56,14 @@ export const isInService = (input: WaitInput, printer: Printer): boolean =>
   (shutdownOf(printer) === null || isOnStandby(printer, input.statuses.get(printer.id))) &&
   !lastingWaits(input, printer).some((wait) => ruleOf(wait).isOpenEnded);
 
-/** The wait that keeps an automatic printer out of the forecast although it is in service, if there is one. */
+/**
+ * The wait that keeps an automatic printer out of the forecast although it is in service, such as a pause of
+ * auto-start.
+ */
 export function suspendingWait(input: AvailabilityInput, printer: Printer): Wait | undefined {
   if (!isAutomatic(printer)) return undefined;
-  // The plate's next confirmation is a routine step, and deals with heaters and prompts too.
+  // If a person has to confirm the plate anyway, that also settles a wait for heaters or a prompt, so those
+  // do not count.
   const willBeConfirmed = printer.state === NEEDS_CLEARING || hasPrint(printer);
   return lastingWaits(input, printer).find(
     (wait) => ruleOf(wait).suspends && !(willBeConfirmed && needsConsent(wait)),
@@ -67,8 +71,8 @@ export function suspendingWait(input: AvailabilityInput, printer: Printer): Wait
 }
 
 /**
- * When a printer's running print started and will end, including its ejection. Null without a print. Unless
- * `estimated`, the end is a guess.
+ * When a printer's running print started and will end, including its ejection. Null without a print. If
+ * `estimated` is false, the print has no known duration, and the end is a guess.
  */
 export function runningTimes({ shop, statuses, now }: AvailabilityInput, printer: Printer) {
   const print = shop.prints.get(printer.print);
@@ -104,8 +108,8 @@ export function availabilityOf(input: AvailabilityInput, printer: Printer): Avai
 }
 
 /**
- * A printer's availability after a print. If that ends at 22:00 and ejects, the printer is free at 22:01. Otherwise it
- * is free when staff return.
+ * A printer's availability after a print. If the print ends at 22:00 and ejects, the printer is free at
+ * 22:01. If it does not eject, the printer is free when staff return.
  * @param mayEject whether the print clears the plate, provided that the printer has cycles and plates left
  */
 export function afterPrint(
@@ -132,8 +136,8 @@ export function afterPrint(
 }
 
 /**
- * The ejections left once a person has cleared the plate. That resets the cycles, and they are expected to refill an
- * empty stack.
+ * The ejections left once a person has cleared the plate. Clearing resets the cycles, and the person is
+ * assumed to refill an empty stack.
  */
 const afterClearing = (
   { maxCycles, stackSize }: Printer,

@@ -1,6 +1,6 @@
 /**
- * The jobs with a due date and the same priority on a group of printers. If not all can be on time, it chooses the
- * orders to be late.
+ * A backlog holds the jobs with a due date and the same priority on one group of printers. If they cannot all
+ * be on time, it chooses which orders will be late.
  */
 import { Heap } from '../lib/heap.ts';
 import type { TimeClaim, OrderState } from './model.ts';
@@ -14,20 +14,23 @@ type OrderTotal = Readonly<{ claim: TimeClaim; earlier: OrderTotal | undefined; 
 const yieldsFirst = (a: OrderTotal, b: OrderTotal) => a.ms > b.ms || (a.ms === b.ms && a.place > b.place);
 
 export class Backlog {
-  /** The time that the claims need, with the work ahead of them. */
+  /** The printer time that the claims need, plus that of the work with a higher priority. */
   totalMs: number;
   readonly #claims: TimeClaim[] = [];
-  /** How many claims are in `#byOrder`. Grouping is put off until an order has to yield. */
+  /** How many of `#claims` are in `#byOrder`. They are grouped only once an order has to be made late. */
   #grouped = 0;
   readonly #byOrder = new Map<OrderState, OrderTotal>();
-  /** An order's outdated totals stay in the heap. They are smaller than its latest, so they never come out first. */
+  /**
+   * The orders' totals, largest first. An order's outdated totals stay in the heap, but are smaller than its
+   * latest, so they never come out before it.
+   */
   readonly #largest = new Heap(yieldsFirst);
 
   constructor(aheadMs: number) {
     this.totalMs = aheadMs;
   }
 
-  /** Call it in queue order. */
+  /** Adds a job's claim. Claims must be added in queue order. */
   add(claim: TimeClaim): void {
     this.#claims.push(claim);
     this.totalMs += claim.ms;
@@ -35,8 +38,8 @@ export class Backlog {
   }
 
   /**
-   * Sets each claim's shared slack. A job delays those behind it, so it has no more slack than they do: if jobs of 2 h
-   * and 7 h are both due in 10 h, each has 1 h.
+   * Sets each claim's shared slack. Delaying a job also delays those behind it, so it can spare no more time
+   * than they can: if jobs of 2 h and 7 h are both due in 10 h, each has 1 h.
    */
   shareSlack(): void {
     let sharedSlackMs = Infinity;
@@ -51,8 +54,9 @@ export class Backlog {
   }
 
   /**
-   * Makes the longest order late, as in Moore and Hodgson's rule for the fewest late jobs. If orders of 8 h, 2 h and 2
-   * h are all due in 10 h, the first yields. An order that a person has moved never does.
+   * Makes the longest order late, as in Moore and Hodgson's rule for the fewest late jobs. If orders of 8 h,
+   * 2 h and 2 h are all due in 10 h, the 8 h order is made late. An order that a person has moved ahead is
+   * never chosen.
    */
   #makeLargestLate(): void {
     for (; this.#grouped < this.#claims.length; this.#grouped++) {

@@ -1,4 +1,4 @@
-/** Builds the planner's model from the records. It resolves all matching up front. */
+/** Builds the planner's model from the records. It works out once which printers and spools suit each job. */
 import { jobBlock } from '../domain/preflight/automatic.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { contradicts, describedAs, isBlank, type SlotState } from '../domain/machines/slot-states.ts';
@@ -48,8 +48,8 @@ const PAST_DAYS = 3;
 const JUST_PRINTED_MS = 0.75 * HOUR_MS;
 
 /**
- * If `input` is itself a model, the result is a fresh one with nothing booked, which shares its records and cached
- * checks.
+ * Builds a model. If `input` is itself a model, the result is a fresh one with nothing booked, which shares
+ * the input's records and cached checks.
  */
 export function* buildModel(input: PlanInput | Model): Generator<undefined, Model> {
   const { now, halt, isOnline } = input;
@@ -145,8 +145,8 @@ function orderResolver(jobs: Iterable<Job>, queue: readonly Job[]): (job: Job) =
   };
   for (const job of jobs)
     if (job.order !== null && job.running + job.done + job.coveredParts > 0) orderOf(job).isStarted = true;
-  // A person must have moved a job that is ahead of an older one with the same priority and date, or that is sorted by
-  // a date other than its own.
+  // Moves are not recorded, so they are inferred. A person must have moved a job that is ahead of an older
+  // job with the same priority and date, or whose `orderDueAt` differs from its `dueAt`.
   let oldest: Job | undefined;
   for (const job of queue.toReversed()) {
     if (
@@ -183,7 +183,7 @@ const copyRecords = (shop: Records): Records => ({
 const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>
   [...table.values()].filter(({ retired }) => !retired).sort(inIdOrder);
 
-/** Everything that decides which jobs fit a printer. */
+/** Everything that decides which jobs fit a printer. Printers with the same key form a group. */
 const groupKey = (printer: Printer, facts: ShopFacts): string =>
   JSON.stringify([
     facts.about(printer).profile,
@@ -198,9 +198,9 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
   ]);
 
 /**
- * The job to print again on the same printer after its last print stopped early, or null.
- * A failure that nobody has answered yet counts as a retry, which is the usual answer. Planning that job elsewhere
- * would shift every printer's next job as soon as the answer came.
+ * The job to print again on the same printer after its last print stopped early, or null. If nobody has yet
+ * said what to do about a failure, a retry is assumed, since that is the usual answer. Planning the job
+ * elsewhere would shift every printer's next job as soon as the answer came.
  */
 function jobToRetry(print: Print | undefined, isOnPlate: boolean): Id | null {
   if (print?.resolution) return print.resolution.retry ? print.job : null;
@@ -327,7 +327,7 @@ function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState
   return (tools: readonly ToolNeed[]): Need[] => {
     const needs: Need[] = [];
     for (const sample of tools) {
-      // Nothing has to be loaded for it before the start.
+      // A person loads this tool's filament during the print, so it need not be loaded before the start.
       if (sample.byHand) continue;
       const { entry, slots } = sample;
       const suitableSpools = byEntry.get(entry) ?? spoolsFor(entry);

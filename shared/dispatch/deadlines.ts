@@ -1,10 +1,10 @@
 /**
  * How much time each job with a due date can spare. See docs/development/printing.md#dispatch.
  *
- * A job's own slack is the time until its first round of copies must start. Its shared slack is what remains if all
- * jobs that are due print in queue order. Two jobs of 6 h for one printer, both due in 10 h, each have about 4 h of
- * their own, but together are 2 h short. Each group of equal printers is judged separately, so a part that is late on
- * one model does not make the order less urgent on another.
+ * A job's own slack is the time until its first copies must start. Its shared slack is what remains if all
+ * jobs that are due print in queue order. Two jobs of 6 h for one printer, both due in 10 h, each have about
+ * 4 h of their own, but together are 2 h short. Each group of equal printers is judged separately, so a part
+ * that is late on one printer model does not make the order less urgent on another.
  */
 import { sum, sumBy } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
@@ -13,28 +13,32 @@ import { Backlog } from './backlog.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
 import { type TimeClaim, copiesOn, type Fit, type Group, type JobState, type OrderState } from './model.ts';
 
-/** How much of a night or a weekend a printer fills on average. */
+/** How many hours of a night or a weekend a printer spends printing, on average. */
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
-/** Only one print can use the night in which jobs are due, so it counts for less. */
+/**
+ * The share that counts of the night in which a job is due. It is small because only one print can use that
+ * night.
+ */
 const LAST_NIGHT_SHARE = 0.3;
 /** A print may take 10% longer than its estimate, and then wait `PAUSE_MS` for someone to come by. */
 const OVERRUN = 1.1;
 const PAUSE_MS = 0.4 * HOUR_MS;
-/** Nobody is counted on to start a print later than this before closing time. */
+/** The plan assumes that nobody starts a print in the last half hour before closing time. */
 const LAST_START_MS = 0.5 * HOUR_MS;
 /**
- * The most rounds of copies that are scheduled one by one. Further rounds are assumed to take the same average time.
+ * A round is one copy on each of a job's printers. This many are scheduled one by one, and further rounds are
+ * assumed to take the same average time.
  */
 const MAX_ROUNDS = 20;
 const LONG_QUEUE = 400;
-/** A rough measurement holds for this long, and until this share of the jobs has changed. */
+/** For a long queue, a measurement is reused until it is 2 hours old or 1 job in 20 has changed. */
 const ROUGH = { ms: 2 * HOUR_MS, share: 1 / 20 };
 
 const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
 /**
- * All of a job's printers, counted in units of this group's speed. Two printers here that make 4 parts an hour, and one
- * elsewhere that makes 8, count as 4.
+ * The number of a job's printers, weighted by their speed relative to this group. Two printers here that each
+ * make 4 parts an hour, and one elsewhere that makes 8, count as 4.
  */
 const equivalentPrinters = ({ jobState, ms, jobPlate }: Fit) =>
   sumBy(
@@ -47,7 +51,7 @@ const equivalentPrinters = ({ jobState, ms, jobPlate }: Fit) =>
 export const hasLongQueue = ({ fits }: Group) => fits.size > LONG_QUEUE;
 
 /**
- * Sets the claims of a group's fits for the prints that start at `at`, unless they are known already.
+ * Brings the slack of a group's jobs up to date for prints that start at `at`, unless it is already.
  * @param isRough whether a recent measurement will do for a long queue
  */
 export function measureSlack(staffed: readonly Period[], group: Group, at: number, isRough: boolean): void {
@@ -70,7 +74,7 @@ function measure(staffed: readonly Period[], group: Group, at: number): void {
   for (const fit of group.fits.values()) {
     const claim = claimOf(staffed, fit);
     claims.push(claim);
-    // An order that a person has moved is never given up as missed.
+    // An order that a person has moved ahead stays urgent even if it cannot be on time.
     const isTight = claim.startBy < capacity.meanFreeAt && !claim.order.isMoved;
     if (isTight && !canFinish(staffed, fit.jobState, at)) missed.add(claim.order);
   }
@@ -108,7 +112,7 @@ function measure(staffed: readonly Period[], group: Group, at: number): void {
 /** How long one plate may occupy a printer at worst: 2.6 h for an estimate of 2 h. */
 export const occupiedMs = ({ ms }: Fit): number => ms * OVERRUN + PAUSE_MS;
 
-/** The working time that a group's printers have, per printer. */
+/** When a group's printers are free on average, and how much working time each has until a due date. */
 function capacityOf(staffed: readonly Period[], group: Group, at: number) {
   const inService = group.printers.flatMap(({ freeAt }) => (freeAt < Infinity ? Math.max(at, freeAt) : []));
   const times = (inService.length > 0 ? inService : [at]).map((start) =>
@@ -123,7 +127,10 @@ function capacityOf(staffed: readonly Period[], group: Group, at: number) {
   return { meanFreeAt, until };
 }
 
-/** An order has its parts only once they are off the printer, so its last print must end while someone is there. */
+/**
+ * When a job's last print must end. Parts count for an order only once they are off the printer, so unless
+ * the print ejects, it must end while staff are in.
+ */
 const latestEnd = (staffed: readonly Period[], { jobState, ejects }: Fit, dueAt: number) =>
   ejects || jobState.job.order === null ? dueAt : lastWithin(staffed, dueAt, 0);
 
@@ -169,7 +176,8 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Pick<Time
   let startAt = latestEnd(staffed, fit, dueAt);
   for (let round = counted; round > 0; round--) {
     startAt -= occupiedMs(fit);
-    // The first round may need a spool change.
+    // A person has to start every round that does not eject, and also the first round, which may need a spool
+    // change.
     if (!ejects || round === 1) startAt = lastWithin(staffed, startAt, LAST_START_MS);
   }
   const toWorkingTime = (at: number) => workingTime(staffed, at, nightMs(group));

@@ -1,4 +1,7 @@
-/** Finds the blockers behind a wait. It tries only a few pairs, so that planning stays cheap. */
+/**
+ * Finds the blockers behind a wait. It checks only a few pairs of job and printer, so that planning stays
+ * cheap.
+ */
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Job, Printer } from '../domain/model.ts';
 import { isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
@@ -11,7 +14,9 @@ import type { Nearest } from './waits.ts';
 
 const MAX_PAIRS = 4;
 
-/** Whether a blocker only asks what a slot holds. That takes one click, and may unblock other jobs too. */
+/**
+ * Whether a blocker only asks what a slot holds. Answering takes one click, and may unblock other jobs too.
+ */
 export const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
 
 /** The blockers for the empty filament sensors of the tools that a job uses. */
@@ -32,7 +37,7 @@ export function nearestFilament(
   let tried: number = 0;
   for (const [job, printer] of pairs) {
     let result = preflight(facts, job, printer);
-    // A spool from the shelf lets the blocker name what to load.
+    // With spools from the shelf allowed, preflight's blockers name the spool to load.
     if (allBlockers(result).some(({ code }) => code === 'noSpool' || code === 'unlinked'))
       result = preflight(facts, job, printer, { shelf: true });
     const blockers = allBlockers(result).filter((blocker) => !isUnavailability(blocker));
@@ -63,7 +68,10 @@ function nearestIncompatible(
   return undefined;
 }
 
-/** Explains why a job fits no automatic printer, and why no job fits one. Equal printers are checked once. */
+/**
+ * Explains why a job fits no automatic printer (`ofJob`), and why no job fits a printer (`ofPrinter`). Each
+ * group of equal printers is checked once.
+ */
 export function incompatibilities(model: Model) {
   const groups = distinct(model.printers.map(({ group }) => group));
   const samples = groups.map(({ sample }) => sample).filter(isAutomatic);

@@ -64,8 +64,8 @@ export function* forecastOf(schedule: Schedule): Generator<undefined, Forecast> 
 }
 
 /**
- * The booking for a print that no timeline has under a job: one that waits to be cleared, or was started at the
- * printer.
+ * The booking for a print that is not on a timeline with a job, because it waits to be cleared or was started
+ * at the printer.
  */
 function bookingOffTimeline(model: Model, id: Id): Booking | [] {
   const print = model.shop.prints.get(id);

@@ -8,9 +8,9 @@ import { hasFilament } from './supply.ts';
 type IsAvailable = (printer: PrinterState, fit: Fit) => boolean;
 
 /**
- * The available printers that would make a job's last parts better than `fit` would from `at`, best first. Better means
- * less late, or else with fewer spares and plates. Two groups are compared only if one of them can finish the job with
- * a single plate.
+ * The available printers that are a better choice for a job's last parts than `fit` starting at `at`, best
+ * first. Better means less late or, if equally late, with fewer spares and plates. Two groups are compared
+ * only if one of them can finish the job with a single plate.
  */
 export function betterForLastParts({ staffed }: Model, fit: Fit, at: number, isAvailable: IsAvailable) {
   const { job, fits, unbookedParts } = fit.jobState;

@@ -13,7 +13,10 @@ import type { Wait } from './waits.ts';
 export const formatDecision = ({ t }: Translator, decision: Decision): string =>
   t(`dispatch.decisions.${decision}`);
 
-/** @param now epoch milliseconds, to leave out today's date */
+/**
+ * Says why a printer or a job waits.
+ * @param now epoch milliseconds, so that a time today is shown without its date
+ */
 export function formatWait(translator: Translator, wait: Wait, now: number): string {
   const { t, timestamp } = translator;
   switch (wait.code) {
@@ -54,7 +57,7 @@ export function formatObstacle(translator: Translator, obstacle: Obstacle): stri
   const { t, locale } = translator;
   const { code } = obstacle;
   if (code === 'held' || code === 'unapproved' || code === 'beyond') return t(`dispatch.obstacles.${code}`);
-  // `now` can be 0, because only other waits show a time.
+  // `now` can be 0: it is used only to show a time, and no obstacle has one.
   if (code !== 'blocked') return formatWait(translator, obstacle, 0);
   const reason = distinct(obstacle.blockers.map((blocker) => formatBlocker(translator, blocker))).join(' · ');
   return obstacle.printer === null
@@ -81,7 +84,10 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
   }
 }
 
-/** @param time `expectedAt`, as the caller shows times */
+/**
+ * Names the printer models that an order has no plates for, and when it would finish with them.
+ * @param time `expectedAt`, already formatted
+ */
 export const formatMissingPlates = (
   { t, andList }: Translator,
   { models, parts }: MissingPlates,

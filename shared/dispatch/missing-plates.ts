@@ -19,7 +19,7 @@ import { awaitedJobs, type OrderOutlook, orderOutlook } from './order-outlook.ts
 /** For an order without an expected finish, a printer counts as idle if it runs out of work this soon. */
 const IDLE_WITHIN_MS = 7 * DAY_MS;
 
-/** Whether a saved order is worth the second forecast that `missingPlates` takes. */
+/** Whether it is worth running `missingPlates`, which costs a second forecast, for a saved order. */
 export const needsAdvice = (outlook: OrderOutlook | null): boolean =>
   outlook !== null && (outlook.late || outlook.obstacle?.code === 'blocked');
 
@@ -72,7 +72,10 @@ const busyUntil = (timeline: readonly TimelineEntry[], now: number) =>
     now,
   );
 
-/** Copies each part's plates for each printer's model. The copies keep their quantity, time, nozzle and size. */
+/**
+ * Pretends that each part is also sliced for each printer's model, by copying its plates. The copies keep
+ * their quantity, time, nozzle and size.
+ */
 function withPlates(shop: Records, unsliced: readonly Readonly<{ job: Job; printer: Printer }>[]): Records {
   const files = new Map(shop.files);
   const parts = new Map(shop.parts);

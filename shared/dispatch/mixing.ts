@@ -14,16 +14,19 @@ import type { Match } from './supply.ts';
 import { hasSlicer } from '../domain/slicing/workstations.ts';
 
 /**
- * How long a printer waits for more models to arrive, and then again for their plate to be sliced. After that it prints
- * its job alone.
+ * How long a printer waits for more 3D models to arrive for a mixed plate, and then again for that plate to
+ * be sliced. After that, it prints its own job alone.
  */
 const WAIT_MS = 2 * MINUTE_MS;
-/** A plate is sliced this long before its start. */
+/** A mixed plate is sliced this long before its planned start. */
 export const AHEAD_MS = 10 * MINUTE_MS;
 
 export const NO_MIX: Mix = { others: [], ms: 0, mg: 0, wanted: null, isAwaited: false };
 
-/** The mix on a plate that is sliced already. Its parts go to its members' jobs in queue order. */
+/**
+ * The other jobs' parts on a mixed plate that is sliced already. The parts go to the plate's jobs in queue
+ * order.
+ */
 function slicedMix({ shop }: Model, { jobState: lead, jobPlate, group }: Fit): Mix {
   const taken = new Map([[lead.job.part, jobPlate.partsPerPlate]]);
   const others = [...group.fits.keys()].flatMap((jobState) => {
@@ -67,9 +70,9 @@ const latestArrival = weakMemo(({ parts, slicings }: Records) => {
 });
 
 /**
- * The limits for filling a plate. One that a person clears must end by the next closing or opening time that the job's
- * own plate allows. With staff from 9:00 to 17:00 and a start at 14:00, a 1 h plate is filled until 17:00, and a 4 h
- * plate until 9:00.
+ * The limits for adding parts to a plate. If a person has to clear the plate, the added parts must not push
+ * its end past the next closing or opening time. With staff from 9:00 to 17:00 and a start at 14:00, a 1 h
+ * plate may grow to end at 17:00, and a 4 h plate to end at 9:00.
  */
 function limitsOf(model: Model, { printer, fit, supplies }: Match, at: number): Omit<Limits, 'bed'> {
   const { staffed } = model;
@@ -87,8 +90,8 @@ function limitsOf(model: Model, { printer, fit, supplies }: Match, at: number): 
 }
 
 /**
- * Chooses what else goes on a match's plate.
- * @param at when the printer chooses, in epoch ms
+ * Chooses which other jobs' parts go on a match's plate.
+ * @param at the time of the round, in epoch ms
  */
 export function mixOf(model: Model, match: Match, at: number): Mix {
   const { shop, now, isOnline = () => true } = model;
@@ -119,7 +122,8 @@ export function mixOf(model: Model, match: Match, at: number): Mix {
     }
   }
   const bed = bedOf(profile, areaFor(shop, profile));
-  // Once a plate has been requested, its members are fixed, and a job that arrives later takes the next plate.
+  // Once a mixed plate has been requested, its jobs are fixed, and a job that arrives later goes on the next
+  // plate.
   const members = request
     ? [lead, ...queue()]
     : fillPlate(lead, queue(), { ...limitsOf(model, match, at), bed });

@@ -71,7 +71,10 @@ export type Need = Readonly<{
 
 /** The state that an order's jobs share. A job without an order gets one of its own. */
 export type OrderState = {
-  /** Whether a copy is printed, printing or booked. Always false for a job without an order. */
+  /**
+   * Whether any of the order's copies is printed, printing or booked. Always false for a job without an
+   * order.
+   */
   isStarted: boolean;
   /** Whether a person has moved one of the order's jobs ahead in the queue. */
   isMoved: boolean;
@@ -92,7 +95,10 @@ export type JobState = {
   /** Whether the job makes parts that nobody has ordered, and nobody has raised its priority. */
   readonly isStock: boolean;
   readonly fits: Fit[];
-  /** The jobs for orders and stock that make the same part, in the order in which they get spares. Empty for any other job. */
+  /**
+   * The jobs for orders and for stock that make the same part, in the sequence in which they get spares.
+   * Empty if this job is for neither.
+   */
   readonly samePartJobs: readonly JobState[];
   /** The parts that no print has been booked for. */
   unbookedParts: number;
@@ -101,8 +107,9 @@ export type JobState = {
 };
 
 /**
- * The printer time that a job needs from one group, and by when. It is valid until one of the job's plates is booked.
- * Times are in working time: staffed hours, plus the part of each night that a printer fills on average.
+ * The printer time that a job needs from one group, and by when. It is valid until one of the job's plates is
+ * booked. Times are in working time (see `workingTime`): staffed hours, plus the part of each night that a
+ * printer spends printing on average.
  */
 export type TimeClaim = Readonly<{
   order: OrderState;
@@ -118,8 +125,8 @@ export type TimeClaim = Readonly<{
 /** How long a job can wait and still be on time, as it was last measured. */
 type Urgency = {
   /**
-   * The job's order will be late: it is `isMissed`, or it yields so that smaller orders are on time. It then has no
-   * slack.
+   * The job's order will be late, either because it `isMissed` or because it gives way so that smaller orders
+   * are on time. The job then has no slack.
    */
   isLate: boolean;
   /** The job's order would be late even if it had the printers to itself. */
@@ -137,7 +144,10 @@ type NextPlate = {
   jobPlate: JobPlate;
   /** The print time, including the ejection. */
   ms: number;
-  /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
+  /**
+   * Whether the print ejects its parts, provided that the printer has ejections left. Only automatic starts
+   * do.
+   */
   ejects: boolean;
   needs: readonly Need[];
 };
@@ -152,11 +162,16 @@ export type Fit = Readonly<{
   choices: readonly JobPlate[];
 }> &
   NextPlate & {
-    /** Null until the group is first measured. */
+    /**
+     * The printer time that the job needs, and its slack. Null until `measureSlack` first runs for the group.
+     */
     claim: TimeClaim | null;
     /** Whether the waiting parts have changed since `claim` was made. */
     isChanged: boolean;
-    /** Whether the filament that other jobs leave is too little for the plate. Null until a round needs to know. */
+    /**
+     * Whether too little filament is left for the plate once other jobs have had theirs. Null until a round
+     * needs to know.
+     */
     lacksFilament: boolean | null;
   };
 
@@ -181,8 +196,8 @@ export type Group = Readonly<{
 }> & { measured: Measurement };
 
 /**
- * The start time for which a group's claims were measured, how many of its jobs have changed since, and the least slack
- * among the jobs that can be on time.
+ * The last run of `measureSlack` for a group: the start time that it assumed, how many jobs have changed
+ * since, and the least slack among the jobs that can be on time.
  */
 export type Measurement = { readonly at: number; changes: number } & Pick<
   Urgency,
@@ -197,7 +212,7 @@ export type Mix = Readonly<{
   /** The time and the filament that they add to the job's own plate. */
   ms: number;
   mg: number;
-  /** The mixed plate that the leader still has to have sliced, if any. */
+  /** The mixed plate that the leader should request from a slicer, if any. */
   wanted: WantedMix | null;
   /** Whether the printer should wait, because the plate is not sliced yet or more models are about to arrive for it. */
   isAwaited: boolean;
@@ -206,20 +221,20 @@ export type Mix = Readonly<{
 export type PrinterState = Availability & {
   readonly printer: Printer;
   readonly group: Group;
-  /** The spools that can be trusted to be in their slots. */
+  /** The spool in each slot. Undefined if the slot is empty, or it is not certain what it holds. */
   readonly slots: (SpoolState | undefined)[];
   /** The slots as they are before anything is booked. */
   readonly initialSlots: readonly SlotState[];
   busyUntil: number;
   /** Whether the printer's last print was chosen because its job had waited too long. */
   tookOldestJob: boolean;
-  /** The job of the printer's last print, if that stopped early and a person has asked for a retry. */
+  /** The job to print again because the printer's last print of it stopped early. See `jobToRetry`. */
   retryJob: Id | null;
   /** The job that the printer is printing, or has just printed. */
   lastJob: Id | null;
-  /** The other jobs that get parts from the print that was booked last. */
+  /** The other jobs that get parts from the printer's most recently booked print. */
   sharedWith: readonly Id[];
-  /** The other jobs' parts on the plate of that print. */
+  /** The other jobs' parts on that print's plate, if it is a mixed plate. */
   mix: Mix;
 };
 
@@ -250,8 +265,8 @@ export function nextPlate(
 }
 
 /**
- * Reduces a job's unbooked parts, as starting their print will in the records.
- * @param job the job's record with the colours that this print fixes
+ * Takes `parts` off a job's unbooked parts, as starting their print will do in the records.
+ * @param job the job's record, with any open colour set to the one that this print uses
  */
 export function takeParts(model: Model, jobState: JobState, parts: number, job: Job): void {
   for (const fit of jobState.fits) addDemand(fit, -copiesOn(fit));

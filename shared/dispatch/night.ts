@@ -4,9 +4,9 @@ import { addWorkload, type Fit, noWorkload, type PrinterState, type SpoolState }
 import { demandMs, spoolsFeeding, type Supply } from './supply.ts';
 
 /**
- * How long the printer can go on after a print, with the loaded filament and the ejections that it has left. The last
- * print need not eject. If 20 copies of 1 h wait but only 5 plates are left, it is 5 h, and `isCapped` says that the
- * ejections were the limit.
+ * How long the printer can go on after a print, with the loaded filament and the ejections that it has left.
+ * The last print need not eject. If 20 copies of 1 h wait but only 5 plates are left, `ms` is 5 h, and
+ * `isCapped` says that the ejections were the limit.
  */
 export function followingWork(printer: PrinterState, fit: Fit, supplies: readonly Supply[]) {
   const spools = spoolsAfterLoading(printer, supplies);
@@ -33,8 +33,8 @@ export function followingWork(printer: PrinterState, fit: Fit, supplies: readonl
 }
 
 /**
- * The spools in the printer once the print's own are loaded. If slots run out, the spools with the least waiting work
- * come out.
+ * The spools in the printer once those for this print are loaded. If slots run out, the spools with the least
+ * waiting work are removed.
  */
 function spoolsAfterLoading(printer: PrinterState, supplies: readonly Supply[]): SpoolState[] {
   const spools = supplies.map(({ spool }) => spool);
@@ -58,7 +58,7 @@ function workFor({ group }: PrinterState, spool: SpoolState) {
   return { ejecting, other };
 }
 
-/** The number of equal printers that have the same filament. */
+/** How many other printers of the group are in service and have the same filament loaded. */
 const printersWithSameFilament = (printer: PrinterState, { filament }: SpoolState) =>
   printer.group.printers.filter(
     (other) =>

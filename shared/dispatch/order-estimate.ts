@@ -46,11 +46,16 @@ export type OrderEstimate = Readonly<{
   outlook: OrderOutlook;
   /** The parts that saving it would take from stock. */
   fromStock: number;
-  /** What the shop would lack only because of this order, for its own jobs or for others. */
+  /**
+   * The filament that the shop would lack only because of this order, whether for the order's jobs or for
+   * others.
+   */
   toBuy: readonly Shortfall[];
   /** The outlook if the filament that the order waits for arrived now. Null if it waits for none. */
   onceSupplied: OrderOutlook | null;
-  /** The plates that would make it finish sooner, once it has its filament. */
+  /**
+   * The printer models for which slicing the parts would finish the order sooner, once it has its filament.
+   */
   missingPlates: MissingPlates | null;
   /** The orders and jobs that this order would make late, now or once its filament arrives. Earliest due date first. */
   makesLate: readonly Delay[];
@@ -77,8 +82,8 @@ class TrialShop extends ShopOverlay {
 }
 
 /**
- * Adds the cost, which the planning thread cannot: parts from stock cost what their prints did, and it has no archived
- * prints.
+ * Adds the cost to an estimate. The planning thread cannot do that, because parts from stock cost what their
+ * prints did, and the thread has no archived prints.
  * @param base the shop that the trial started from, with its archives
  */
 export function priceTrial(base: State, trial: Trial): Estimated {
@@ -89,7 +94,10 @@ export function priceTrial(base: State, trial: Trial): Estimated {
   return { ...estimate, summary: summariseOrder(shop, estimate.order) };
 }
 
-/** A quote is estimated as if it were accepted now. Changes nothing, and yields often so that the caller can run it in time slices. */
+/**
+ * Estimates an order as if it were saved now, or a quote as if it were accepted now. It changes nothing, and
+ * yields often so that the caller can run it in time slices.
+ */
 export function* estimateOrder(input: EstimateInput, change: OrderChange): Generator<undefined, Trial> {
   const shop = new TrialShop(input.shop);
   const answer = yield* run(shop, change, input);

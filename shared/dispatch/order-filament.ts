@@ -1,4 +1,4 @@
-/** The filament that an order makes the shop buy. */
+/** The filament that the shop would have to buy for an order. */
 import type { CommandInput } from '../domain/commands.ts';
 import { isHex, materialFamily, normalizeColour } from '../domain/filaments/matching.ts';
 import { type Shortage, shortagesOf } from '../domain/spools/stock.ts';
@@ -8,7 +8,7 @@ import { MG_PER_KG } from '../domain/prints/prices.ts';
 import type { Id } from '../domain/text.ts';
 import type { Forecast } from './forecast.ts';
 
-/** The most that one `spool.create` adds. */
+/** The most spools that one `spool.create` adds. */
 const MAX_SPOOLS = 500;
 
 const kindOf = ({ material, colour }: Shortfall) =>
@@ -17,8 +17,9 @@ const kindOf = ({ material, colour }: Shortfall) =>
 const jobsOf = ({ jobs }: Shop, order: Id) => [...jobs.values()].filter((job) => job.order === order);
 
 /**
- * Lists the filament that the shop lacks. The allocation only adds up grams, so it misses a 600 g plate that neither of
- * two 400 g spools can print, and reports a shortage where a lighter plate would do. The forecast corrects both.
+ * Lists the filament that the shop lacks. The allocation only adds up grams, so it misses a 600 g plate that
+ * neither of two 400 g spools can print, and it reports a shortage where a lighter plate would do. The
+ * forecast's obstacles are used to correct both errors.
  */
 export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs']): readonly Shortage[] {
   const shortages = shortagesOf(shop).filter(({ jobs }) => jobs.some((id) => forecast.get(id)?.obstacle));
@@ -43,9 +44,9 @@ export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs'])
 }
 
 /**
- * The shortages that the order causes. If the shop is 200 g short without it and 500 g with it, that is 300 g. It
- * includes filament that the order takes from other jobs.
- * @param shortages with the order
+ * The shortages that the order causes. If the shop is 200 g short without the order and 500 g short with it,
+ * the result is 300 g. That includes filament that the order takes from other jobs.
+ * @param shortages the shop's shortages with the order saved
  */
 export function shortagesCausedBy(order: Id, before: Shop, shortages: readonly Shortage[]): Shortfall[] {
   if (shortages.length === 0) return [];
@@ -64,8 +65,8 @@ export function shortagesCausedBy(order: Id, before: Shop, shortages: readonly S
 }
 
 /**
- * Returns the commands that add full spools for the order's own shortages. They also supply the other jobs that wait
- * for those materials, since those may come first.
+ * Returns the commands that add enough full spools to end the order's shortages. They also cover other jobs'
+ * shortages of the same materials, since those jobs may be ahead in the queue.
  */
 export function purchasesFor(order: Id, shop: Shop, shortages: readonly Shortage[]): CommandInput[] {
   const own = shortages.filter(({ jobs }) => jobs.some((id) => shop.jobs.get(id)?.order === order));

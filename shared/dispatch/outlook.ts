@@ -19,7 +19,10 @@ import { printerWait } from './waits.ts';
 /** A job that cannot print counts as late this long before it is due. */
 export const AT_RISK_MS = 3 * DAY_MS;
 
-/** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
+/**
+ * Why the forecast could not plan all of a job's copies. Only `beyond`, which means after the forecast's end,
+ * needs nobody to act.
+ */
 export type Obstacle = Readonly<
   | { code: 'beyond'; horizon: number }
   | { code: 'held' | 'unapproved' | 'paused' | 'controlOff' | 'clock' | 'superseded' }
@@ -28,9 +31,12 @@ export type Obstacle = Readonly<
   | { code: 'blocked'; printer: Id | null; blockers: readonly Blocker[] }
 >;
 
-/** Times are epoch milliseconds. */
+/** A job's forecast. Times are epoch milliseconds. */
 export type Outlook = Readonly<{
-  /** When the job's last copy ends or, for an order or for stock, is cleared. Null if there is an obstacle, or a copy has no print time. */
+  /**
+   * When the job's last copy ends or, if the job is for an order or for stock, is taken off the printer. Null
+   * if there is an obstacle, or a copy has no print time.
+   */
   finishAt: number | null;
   /** Whether `finishAt` depends on a print whose end is a guess, such as a paused one. */
   approximate: boolean;
@@ -54,7 +60,7 @@ export type Booking = Readonly<{
   printer: Id;
   startAt: number;
   endAt: number;
-  /** When its parts leave the printer, from when on they count for an order or for stock. */
+  /** When the parts come off the printer. Only then do they count for an order or for stock. */
   collectAt: number;
   running: boolean;
   estimated: boolean;
@@ -64,7 +70,7 @@ export type Booking = Readonly<{
   changesSpool: boolean;
 }>;
 
-/** How the forecast ended. */
+/** The state in which the simulation stopped. `horizon` is the time that it reached. */
 export type Ending = Readonly<{
   horizon: number;
   inService: ReadonlySet<PrinterState>;
@@ -72,7 +78,10 @@ export type Ending = Readonly<{
   idle: ReadonlySet<PrinterState>;
 }>;
 
-/** @param model after the forecast has booked its prints */
+/**
+ * Returns a job's outlook.
+ * @param model the model after the forecast has booked its prints
+ */
 export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], ending: Ending): Outlook {
   const unplanned = model.jobs.get(job.id)?.unbookedParts ?? waitingCopies(job);
   const obstacle = unplanned > 0 ? obstacleOf(model, job, ending) : null;
@@ -161,15 +170,16 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
   const fit = jobState && free.group.fits.get(jobState);
   const unmet =
     fit && facts.keepsSpools ? fit.needs.flatMap((need) => unmetNeed(need, copiesOn(fit), canPrint)) : [];
-  // Preflight judges today's stock, whereas the forecast judges what the other jobs leave of it.
+  // Preflight looks at today's stock and may find no blocker. The forecast knows what the other jobs leave of
+  // that stock.
   return unmet.length > 0 && blockers.length === 0
     ? { code: 'blocked', printer: null, blockers: unmet }
     : blocked(job.printer, blockers, { code: 'noSpool' });
 }
 
 /**
- * Why the forecast found no spool for a need: none has enough left, or all are in printers that cannot print. Otherwise
- * empty.
+ * Why the forecast found no spool for a need: none has enough left, or all are in printers that cannot print.
+ * Empty if neither is the case.
  */
 function unmetNeed(
   { suitableSpools, mg, sample }: Need,

@@ -22,13 +22,19 @@ import { compareNatural } from '../lib/strings.ts';
 import type { Forecast } from './forecast.ts';
 import type { PlanInput } from './model.ts';
 
-/** The most JSON for the prints, and for each list of printer names. These keep the page's first load below 50 kB. */
+/**
+ * The most bytes of JSON for the prints, and for each list of printer names. These keep the page's first load
+ * below 50 kB.
+ */
 const PRINTS_BYTES = 30_000;
 const NAMES_BYTES = 4_000;
 
 type Input = Pick<PlanInput, 'statuses'> &
   Readonly<{
-    /** The whole shop. Only what concerns a model, an archived order or a printer's use is taken from it. */
+    /**
+     * The whole shop. It is read only for a model's slicing state, for archived orders and for which printers
+     * are in use.
+     */
     shop: State;
     /** The shop as the submitter sees it. */
     own: Shop;
@@ -36,8 +42,8 @@ type Input = Pick<PlanInput, 'statuses'> &
   }>;
 
 /**
- * The stage of a finished job. Its parts are collected when its order ships them, and count as cancelled if the order
- * is cancelled first.
+ * The stage of a finished job. If the job has an order, it is `collected` once the order has shipped its
+ * parts, and `cancelled` if the order was cancelled first.
  */
 function stageOfDone(shop: State, job: Job): Stage {
   const order = job.order === null ? undefined : liveOrArchived(shop, 'orders', job.order);
@@ -51,7 +57,10 @@ function stageOfDone(shop: State, job: Job): Stage {
   return order.state === 'cancelled' ? 'cancelled' : 'ready';
 }
 
-/** @param print its finished print that has yet to be cleared, if any */
+/**
+ * The stage of a job.
+ * @param print the job's finished print that is still on its printer, if any
+ */
 function stageOf(shop: State, job: Job, print: Print | undefined): Stage {
   if (isHandedOver(job)) return 'collected';
   if (print && job.status !== 'Cancelled' && job.running + waitingCopies(job) === 0) return 'onPrinter';

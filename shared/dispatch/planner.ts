@@ -15,7 +15,10 @@ import type { Booked, Schedule } from './schedule.ts';
 /** How long a printer that has cleared its own plate waits for a spool change. */
 const SPOOL_WAIT_MS = 0.75 * HOUR_MS;
 
-/** `after` is the print that the plate's confirmation follows. */
+/**
+ * A print to start. `after` is the printer's last print, so that the start is refused if the printer has
+ * printed since.
+ */
 type Start = Readonly<{ job: Id; printer: Id; after: Id | null; decision: Decision }>;
 
 export type FirstRound = Readonly<{
@@ -59,9 +62,10 @@ export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: numbe
 }
 
 /**
- * Maps each printer that is held for a spool change to the time at which it goes on anyway. A self-clearing printer
- * would otherwise never stand still for a change. If its print ended at 14:00, it waits until 14:45, or until closing
- * time if that is sooner. A person's confirmation ends the wait.
+ * Finds the self-clearing printers that should pause for a spool change, and maps each to the time at which
+ * it goes on anyway. Without the pause, such a printer would start its next print before anyone could change
+ * the spool. If its print ended at 14:00, it waits until 14:45, or until closing time if that is sooner. A
+ * person's confirmation of the plate ends the wait.
  */
 function* heldForSpoolChange(model: Model): Generator<undefined, ReadonlyMap<Id, number>> {
   const { shop, staffed, now } = model;
@@ -88,7 +92,10 @@ function* heldForSpoolChange(model: Model): Generator<undefined, ReadonlyMap<Id,
   return waiting;
 }
 
-/** Books what automatic printers start now, or as soon as the shop's delay is over, from the spools that they hold. */
+/**
+ * Books the prints that automatic printers can start with their loaded spools, now or as soon as quiet hours
+ * or staggering allow.
+ */
 export function* startNow(schedule: Schedule): Generator<undefined, FirstRound & Delays> {
   const { model } = schedule;
   const { now, settings } = model;
@@ -100,7 +107,8 @@ export function* startNow(schedule: Schedule): Generator<undefined, FirstRound &
   const chosen: Readonly<{ booked: Booked; decision: Decision; score: number }>[] = [];
   yield* round.assign(ready, (match) => {
     const job = match.fit.jobState.job.id;
-    // A job's first copy fixes its colour, so no later copy may outscore it and start first.
+    // Starts are sorted by score below. A job's first copy decides the colour of the others, so no later copy
+    // may score higher and start before it.
     const limit = chosen.findLast(({ booked }) => booked.job.id === job)?.score ?? Infinity;
     const decision = round.explain(match);
     chosen.push({

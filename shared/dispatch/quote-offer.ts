@@ -1,4 +1,4 @@
-/** Fills in what a quote leaves open, from its estimate. */
+/** Uses a quote's estimate to fill in the prices and the lead time that a person left empty. */
 import type { Order } from '../domain/orders/schema.ts';
 import { DAY_MS } from '../lib/time.ts';
 import type { TimedEstimate } from './answers.ts';
@@ -12,8 +12,8 @@ export const finishOf = ({ outlook, onceSupplied }: OrderEstimate): number | nul
   (onceSupplied ?? outlook).finishAt;
 
 /**
- * Gives each line without a price the suggested one, and a quote without a date a lead time. Work of 4 days is offered
- * in 7 if the shop usually takes 7, and work of 10 days in 10.
+ * Gives each line without a price the suggested one, and a quote without a date a lead time. If the shop
+ * usually takes 7 days, work of 4 days gets a lead time of 7, and work of 10 days gets 10.
  * @param now epoch milliseconds
  */
 export function offerOf(quote: Order, estimate: OrderEstimate, now: number, usualDays: number): Order {
@@ -34,7 +34,10 @@ export function offerOf(quote: Order, estimate: OrderEstimate, now: number, usua
 type NewQuote = Pick<Order, 'dueAt' | 'leadDays'> &
   Readonly<{ lines: readonly Readonly<{ priceCents: number | null }>[] }>;
 
-/** Fills in only what the estimate is sure of: the lead time if the finish is known, and the prices if every cost is. */
+/**
+ * Like `offerOf`, but fills in the lead time only if the finish is known, and the prices only if every cost
+ * is known.
+ */
 export function withFirmOffer<Q extends NewQuote>(
   quote: Q,
   timed: TimedEstimate | null,

@@ -36,8 +36,8 @@ import { sumBy } from '../lib/arrays.ts';
  * What a round may choose:
  * - `start`: only prints that `job.dispatch` would accept now.
  * - `prepare`: also prints that could start now after a spool change.
- * - `predict`: like `prepare`, for a later time, so it trusts the model instead of preflight. Outside staffed hours, it
- * plans no spool change on a printer that has cleared its own plate.
+ * - `predict`: like `prepare`, for a later time, so it relies on the planner's model instead of running
+ *   preflight. Outside staffed hours, it plans no spool change on a printer that has cleared its own plate.
  */
 type Mode = 'start' | 'prepare' | 'predict';
 
@@ -63,9 +63,9 @@ export class Round {
   }
 
   /**
-   * Pairs printers with jobs. If printer A likes a job best (5 points) but the job scores higher on B (8 points), B
-   * chooses first, and A then chooses from what is left.
-   * @param accept called with each match, which it must `book`
+   * Pairs printers with jobs. If printer A likes a job best (5 points) but the job scores higher on B (8
+   * points), B chooses first, and A then chooses from what is left.
+   * @param accept called with each match, which the callback must `book`
    */
   *assign(printers: Iterable<PrinterState>, accept: (match: Match) => void): Generator<undefined, void> {
     const free = new Set(printers);
@@ -97,7 +97,10 @@ export class Round {
     return supplies.some(({ spool }) => isNearlyEmpty(spool)) ? 'usesUpSpool' : 'due';
   }
 
-  /** What would keep an automatic printer from starting the match, once it is ready and loaded. Call it before `book`. */
+  /**
+   * What would still keep an automatic printer from starting the match after it is ready and its spools are
+   * loaded. Call this before `book`.
+   */
   lacks(match: Match): readonly Blocker[] {
     const { fit, supplies } = match;
     if (!fit.automatic || this.#mode === 'start') return [];
@@ -144,7 +147,9 @@ export class Round {
     return loads;
   }
 
-  /** Returns the job with the colours that starting the copy will fix. */
+  /**
+   * Returns the job with its open colours set to those of this copy's spools, as starting the copy will do.
+   */
   #withColours({ printer: { printer }, fit: { jobState, jobPlate }, supplies }: Match): Job {
     const { facts } = this.#model;
     const { job } = jobState;
@@ -209,7 +214,10 @@ export class Round {
     return match;
   }
 
-  /** Returns the match if it is possible and better than `best`. The costly checks come last. */
+  /**
+   * Returns the match of this printer and job if it is possible and scores higher than `best`, or else null.
+   * The costly checks come last.
+   */
   #tryMatch(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
     const toBeat = best?.score ?? -Infinity;
     let score = this.#scorer.basePoints(fit, printer);
@@ -223,7 +231,8 @@ export class Round {
     score += this.#scorer.timingPoints(fit, printer);
     if (score + POINTS.usesUpSpool <= toBeat) return null;
     const match = this.#matchWithSpools(printer, fit, score, toBeat, isPersonThere ? 'any' : 'loaded');
-    // The loaded spool may be enough for this print, but not for the night.
+    // The loaded spool may be enough for this print but not for the whole night, so a spare spool is tried
+    // too.
     const mayRefill = isPersonThere && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
     if (!mayRefill || !this.#scorer.beginsNight(fit, printer)) return match;
     return this.#matchWithSpools(printer, fit, score, match?.score ?? toBeat, 'spare') ?? match;
@@ -289,9 +298,10 @@ export class Round {
   }
 
   /**
-   * Whether a print for stock would keep a printer or a spool from other work. If nobody is in until 9:00, a print from
-   * 20:00 to 23:00 delays nothing.
-   * @param isUnaided whether this round allows no spool change, so that jobs which need one have not been considered
+   * Whether a print for stock would keep a printer or a spool from other work. If nobody is in until 9:00, a
+   * print from 20:00 to 23:00 delays nothing.
+   * @param isUnaided whether this round allows no spool change, so that jobs which need one have not been
+   * considered
    */
   #delaysOtherWork({ printer, fit, supplies }: Match, isUnaided: boolean): boolean {
     const { staffed, printers } = this.#model;
@@ -332,8 +342,8 @@ export class Round {
   }
 
   /**
-   * Whether other jobs have been promised the filament. Only a `predict` round asks, since preflight checks this for
-   * the others.
+   * Whether the filament for the plate is allocated to other jobs. Only a `predict` round checks this here,
+   * since the other rounds run preflight.
    */
   #lacksFilament(fit: Fit): boolean {
     if (this.#mode !== 'predict') return false;

@@ -56,7 +56,10 @@ export type NextJob = Readonly<{
   chosen: readonly Choice[];
   /** What else keeps an automatic printer from starting it, once the printer is ready and those spools are loaded. */
   lacks: readonly Blocker[];
-  /** Why it was chosen, if it can start as soon as its printer is ready. Only then may a plate's button name it. */
+  /**
+   * Why the job was chosen. Null unless it can start as soon as the printer is ready, and only then may the
+   * button that confirms the plate name the job.
+   */
   decision: Decision | null;
   otherColour: boolean;
 }>;
@@ -107,7 +110,7 @@ export class Schedule {
   #printCount = 0;
   #reachedAt: number;
 
-  /** @param opensAt no automatic printer starts before this */
+  /** @param opensAt the earliest time for an automatic start, such as the end of quiet hours */
   constructor(model: Model, opensAt: number) {
     const { settings, now } = model;
     this.model = model;
@@ -129,7 +132,7 @@ export class Schedule {
     }
   }
 
-  /** How far the schedule reaches. */
+  /** The time up to which prints have been planned. */
   get reachedAt(): number {
     return this.#reachedAt;
   }
@@ -146,7 +149,7 @@ export class Schedule {
     this.#setFreeAt(state, resumesAt(this.model, state));
   }
 
-  /** Takes a match's parts and filament. `place` then gives it its time. */
+  /** Reserves a match's parts and filament in the model. `place` then puts the print on the timeline. */
   book(round: Round, match: Match, decision: Decision | null = null): Booked {
     const { printer: state, fit, supplies } = match;
     const { automatic, jobPlate, ms: plateMs, ejects } = fit;
@@ -155,8 +158,8 @@ export class Schedule {
     const { remainingEjections, printer } = state;
     const isNext = this.#undecided.delete(state);
     const lacks = isNext ? round.lacks(match) : [];
-    // The printer waits if a plate of the right size is being sliced, so that an order for 1 does not print an old
-    // plate of 100.
+    // If a plate with the right quantity is being sliced, the printer waits for it, so that an order for 1
+    // does not print an old plate of 100.
     const isResliced =
       decision !== null &&
       !jobPlate.member &&
@@ -236,22 +239,23 @@ export class Schedule {
     this.idle.add(state);
   }
 
-  /** Plays rounds until each printer has chosen its next job, or `prints` more have been planned. */
+  /** Runs rounds until each printer has chosen its next job, or `prints` more have been planned. */
   *untilDecided(prints: number): Generator<undefined, void> {
     const limit = this.#printCount + prints;
     yield* this.#play(() => this.#undecided.size === 0 || this.#printCount >= limit);
   }
 
-  /** Plays rounds up to the horizon, or until `prints` have been planned in all. */
+  /** Runs rounds up to the horizon, or until `prints` have been planned in all. */
   *untilHorizon(prints: number): Generator<undefined, void> {
     yield* this.#play(() => this.#printCount >= prints);
   }
 
-  /** Plays a round whenever printers become free. */
+  /** Runs a round whenever printers become free. */
   *#play(isDone: () => boolean): Generator<undefined, void> {
     const { model } = this;
     const horizon = model.now + HORIZON_MS;
-    // From here on, a spool may leave a printer whose present print has ended.
+    // A running print has kept its spools until now. In later rounds, they may move to another printer once
+    // it has ended.
     for (const state of model.printers)
       if (state.busyUntil === Infinity)
         state.busyUntil = this.timelines.get(state.printer.id)?.[0]?.endAt ?? -Infinity;
@@ -294,7 +298,7 @@ export class Schedule {
   }
 }
 
-/** When a printer can start the first print that dispatch does not start now. */
+/** When a printer that got no print in the first round can next start one. */
 function resumesAt(model: Model, { printer, freeAt }: PrinterState): number {
   const { now, staffed } = model;
   if (hasPrint(printer) && (!isAutomatic(printer) || lastingWaits(model, printer).length === 0))

@@ -16,12 +16,14 @@ export const POINTS = {
   waited: 100_000,
   /** For each step of priority. No due date outweighs it. */
   priority: 1_000,
-  /** The job has to start now. */
+  /** For a job that has to start now to be on time. */
   urgent: 60,
-  /** The job's printers have no time for anything but the jobs that are due. */
+  /** For a job whose printers have no time for anything but the jobs that are due. */
   crowded: 40,
   dueSoon: 14,
-  /** The least that a late job gets. It yields to urgent jobs, but not to jobs that have time. */
+  /**
+   * The least that a late job gets. That ranks it below urgent jobs, but above jobs that have time to spare.
+   */
   late: 15,
   startedOrder: 6,
   /** The difference between the first job in the queue and the last. */
@@ -32,18 +34,27 @@ export const POINTS = {
   otherColour: 8,
   usesUpSpool: 1.5,
   spoolChange: 20,
-  /** Taken off `spoolChange` if the spool has a day's work ahead of it. */
+  /** Taken off `spoolChange` if a day's work is waiting for the new spool. */
   lastingChange: 12,
-  /** Replaces `spoolChange` before a self-clearing printer's night. The printer's idle hours are counted separately. */
+  /**
+   * Replaces `spoolChange` for a self-clearing printer's last print before the night. `nightCost` counts its
+   * idle hours separately.
+   */
   nightChange: 8,
   /** The cost of starting an ejecting print while staff are in, since that time could go to prints that need a person. */
   ejectsByDay: 3,
-  /** An automatic printer is free for a manual start only when it has nothing else to do. */
+  /**
+   * So low that an automatic printer gets a job that needs a manual start only when it has nothing else to
+   * do.
+   */
   manual: -1_000_000,
   stock: -2_000_000,
 } as const;
 
-/** The slack at which each kind of points begins, and is given in full. A slack of 25 h earns half of `dueSoon`. */
+/**
+ * Each kind of points grows from none at a slack of `from` to its full value at `to`. A slack of 25 h earns
+ * half of `dueSoon`.
+ */
 const SLACK_MS = {
   urgent: { from: 8 * HOUR_MS, to: -10 * HOUR_MS },
   crowded: { from: 10 * HOUR_MS, to: 0 },
@@ -51,8 +62,8 @@ const SLACK_MS = {
 } as const;
 
 /**
- * An idle hour costs this many times more on a self-clearing printer, which could have printed. Its `urgent` points are
- * scaled to match.
+ * An idle hour costs 4 times as much on a self-clearing printer, which could have gone on printing. Its
+ * `urgent` points are scaled to match.
  */
 const SELF_CLEARING_WEIGHT = 4;
 const MAX_WAIT_MS = 7 * DAY_MS;
@@ -110,7 +121,8 @@ export class Scorer {
     if (isRetry(fit, printer)) return POINTS.again;
     if (this.#hasWaitedTooLong(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR_MS;
     const points = priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
-    // A moved order gets the same points as a started one, so that the started one does not overtake it.
+    // An order that a person has moved ahead gets the same points as a started order, so that no started
+    // order overtakes it.
     return order.isStarted || order.isMoved ? points + POINTS.startedOrder : points;
   }
 
@@ -169,8 +181,8 @@ export class Scorer {
   }
 
   /**
-   * The cost of an ejecting print. It is higher for a long job that a printer without ejection could fill its night
-   * with.
+   * The cost of an ejecting print. It is higher for a long job that a printer without ejection could run
+   * overnight instead.
    */
   #ejectionCost({ ms, jobState }: Fit): number {
     const neededMs = jobState.fits.every(({ ejects }) => ejects) ? 0 : Math.min(ms, NIGHT_MS);
@@ -205,8 +217,9 @@ const slackPoints = (printer: PrinterState, ownSlackMs: number, sharedSlackMs: n
   POINTS.dueSoon * ramp(SLACK_MS.dueSoon, Math.min(ownSlackMs, sharedSlackMs));
 
 /**
- * A job that is late in any case goes before every job that can wait for its plate, and after those that cannot. An
- * overdue print of 15 minutes beats one that is due in five hours, but not one that is due in 20 minutes.
+ * The points for a job that will be late in any case. It goes before the jobs that can afford to wait while
+ * its plate prints, and after those that cannot. An overdue print of 15 minutes beats one that is due in five
+ * hours, but not one that is due in 20 minutes.
  */
 function overduePoints(fit: Fit, printer: PrinterState): number {
   const { ownSlackMs, sharedSlackMs } = fit.group.measured;

@@ -18,12 +18,13 @@ function madeBy({ fit, supplies }: Match): MadeOf {
 }
 
 /**
- * Whether a job can use a plate's spares. An order for 5 in any one colour does not take 3 red spares, which would fix
- * its colour.
- * @param coversAll whether the spares are all that the job still needs
+ * Whether a job can use a plate's spares. An order for 5 that may have any colour, as long as all 5 match,
+ * does not take 3 red spares, because the other 2 would then have to be red.
+ * @param coversAll whether there are enough spares for all that the job still needs
  */
 function suits({ materials, anyColour, order }: Job, made: MadeOf, coversAll: boolean): boolean {
-  // A job with an assigned spool does not require its colour, but its order still does.
+  // Assigning a spool turns off a job's `colourRequired`, but spares for its order must still have the
+  // ordered colour.
   const wanted = materials.map((entry) =>
     entry.spool === null || anyColour ? entry : { ...entry, colourRequired: true },
   );
@@ -33,9 +34,9 @@ function suits({ materials, anyColour, order }: Job, made: MadeOf, coversAll: bo
 }
 
 /**
- * Shares out a plate's parts. Of a plate of 24 for an order of 6, the next order can take 10 and the job for stock the
- * last 8. Orders come first even on a plate that is printed for stock.
- * @param job the job's record with the colours that this print fixes
+ * Shares out a plate's parts. Of a plate of 24 for an order of 6, the next order can take 10 and the job for
+ * stock the last 8. Orders come first even on a plate that is printed for stock.
+ * @param job the job's record, with any open colour set to the one that this print uses
  * @returns the other jobs that get parts
  */
 export function sharePlate(model: Model, match: Match, job: Job): Id[] {

@@ -1,12 +1,15 @@
 /**
- * Keeps a long queue cheap to plan after the first round. Jobs that need the same filament for about as long are of one
- * kind. They differ mainly in their base points, so a printer compares only the best few of each kind.
- * See docs/development/printing.md#dispatch.
+ * Keeps a long queue cheap to plan after the first round. Jobs with the same filament and about the same
+ * print time are of one kind. They differ mainly in their base points, so a printer compares only the best
+ * few of each kind. See docs/development/printing.md#dispatch.
  */
 import { getOrAdd } from '../lib/maps.ts';
 import type { Fit, Measurement, Need, PrinterState, SuitableSpools } from './model.ts';
 
-/** A shortlist's length is shared among the kinds: 8 kinds get 8 jobs each, and 50 kinds the minimum of 2 each. */
+/**
+ * A shortlist's length is divided among the kinds: 8 kinds get 8 jobs each, and 50 kinds get the minimum of 2
+ * each.
+ */
 const LENGTH = 64;
 const MIN_PER_KIND = 2;
 /** The print times of one kind differ by at most this factor. */
@@ -18,7 +21,7 @@ type Ranking = readonly (readonly Fit[])[];
 export class Shortlists {
   /** A ranking is kept until its group's slack is measured again. There is one for each value of `tookOldestJob`. */
   readonly #rankings = new WeakMap<Measurement, Map<boolean, Ranking>>();
-  /** Keyed by a fit's `needs`, which are replaced whenever its plate changes. */
+  /** Caches each fit's kind. The key is its `needs`, which are replaced whenever its plate changes. */
   readonly #kinds = new Map<readonly Need[], string>();
   readonly #filamentIds = new Map<SuitableSpools, number>();
 
@@ -55,8 +58,8 @@ export class Shortlists {
 }
 
 /**
- * The best few jobs of each kind. A job that was booked after the ranking may have lost points, so it does not count
- * towards the few.
+ * The best few jobs of each kind. A job that has had a print booked since the ranking may have lost points,
+ * so it is included without using up a place.
  */
 export function shortlistOf(ranking: Ranking): Fit[] {
   const perKind = Math.max(MIN_PER_KIND, LENGTH / ranking.length);

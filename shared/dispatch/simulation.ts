@@ -1,7 +1,7 @@
 /**
- * The one simulation that says what starts where and when, and why not. Each function runs it from the start and stops
- * at another point, so their answers agree. All yield often, so that the caller can run them in time slices.
- * See docs/development/printing.md#dispatch.
+ * The one simulation that says what starts where and when, and why not. Each function here runs it from the
+ * start and only stops at a different point, so their answers agree. All yield often, so that the caller can
+ * run them in time slices. See docs/development/printing.md#dispatch.
  */
 import { type Agenda, prepare, type Tasks } from './agenda.ts';
 import { buildModel } from './build-model.ts';
@@ -26,7 +26,10 @@ function* begin(input: PlanInput | Model) {
   return { schedule, round: yield* startNow(schedule) };
 }
 
-/** What starts now. The leader runs it itself, so that printers go on when the planning thread does not. */
+/**
+ * What starts now. The leader runs this on its own thread, so that prints still start if the planning thread
+ * dies.
+ */
 export function* firstRound(input: PlanInput): Generator<undefined, FirstRound> {
   const { starts, wakes, mixes, awaitsPlate } = (yield* begin(input)).round;
   return { starts, wakes, mixes, awaitsPlate };
@@ -65,7 +68,10 @@ export function* firstStage(
   return { agenda, schedule };
 }
 
-/** Goes on for up to 14 days. It assumes that people follow the agenda in staffed hours. */
+/**
+ * Continues the first stage's schedule for up to 14 days. It assumes that people follow the agenda in staffed
+ * hours.
+ */
 export function* secondStage(schedule: Schedule): Generator<undefined, Forecast> {
   yield* schedule.untilHorizon(MAX_PRINTS);
   return yield* forecastOf(schedule);

@@ -7,15 +7,17 @@ import type { Need, PrinterState, SuitableSpools, SpoolState } from './model.ts'
 import { changeCost } from './score.ts';
 import { demandMs, hasUnlinkedSlot, isUsable, reportedSlot, type Supply } from './supply.ts';
 
-/** An instance is valid only until the next print is booked. */
+/**
+ * The spools that could be loaded into one printer. An instance is valid only until the next print is booked.
+ */
 export class SpareSpools {
   readonly #printer: PrinterState;
   readonly #at: number;
   readonly #hasUnlinkedSlot: boolean;
   readonly #costs = new Map<SuitableSpools, number>();
-  /** By the slots that can feed the need. */
+  /** Caches `isReported`, by a need's spools and then by the slots that can feed it. */
   readonly #reported = new Map<SuitableSpools, Map<string, boolean>>();
-  /** The least weight for which no spool was found. */
+  /** For each filament, the least weight for which `best` has found no spool. */
   readonly #lackingMg = new Map<SuitableSpools, number>();
 
   constructor(printer: PrinterState, at: number) {
@@ -29,7 +31,10 @@ export class SpareSpools {
     return getOrAdd(this.#costs, suitableSpools, () => changeCost(this.#printer, suitableSpools));
   }
 
-  /** Whether a suitable spool may only have to be linked. */
+  /**
+   * Whether a slot reports filament just like a suitable spool, which may then only have to be linked instead
+   * of loaded.
+   */
   isReported(need: Need): boolean {
     if (!this.#hasUnlinkedSlot) return false;
     const bySlots = getOrAdd(this.#reported, need.suitableSpools, () => new Map<string, boolean>());
@@ -52,14 +57,14 @@ export class SpareSpools {
     let best: SpoolState | undefined;
     let bestFlaws = Infinity;
     let bestGap = Infinity;
-    for (const [spool, isColour] of suitableSpools) {
+    for (const [spool, hasColour] of suitableSpools) {
       if (spool.id === null) continue;
       const { holder, leftMg } = spool;
       const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
       const isElsewhere = holder !== null && holder !== printer;
       const flaws =
         16 * Number(spool.mayBeLoaded === true) +
-        8 * Number(!isColour) +
+        8 * Number(!hasColour) +
         4 * Number(isUnreported) +
         2 * Number(isElsewhere) +
         Number(leftMg < wantedMg);

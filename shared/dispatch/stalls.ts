@@ -21,7 +21,7 @@ import { isAutomatic } from '../domain/machines/confirmation.ts';
 
 /** A file's scan usually ends sooner than this after the file was added. */
 const SCAN_MS = 30_000;
-/** The most printers that name the same job on hold. */
+/** Today offers to release one held job on at most this many idle printers. */
 const MAX_HELD_PRINTERS = 3;
 
 /** Why a printer does not start `job`. */
@@ -34,7 +34,10 @@ export type Stall = Readonly<{
   laterWait?: Wait;
 }>;
 
-/** A self-clearing printer is matched with a copy first, because nobody expects to have to check on it. */
+/**
+ * Self-clearing printers are matched with waiting copies first, so that their stalls are reported: nobody
+ * expects to have to check on them.
+ */
 const selfClearingFirst = (a: PrinterState, b: PrinterState) =>
   Number(b.printer.selfClearing) - Number(a.printer.selfClearing);
 
@@ -43,9 +46,9 @@ export const partsLeft = ({ jobs }: Model): Map<Id, number> =>
   new Map([...jobs].map(([id, { unbookedParts }]) => [id, unbookedParts]));
 
 /**
- * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job, say because it is
- * offline, is listed whenever a job waits for it. A printer that only lacks a job's filament uses up one copy: if 1 red
- * copy waits and 5 printers lack red, only one of them is stalled.
+ * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job, say because
+ * it is offline, is listed whenever a job waits for it. A printer that only lacks a job's filament is matched
+ * with one waiting copy: if 1 red copy waits and 5 printers lack red, only one of them is stalled.
  * @param idle the printers that have no print, and got none in the first round
  * @param unstarted the result of `partsLeft` after that round
  * @param planned the job that the agenda asks a person to prepare, by printer id
@@ -108,7 +111,10 @@ function explainedWait(model: Model, job: Job, printer: Printer): Wait | undefin
   return nearestOf(wait) && wait;
 }
 
-/** The questions that will stop a printer after its present print, which a person can answer before leaving. */
+/**
+ * The blockers that will stop a printer after its current print, such as a question about a slot. They are
+ * reported now, so that a person can deal with them before leaving.
+ */
 export const questionsAhead = ({ printers }: Model, planned: ReadonlyMap<Id, NextJob>): [Id, Stall][] =>
   printers.flatMap(({ printer }): [Id, Stall][] => {
     const next = planned.get(printer.id);
@@ -164,7 +170,10 @@ function waitsElsewhere({ needs, jobState }: Fit, state: PrinterState): boolean 
   });
 }
 
-/** Filament that the shop lacks has to be bought before it can be loaded, so that cause comes first. */
+/**
+ * Puts a job's filament shortages ahead of its other blockers, since filament has to be bought before it can
+ * be loaded.
+ */
 function withShortfalls({ facts }: Model, job: Job, printer: Printer, nearest: Nearest | undefined) {
   if (
     nearest === undefined ||

@@ -6,7 +6,10 @@ import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
 import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
 
-/** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
+/**
+ * A spool to put into a slot. Slots count from 1. With `link`, the slot reports such filament, so the spool
+ * may be there already.
+ */
 export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
 
 /** The spool that meets one of a print's needs. */
@@ -95,8 +98,8 @@ export function loadSpool({ printer, supplies }: Match, { need, spool }: Supply)
     const { content, tray } = slot;
     if (!canFeed(need, slot)) return Infinity;
     if (supplies.some((supply) => supply.spool === loaded)) return Number.MAX_VALUE;
-    // An empty slot costs least. Next come unrecorded filament, which a person has to take out, and the spool holder,
-    // which a changer cannot switch to.
+    // An empty slot costs least. Next comes a slot with unrecorded filament, which a person has to take out,
+    // and then the external spool holder, which a filament changer cannot switch to.
     return loaded ? demandMs(printer, loaded) : tray?.external ? -0.25 : content ? -0.5 : -1;
   });
   const reported = reportedSlot(printer, need, spool);

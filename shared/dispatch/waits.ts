@@ -40,7 +40,7 @@ export type Wait =
       | { code: 'unknownModel' | 'unknownPart' | 'unscanned' | 'shortfall' | 'stock' }
     >;
 
-/** Returns why a printer cannot take any job, apart from `shopWait`. */
+/** Returns why a printer cannot take any job. Quiet hours and staggering are left to `shopWait`. */
 export function printerWait({ shop, statuses, now, halt }: WaitInput, printer: Printer): Wait | null {
   const block = printerBlock(printer, settingsOf(shop), now);
   if (block !== null && block.code !== 'unconfirmed') return block;
@@ -92,7 +92,7 @@ export const WAIT_ACTIONS = [
   'openShop',
 ] as const;
 
-/** The buttons beside a reason, wherever a job shows one. */
+/** The buttons that can appear beside the reason why a job waits, on any screen. */
 export type Fix =
   | (typeof WAIT_ACTIONS)[number]
   | 'chooseSpool'
@@ -110,11 +110,14 @@ type Rule = Readonly<{
    * to clear. Null means that nobody is told, because the shop chose the wait or work is under way.
    */
   action: (typeof WAIT_ACTIONS)[number] | 'listed' | null;
-  /** The buttons that remove the cause, best first, if `action` does not. */
+  /** The buttons that remove the cause, best first. If omitted, `action` is the only one. */
   fixes?: readonly Fix[];
   /** Nobody can say when the wait ends, so the forecast does not count on the printer. */
   isOpenEnded?: true;
-  /** Like `isOpenEnded`, but only for an automatic printer, and the agenda still asks people to prepare that printer. */
+  /**
+   * The forecast leaves an automatic printer out, as with `isOpenEnded`, but the agenda still asks people to
+   * prepare it.
+   */
   suspends?: true;
   /** The wait usually ends within seconds, so it counts only once the printer's status is `stalled`. */
   mayPass?: true;
@@ -132,18 +135,20 @@ const INSPECT: Rule = { action: 'listed', fixes: ['openPrinter'] };
 const MACHINE: Rule = { action: 'openPrinter', isOpenEnded: true };
 
 /**
- * Every wait and every blocker must be listed, so that a new one cannot be silent.
+ * The rule for each wait and blocker. The type requires all of them, so a new one cannot go unreported.
  *
- * A wait that protects nothing is a fault, so say here what a new one protects:
+ * A wait that protects nothing is a bug. When you add one, say here what it protects:
  * - `plate`, `unconfirmed`, `historyUnread`: the head, from a part on the plate.
  * - `fault`, `faultReported`, `notReady`: the machine and the building.
  * - `busy`, `inUse`, `prompt`, `heaters`, `maintenance`: work in progress, and a hand in the printer.
  * - `identityInDoubt`, `superseded`, `clock`: the right machine, and one start for each confirmation.
- * - `offline`, `switchedOff`, `noStorage`, `settling`: a start, which could not arrive or would be judged by old facts.
+ * - `offline`, `switchedOff`, `noStorage`, `settling`: a start, which could not arrive or would be judged by
+ *   old facts.
  * - The mismatches, `unknownModel`, `noFilament`, `unlinked`: the printer and the part.
- * - `unscanned`, `hotendsUnread`, `mayBeCut`: the head, the spool and the count of parts, from a file that is not what its summary says.
- * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is there to
- *   refill, and filament that other jobs were promised.
+ * - `unscanned`, `hotendsUnread`, `mayBeCut`: the head, the spool and the count of parts, from a file that is
+ *   not what its summary says.
+ * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is
+ *   there to refill, and filament that other jobs were promised.
  * - `failures`, `failedStarts`: filament and the queue, from a printer or a file that keeps failing.
  * - `mixedPlate`: a held order's parts, and the other orders on a plate from being printed twice.
  * - `onTrial`, `unknownPart`: an unattended print, from a driver that has never worked on this machine.
@@ -152,7 +157,8 @@ const MACHINE: Rule = { action: 'openPrinter', isOpenEnded: true };
  */
 const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   manual: EXPECTED,
-  // Until its trial print, a printer is asked about like a manual one: first its plate, and then the start.
+  // Until its trial print, a printer is treated like a manual one: Today asks a person to confirm its plate,
+  // and then to start the job.
   onTrial: EXPECTED,
   notConnected: EXPECTED,
   retired: { action: null, fixes: ['openPrinter'] },
@@ -251,7 +257,7 @@ export const ruleOf = (wait: Wait): Rule => RULES[causeOf(wait).code];
 export function fixesFor(cause: Wait | Blocker): readonly Fix[] {
   if ('link' in cause) return ['chooseSpool'];
   if (cause.code === 'model' && lacksModel(cause)) return ['editPrinter'];
-  // The record cannot overrule what the printer says about its nozzle.
+  // If the printer itself reports its nozzle, editing the printer would not help. Only another file does.
   if ('reported' in cause) return ['addFile'];
   const { action, fixes } = RULES[cause.code];
   return fixes ?? (action === null || action === 'listed' ? [] : [action]);

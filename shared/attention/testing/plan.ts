@@ -2,7 +2,7 @@ import { firstStage, secondStage } from '../../dispatch/simulation.ts';
 import type { PlanInput } from '../../dispatch/model.ts';
 import { type AttentionPlan, hasDueJobs, lowStock, nothingLate } from '../plan.ts';
 
-/** Computes the whole plan in one place. */
+/** Computes every input of `attentionItems` that comes from the planner. */
 export function* attentionPlan(input: PlanInput): Generator<undefined, AttentionPlan> {
   const { shop, now } = input;
   const { agenda, schedule } = yield* firstStage(input);
